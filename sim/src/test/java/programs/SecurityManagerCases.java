@@ -4,8 +4,10 @@ import java.io.File;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.logging.Logger;
 
 /** Prints which operations the default policy denies. */
 @SuppressWarnings("removal")
@@ -28,6 +30,8 @@ public final class SecurityManagerCases {
         }
         attempt("version", () -> System.getProperty("java.version"));
         attempt("initializer", () -> Late.VALUE);
+        attempt("logger", Logger::getAnonymousLogger);
+        attempt("zones", ZoneId::getAvailableZoneIds);
         attempt("home", () -> System.getProperty("user.home"));
         attempt("environment", () -> System.getenv("PATH"));
         attempt("file", () -> new File("/tmp").exists());

@@ -212,6 +212,11 @@ final class MachineProcess implements Booted, ThreadOwner {
     }
 
     @Override
+    public boolean isConnectedTo(int peer) {
+        return sockets.stack().isConnectedTo(peer);
+    }
+
+    @Override
     public boolean runsOnAnyThread() {
         return true;
     }

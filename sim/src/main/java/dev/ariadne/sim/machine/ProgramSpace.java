@@ -227,7 +227,7 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
             byte[] file = isOwn && fromClassPath.contains(type)
                     ? original
                     : generated.rename(original, isOwn && generated.hasAlias(type));
-            if (definition == Definition.HIDDEN && type.contains("$$Lambda")) {
+            if (definition == Definition.HIDDEN && ProgramClasses.isLambda(file)) {
                 return file; // it only calls a method that is already rewritten
             }
             RewrittenClass rewritten = isOwn

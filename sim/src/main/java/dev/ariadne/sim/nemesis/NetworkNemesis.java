@@ -91,11 +91,7 @@ final class NetworkNemesis {
         if (node.isPresent()) {
             List<Integer> others = new ArrayList<>(nodes.get());
             others.remove(Integer.valueOf(node.getAsInt()));
-            it.watch(grows(
-                    others.stream()
-                            .map(other -> new Direction(other, node.getAsInt()))
-                            .toList(),
-                    NetworkCounters::held));
+            it.watch(grows(across(List.of(List.of(node.getAsInt()), others)), NetworkCounters::held));
             new Hang(agenda, network, targets, it, f, node.getAsInt(), others).begin();
         }
     }
@@ -110,8 +106,7 @@ final class NetworkNemesis {
     }
 
     private void reset(FaultCase it, Fault.Reset f) {
-        it.feel(network.counters(f.one(), f.other()).underWay() > 0);
-        it.feel(network.counters(f.other(), f.one()).underWay() > 0);
+        it.feel(network.isInUse(f.one(), f.other()));
         network.reset(f.one(), f.other());
     }
 

@@ -91,10 +91,10 @@ final class ProcessNemesis {
         } else if (fault instanceof Fault.Drift f) {
             drift(it, f);
         } else if (fault instanceof Fault.SkipClock f) {
-            it.feel(!isDown(f.node()) && f.nanos() > 0);
+            watchClock(it, f.node(), f.nanos() > 0);
             supervisor.skip(f.node(), f.nanos());
         } else if (fault instanceof Fault.SetClock f) {
-            it.feel(!isDown(f.node()) && f.nanos() != 0);
+            watchClock(it, f.node(), f.nanos() != 0);
             supervisor.setWallClock(f.node(), f.nanos());
         } else {
             return false;
@@ -206,7 +206,7 @@ final class ProcessNemesis {
     }
 
     private void drift(FaultCase it, Fault.Drift f) {
-        it.watch(() -> !isDown(f.node()) && f.ppm() != 0);
+        watchClock(it, f.node(), f.ppm() != 0);
         supervisor.drift(f.node(), f.ppm());
         int change = clockChanges.merge(f.node(), 1, Integer::sum);
         agenda.after(f.nanos(), () -> {
@@ -215,6 +215,13 @@ final class ProcessNemesis {
                 supervisor.drift(f.node(), 0);
             }
         });
+    }
+
+    /** A changed clock affects a process that is running now, and any process that starts while the change lasts. */
+    private void watchClock(FaultCase it, int node, boolean isChanged) {
+        int incarnations = process(node).incarnations();
+        it.feel(isChanged && !isDown(node));
+        it.watch(() -> isChanged && process(node).incarnations() > incarnations);
     }
 
     private List<Integer> nodes() {

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.network;
 
+import dev.ariadne.sim.Internal;
+
 /** Handles the messages that arrive at an endpoint. */
 @FunctionalInterface
 public interface Receiver {
@@ -13,4 +15,10 @@ public interface Receiver {
 
     /** Called when the connection with a peer was reset. Messages in flight between the two endpoints are lost. */
     default void disconnected(int peer) {}
+
+    /** Returns whether a reset of the link to a peer would break a connection. */
+    @Internal
+    default boolean isConnectedTo(int peer) {
+        return false;
+    }
 }

@@ -2,6 +2,7 @@ package dev.ariadne.sim.network;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Mixer;
 import dev.ariadne.sim.world.MovableEvent;
 import dev.ariadne.sim.world.World;
@@ -282,6 +283,17 @@ public final class SimNetwork {
         dropUnderWay(link(other, one));
         world.schedule(world.now(), () -> tellDisconnected(one, other));
         world.schedule(world.now(), () -> tellDisconnected(other, one));
+    }
+
+    /** Returns whether a {@link #reset} would lose a message or break a connection. */
+    @Internal
+    public boolean isInUse(int one, int other) {
+        return isInUseFrom(one, other) || isInUseFrom(other, one);
+    }
+
+    private boolean isInUseFrom(int endpoint, int peer) {
+        Receiver receiver = receiver(endpoint);
+        return counters(endpoint, peer).underWay() > 0 || (receiver != null && receiver.isConnectedTo(peer));
     }
 
     private void dropUnderWay(Link link) {

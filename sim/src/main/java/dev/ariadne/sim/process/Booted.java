@@ -1,5 +1,6 @@
 package dev.ariadne.sim.process;
 
+import dev.ariadne.sim.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A running incarnation of a program. */
@@ -10,6 +11,12 @@ public interface Booted {
 
     /** Called when the connection with a peer was reset. Messages in flight between the two endpoints are lost. */
     default void disconnected(int peer) {}
+
+    /** Returns whether a reset of the link to a peer would break a connection. */
+    @Internal
+    default boolean isConnectedTo(int peer) {
+        return false;
+    }
 
     /** Requests a graceful shutdown, like SIGTERM. Returns false if the program does not support one. */
     default boolean stop() {

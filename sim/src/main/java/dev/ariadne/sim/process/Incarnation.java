@@ -199,6 +199,11 @@ final class Incarnation implements ThreadedHost, Receiver {
         dispatch("reset", () -> receiver.disconnected(peer));
     }
 
+    @Override
+    public boolean isConnectedTo(int peer) {
+        return booted != null && booted.isConnectedTo(peer);
+    }
+
     void pause() {
         paused = true;
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.stack;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Deputy;
 import dev.ariadne.sim.process.Host;
@@ -265,6 +266,12 @@ public final class NetworkStack implements Booted {
     @Override
     public void disconnected(int peer) {
         connectionsOf(end -> end.remote.host() == peer).forEach(TcpEnd::disconnected);
+    }
+
+    @Override
+    @Internal
+    public boolean isConnectedTo(int peer) {
+        return connections.values().stream().anyMatch(end -> end.remote.host() == peer && end.failsWhenDisconnected());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.stack;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.network.Receiver;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Host;
@@ -110,5 +111,11 @@ public final class OrderedMessages implements Booted {
     @Override
     public void disconnected(int peer) {
         stack.disconnected(peer);
+    }
+
+    @Override
+    @Internal
+    public boolean isConnectedTo(int peer) {
+        return stack.isConnectedTo(peer);
     }
 }

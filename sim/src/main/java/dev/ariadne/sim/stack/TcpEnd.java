@@ -215,9 +215,13 @@ final class TcpEnd {
 
     /** Handles a network reset between the two hosts. An outgoing connection that is still in its handshake retries instead of failing. */
     void disconnected() {
-        if (stage == Stage.OPEN || (stage == Stage.ACCEPTING && listener != null)) {
+        if (failsWhenDisconnected()) {
             fail(Failure.RESET);
         }
+    }
+
+    boolean failsWhenDisconnected() {
+        return stage == Stage.OPEN || (stage == Stage.ACCEPTING && listener != null);
     }
 
     private void onReset(Packet p) {

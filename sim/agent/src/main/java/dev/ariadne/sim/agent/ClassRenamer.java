@@ -18,8 +18,17 @@ public final class ClassRenamer {
      * @param names maps an internal name to its replacement, or to itself
      */
     public static byte[] rename(byte[] file, UnaryOperator<String> names) {
+        return UnreadableAttributes.tolerate(file, readable -> {
+            if (readable == file) {
+                return rename(file, names, new ClassWriter(0));
+            }
+            // Hidden attributes are copied unchanged, so they need the original constant pool.
+            return UnreadableAttributes.reveal(rename(readable, names, new ClassWriter(new ClassReader(readable), 0)));
+        });
+    }
+
+    private static byte[] rename(byte[] file, UnaryOperator<String> names, ClassWriter writer) {
         Reader reader = new Reader(file, names);
-        ClassWriter writer = new ClassWriter(0);
         reader.accept(writer, 0);
         return reader.hasChanged ? writer.toByteArray() : file;
     }

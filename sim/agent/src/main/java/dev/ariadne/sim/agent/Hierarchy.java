@@ -183,7 +183,16 @@ final class Hierarchy {
 
     private Info read(String type) {
         byte[] file = type.startsWith("[") ? null : files.apply(type);
-        return file == null ? NOTHING : read(new ClassReader(file));
+        if (file == null) {
+            return NOTHING;
+        }
+        try {
+            return read(new ClassReader(file));
+        } catch (
+                RuntimeException
+                        e) { // The usual path also runs while the JDK loads its classes, so it must not use a lambda.
+            return UnreadableAttributes.tolerate(file, readable -> read(new ClassReader(readable)));
+        }
     }
 
     private static Info read(ClassReader file) {

@@ -38,10 +38,12 @@ public final class InterfaceState {
 
     /** Generates the class file of the holder from that of the interface. */
     public static byte[] make(byte[] ofInterface) {
-        ClassReader reader = new ClassReader(ofInterface);
-        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        reader.accept(new Maker(writer, reader.getClassName()), 0);
-        return writer.toByteArray();
+        return UnreadableAttributes.tolerate(ofInterface, readable -> {
+            ClassReader reader = new ClassReader(readable);
+            ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+            reader.accept(new Maker(writer, reader.getClassName()), 0);
+            return writer.toByteArray();
+        });
     }
 
     private static final class Maker extends ClassVisitor {

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.agent;
 
 import com.google.common.base.Throwables;
+import dev.ariadne.sim.hook.Names;
 import dev.ariadne.sim.hook.StaticFields;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -9,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
 
 /** Rewrites the classes of one program, so that machines can run them. */
 public final class ProgramClasses {
@@ -52,6 +54,12 @@ public final class ProgramClasses {
         return "java/lang/reflect/Proxy".equals(new ClassReader(file).getSuperName());
     }
 
+    /** Whether the file of a hidden class is that of a lambda. */
+    public static boolean isLambda(byte[] file) {
+        ClassReader reader = new ClassReader(file);
+        return (reader.getAccess() & Opcodes.ACC_SYNTHETIC) != 0 && Names.isOfLambda(reader.getClassName());
+    }
+
     /** Returns the class file from {@link #rewriteReusable}. */
     public byte[] rewrite(byte[] file) {
         return rewriteReusable(file).file();
@@ -59,10 +67,10 @@ public final class ProgramClasses {
 
     /** Rewrites a class that refers only to the class path, so that each process can initialize it again. */
     public RewrittenClass rewriteReusable(byte[] file) {
-        ClassReader reader = new ClassReader(file);
-        hierarchy.addIfUnknown(reader);
-        RewrittenClass rewritten =
-                ProgramClass.rewrite(reader, rules, hierarchy, true, interleavesFields, swapsStatics);
+        RewrittenClass rewritten = rewrite(file, reader -> {
+            hierarchy.addIfUnknown(reader);
+            return ProgramClass.rewrite(reader, rules, hierarchy, true, interleavesFields, swapsStatics);
+        });
         if (!rewritten.retainingBootstraps().isEmpty()) {
             retainsConstants = true;
         }
@@ -71,8 +79,20 @@ public final class ProgramClasses {
 
     /** Rewrites a class that a program generated or loads itself. The JVM initializes such a class. */
     public RewrittenClass rewriteDynamic(byte[] file) {
-        ClassReader reader = new ClassReader(file);
-        return ProgramClass.rewrite(reader, rules, hierarchy.withOnly(reader), false, interleavesFields, false);
+        return rewrite(
+                file,
+                reader -> ProgramClass.rewrite(
+                        reader, rules, hierarchy.withOnly(reader), false, interleavesFields, false));
+    }
+
+    private static RewrittenClass rewrite(byte[] file, Function<ClassReader, RewrittenClass> rewriter) {
+        return UnreadableAttributes.tolerate(file, readable -> {
+            RewrittenClass result = rewriter.apply(new ClassReader(readable));
+            return readable == file
+                    ? result
+                    : new RewrittenClass(
+                            UnreadableAttributes.reveal(result.file()), result.shape(), result.retainingBootstraps());
+        });
     }
 
     /** Whether a class from the class path has static state that each process initializes. */

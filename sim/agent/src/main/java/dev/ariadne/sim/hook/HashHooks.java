@@ -191,7 +191,7 @@ public final class HashHooks {
      * Only a static initializer could have read that hash, and the class of a lambda has no initializer that reads it.
      */
     public static Class<?> defined(Class<?> type, Object definer, boolean isInitialized, @Nullable Object data) {
-        if (ProgramLoaders.isProgram(type) && (!isInitialized || type.getName().contains("$$Lambda"))) {
+        if (ProgramLoaders.isProgram(type) && (!isInitialized || isLambda(type))) {
             for (long header = UNSAFE.getLong(type, 0L);
                     (header & 3) == 1 && !hasNoHash(header);
                     header = UNSAFE.getLongVolatile(type, 0L)) {
@@ -215,6 +215,10 @@ public final class HashHooks {
             settle(type);
         }
         return type;
+    }
+
+    private static boolean isLambda(Class<?> type) {
+        return type.isHidden() && type.isSynthetic() && Names.isOfLambda(Names.stable(type.getName()));
     }
 
     private static int ofName(Object object) {

@@ -20,6 +20,8 @@ public final class Names {
     /** The prefix of the generated methods that replace the static initializers of a program. */
     private static final String INITIALIZER = "$ariadne$";
 
+    private static final String LAMBDA = "$$Lambda";
+
     private Names() {}
 
     private static long offset(Class<?> type, String field) {
@@ -67,11 +69,27 @@ public final class Names {
         return message(message, (Throwable) thrown);
     }
 
-    /** The part of a name that is the same in every JVM. */
+    /** Returns the part of a name that is the same in every JVM. Only the name of a hidden class has an address, and possibly a counter. */
     static String stable(String name) {
-        int lambda = name.indexOf("$$Lambda");
-        int end = lambda < 0 ? name.indexOf('/') : lambda + "$$Lambda".length();
-        return withoutAliases(end < 0 ? name : name.substring(0, end));
+        int address = name.indexOf('/');
+        if (address < 0) {
+            return withoutAliases(name);
+        }
+        String declared = name.substring(0, address);
+        return withoutAliases(
+                isOfLambda(declared)
+                        ? declared.substring(0, declared.lastIndexOf(LAMBDA) + LAMBDA.length())
+                        : declared);
+    }
+
+    /** Returns whether the name of a hidden class, without its address, has the form that the JDK uses for lambdas. */
+    public static boolean isOfLambda(String name) {
+        int end = name.length();
+        while (end > 0 && Character.isDigit(name.charAt(end - 1))) {
+            end--;
+        }
+        // Older releases append a dollar sign and a counter.
+        return name.substring(0, end).endsWith(end < name.length() ? LAMBDA + "$" : LAMBDA);
     }
 
     /** Returns whether {@link #getName} must replace {@code Class.getName}. */

@@ -45,7 +45,7 @@ public final class StateHooks {
                     || (frame.getClassName().endsWith("$Holder")
                             && frame.getClassName().startsWith("java.lang.invoke."))
                     || frame.getClassName().startsWith("jdk.internal.reflect.")
-                    || frame.getClassName().contains("$$Lambda");
+                    || frame.getClassName().endsWith("$$Lambda");
             if (!isHidden && !(isAsking && asks)) {
                 kept.add(frame);
             }

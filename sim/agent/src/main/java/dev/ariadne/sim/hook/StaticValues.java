@@ -1,5 +1,7 @@
 package dev.ariadne.sim.hook;
 
+import java.security.AccessController;
+import java.security.PrivilegedAction;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -78,9 +80,11 @@ final class StaticValues {
     private void runInitializer(Guest guest) {
         initializing = guest;
         try {
-            FirstValues.supply(guest, group, references);
-            group.initializer().run();
-            FirstValues.complete(guest, group);
+            if (SecurityManagers.installed() == null) {
+                assign(guest);
+            } else {
+                assignWithPrivileges(guest);
+            }
             isInitialized = true;
         } catch (RuntimeException e) {
             failure = e;
@@ -91,5 +95,23 @@ final class StaticValues {
         } finally {
             initializing = null;
         }
+    }
+
+    private void assign(Guest guest) {
+        FirstValues.supply(guest, group, references);
+        group.initializer().run();
+        FirstValues.complete(guest, group);
+    }
+
+    /** The JDK initializes its state with its own permissions, whichever code first uses that state. */
+    @SuppressWarnings("removal")
+    private void assignWithPrivileges(Guest guest) {
+        AccessController.doPrivileged(new PrivilegedAction<@Nullable Void>() {
+            @Override
+            public @Nullable Void run() {
+                assign(guest);
+                return null;
+            }
+        });
     }
 }
