@@ -151,6 +151,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
+            <!-- Newer versions need a newer Maven than this build requires. -->
             <version>3.6.4</version>
             <executions>
               <execution>

@@ -20,6 +20,7 @@ import dev.ariadne.scenarios.planted.BugsCommand;
 import dev.ariadne.scenarios.planted.HuntCommand;
 import dev.ariadne.scenarios.planted.NeedsCommand;
 import dev.ariadne.scenarios.run.Launcher;
+import dev.ariadne.sim.agent.UnsupportedPlatformException;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -124,7 +125,21 @@ public class Main implements Runnable {
             command.commandSpec().commandLine().getOut().println(Launcher.VERSION);
             return CommandLine.ExitCode.OK;
         }
-        return new CommandLine.RunLast().execute(parsed);
+        try {
+            return runCommand(parsed);
+        } catch (UnsupportedPlatformException e) {
+            command.commandSpec().commandLine().getErr().println("ariadne: " + e.getMessage());
+            return CommandLine.ExitCode.USAGE;
+        }
+    }
+
+    private static int runCommand(ParseResult parsed) {
+        try {
+            return new CommandLine.RunLast().execute(parsed);
+        } catch (RuntimeException | LinkageError e) {
+            UnsupportedPlatformException.throwIfCauseOf(e);
+            throw e;
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.determinism;
 
+import dev.ariadne.sim.agent.UnsupportedPlatformException;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Stretch;
 import dev.ariadne.sim.harness.Fingerprint;
@@ -44,6 +45,7 @@ final class CurrentJvm implements RunEnvironment {
         try {
             verdict = runner.run(seed, trace);
         } catch (RuntimeException | AssertionError e) {
+            UnsupportedPlatformException.throwIfCauseOf(e);
             verdict = e.toString(); // a repeated run must throw the same exception too
         }
         return Fingerprint.of(seed, trace, verdict);

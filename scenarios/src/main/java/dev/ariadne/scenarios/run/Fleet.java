@@ -5,6 +5,7 @@ import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.sim.agent.UnsupportedPlatformException;
 import dev.ariadne.sim.harness.ParallelRuns;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
@@ -55,6 +56,7 @@ public final class Fleet {
         try {
             report = Run.of(plan, trace);
         } catch (RuntimeException | AssertionError e) {
+            UnsupportedPlatformException.throwIfCauseOf(e);
             report = broken(plan, e);
         }
         report.counts().add(Count.CPU_MICROS, (threads.getCurrentThreadCpuTime() - begun) / 1_000);

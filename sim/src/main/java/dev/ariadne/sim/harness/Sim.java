@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.primitives.Longs;
 import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.agent.UnsupportedPlatformException;
 import dev.ariadne.sim.check.Buggify;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.check.Innermost;
@@ -133,6 +134,7 @@ public final class Sim {
      *
      * @param trace computes the hash, and passes the events to its sink if it has one
      * @return the finished run; see {@link #violation}
+     * @throws IllegalStateException if the simulation adds a machine, but the agent does not support this JDK or operating system
      */
     public static Sim play(Simulation simulation, long seed, Budget budget, Trace trace) {
         return play(simulation, Branch.ofSeed(seed), budget, trace);
@@ -168,6 +170,7 @@ public final class Sim {
         while (!sim.atEnd.isEmpty()) {
             sim.atEnd.pop().run();
         }
+        UnsupportedPlatformException.throwIfCauseOf(sim.checks.where());
         Violation violation = sim.violation();
         if (violation != null) {
             sim.world.trace().tell(violation.at(), "violation", 0, 0, violation.check() + ": " + violation.detail());

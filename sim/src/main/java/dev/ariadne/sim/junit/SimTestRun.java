@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.TestClasses;
@@ -53,7 +54,8 @@ final class SimTestRun implements Simulation {
                 && context.getTestInstanceLifecycle().orElse(null) != TestInstance.Lifecycle.PER_CLASS
                 && TestShape.isPlain(type, context.getRequiredTestMethod());
         direct = isPlain ? new DirectCall(type, method) : null;
-        isIsolated = TestClasses.useMachines(type) || (!isPlain && hasManagedStatics);
+        // Isolation needs the agent. Without the agent, the methods of the class that add no machine can still run.
+        isIsolated = (TestClasses.useMachines(type) && Agent.tryInstall()) || (!isPlain && hasManagedStatics);
     }
 
     /** Returns the run whose test the current thread executes. */

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JavaProgram {
     static {
-        Agent.install(); // must precede the loading of any class that refers to the hooks
+        // This must precede the loading of any class that refers to the hooks. Adding a machine reports a failure.
+        Agent.tryInstall();
     }
 
     private final Supplier<Installation> finder;

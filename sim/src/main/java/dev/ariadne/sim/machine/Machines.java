@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** The machines of one run, and their shared state. */
 @Internal
 public final class Machines {
-    static {
-        Agent.install(); // must precede the loading of any class that refers to the hooks
+    {
+        Agent.install(); // must precede the field initializers, which load classes that refer to the hooks
     }
 
     private final World world;

@@ -59,6 +59,7 @@ public final class TestClasses implements AutoCloseable {
      * @param interleavesFields whether every field access is a scheduling point
      */
     public static TestClasses of(Class<?> test, boolean interleavesFields) {
+        Agent.install(); // before ProgramSource is loaded
         return new TestClasses(
                 Machines.source(test.getClassLoader(), interleavesFields).takeForTest());
     }
@@ -72,8 +73,10 @@ public final class TestClasses implements AutoCloseable {
 
     /** If the given loader holds the classes of a run, returns the loader from which it reads them. Otherwise returns the given loader. */
     public static ClassLoader origin(ClassLoader loader) {
-        Agent.install(); // before ProgramSpace is loaded
-        return loader instanceof ProgramSpace space ? space.program().parent() : loader;
+        // ProgramSpace must not be loaded without the agent.
+        return Agent.tryInstall() && loader instanceof ProgramSpace space
+                ? space.program().parent()
+                : loader;
     }
 
     /** Returns the loader in which a machine finds its programs by default. */

@@ -40,15 +40,43 @@ public final class Agent {
     };
 
     private static @Nullable Rules installed;
+    private static @Nullable UnsupportedPlatformException failure;
     private static volatile @Nullable Transformer active;
 
     private Agent() {}
 
-    /** Instruments the JDK, unless that has already been done. */
+    /**
+     * Instruments the JDK, unless that has already been done. A static initializer must call {@link #tryInstall} instead, because the JVM would
+     * replace the exception with a {@link NoClassDefFoundError}.
+     *
+     * @throws UnsupportedPlatformException if this attempt or an earlier one has failed
+     */
     public static synchronized void install() {
-        if (installed == null) {
-            installed = instrument(Attacher.instrumentation());
+        tryInstall();
+        UnsupportedPlatformException first = failure;
+        if (first != null) {
+            // Each caller gets a new exception, because JUnit adds suppressed exceptions to the one that it catches.
+            throw new UnsupportedPlatformException(String.valueOf(first.getMessage()), first.getCause());
         }
+    }
+
+    /** Instruments the JDK if possible, and returns whether it is instrumented. A failure is final, because it can leave the JDK partly rewritten. */
+    public static synchronized boolean tryInstall() {
+        if (installed == null && failure == null) {
+            try {
+                JdkRequirements.checkOperatingSystem();
+                installed = instrument(attach());
+            } catch (UnsupportedPlatformException e) {
+                failure = e;
+            } catch (RuntimeException | Error e) {
+                if (e.getCause() instanceof InterruptedException) {
+                    throw e; // attaching was interrupted, so the JDK is unchanged and a later call can try again
+                }
+                Throwable reason = e instanceof ExceptionInInitializerError && e.getCause() != null ? e.getCause() : e;
+                failure = JdkRequirements.unsupported("the agent failed to start (" + reason + ")", e);
+            }
+        }
+        return installed != null;
     }
 
     /**
@@ -70,6 +98,17 @@ public final class Agent {
             throw new AssertionError("not installed");
         }
         return rules;
+    }
+
+    /** The attacher cannot throw the final exception itself, because it also runs in a process that lacks that class. */
+    private static Instrumentation attach() {
+        try {
+            return Attacher.instrumentation();
+        } catch (IllegalStateException e) {
+            throw e.getCause() instanceof InterruptedException
+                    ? e
+                    : new UnsupportedPlatformException(String.valueOf(e.getMessage()), e.getCause());
+        }
     }
 
     private static Rules instrument(Instrumentation instrumentation) {

@@ -51,8 +51,7 @@ final class CollectionSteps implements ClassFileTransformer {
         }
         // The JVM ignores exceptions from a transformer.
         if (!steps.rewritten.containsAll(COLLECTIONS)) {
-            throw new IllegalStateException("Cannot rewrite the collections of JDK " + Runtime.version()
-                    + " for interleaveFields. Use a JDK from 17 to 25.");
+            throw JdkRequirements.unsupported("the agent cannot rewrite its collections for interleaveFields", null);
         }
         isInstalled = true;
     }

@@ -2,9 +2,14 @@ package dev.ariadne.sim.agent;
 
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Checks that the essential rules have matched. Each set lists the signatures that one method has in different releases. */
+/** Checks that the agent supports this JDK and its operating system. */
 final class JdkRequirements {
+    /** The supported releases, as messages name them. */
+    static final String SUPPORTED = "a JDK from 17 to 27";
+
+    /** The essential rules. Each set lists the signatures that one method has in different releases. */
     private static final List<Set<String>> NEEDED = List.of(
             Set.of("java/lang/Thread.start()V"),
             Set.of("java/lang/Thread.exit()V"),
@@ -19,7 +24,25 @@ final class JdkRequirements {
 
     private JdkRequirements() {}
 
-    /** @throws IllegalStateException if this JDK lacks a method that must be intercepted */
+    /** The rules for files and selectors match only the JDK's classes for Linux. */
+    static void checkOperatingSystem() {
+        String system = System.getProperty("os.name");
+        if (!"Linux".equals(system)) {
+            throw new UnsupportedPlatformException(
+                    "Ariadne cannot simulate machines on " + system
+                            + ", because its agent supports only Linux; use a Linux container or virtual machine.",
+                    null);
+        }
+    }
+
+    static UnsupportedPlatformException unsupported(String reason, @Nullable Throwable cause) {
+        return new UnsupportedPlatformException(
+                "Ariadne cannot simulate machines on JDK " + Runtime.version() + ", because " + reason + "; use "
+                        + SUPPORTED + ".",
+                cause);
+    }
+
+    /** @throws UnsupportedPlatformException if this JDK lacks a method that must be intercepted */
     static void check(Rules rules) {
         check(rules, NEEDED);
         check(rules, NetRules.NEEDED);
@@ -28,8 +51,8 @@ final class JdkRequirements {
     private static void check(Rules rules, List<Set<String>> needed) {
         for (Set<String> alternatives : needed) {
             if (alternatives.stream().noneMatch(rules.matched::contains)) {
-                throw new IllegalStateException("JDK " + Runtime.version() + " has none of " + alternatives
-                        + ", which the simulator must intercept. Use a JDK from 17 to 25.");
+                throw unsupported(
+                        "that JDK has none of " + alternatives + ", which the simulator must intercept", null);
             }
         }
     }

@@ -111,8 +111,9 @@ final class Transformer implements ClassFileTransformer {
         if (cause != null) {
             throw new IllegalStateException(
                     "Cannot rewrite " + String.valueOf(failedType).replace('/', '.') + " on JDK " + Runtime.version()
-                            + ", so its code would run unsimulated. No run in this JVM can use machines. Use a JDK"
-                            + " from 17 to 25, or another version of the test library that contains the class.",
+                            + ", so its code would run unsimulated. No run in this JVM can use machines. Use "
+                            + JdkRequirements.SUPPORTED
+                            + ", or another version of the test library that contains the class.",
                     cause);
         }
     }

@@ -29,10 +29,7 @@ public final class ContinuationThreads {
             HOLDER = Guest.UNSAFE.objectFieldOffset(holder);
             STATUS = Guest.UNSAFE.objectFieldOffset(holder.getType().getDeclaredField("threadStatus"));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(
-                    "Unsupported JDK " + Runtime.version()
-                            + ": the internals of java.lang.Thread have changed. Use JDK 17 to 25.",
-                    e);
+            throw new IllegalStateException("the internals of java.lang.Thread have changed", e);
         }
     }
 

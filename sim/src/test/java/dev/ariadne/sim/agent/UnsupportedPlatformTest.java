@@ -1,0 +1,123 @@
+package dev.ariadne.sim.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.OnMachine;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.JavaProgram;
+import dev.ariadne.sim.world.Trace;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** If the agent cannot be installed, everything that needs a machine fails with the same sentence, and other tests still run. */
+@Tag("live")
+class UnsupportedPlatformTest {
+    private static final String RESULT = "result: ";
+
+    @Test
+    void another_operating_system_is_reported() throws Exception {
+        check("Ariadne cannot simulate machines on Mac OS X, because", "-Dos.name=Mac OS X");
+    }
+
+    @Test
+    void a_jvm_that_forbids_attaching_is_reported() throws Exception {
+        check("cannot attach an agent to this JVM", "-XX:+DisableAttachMechanism");
+    }
+
+    @Test
+    void an_installation_that_fails_halfway_is_reported(@TempDir Path boot) throws Exception {
+        Path hooks = Files.createDirectories(boot.resolve(Rules.HOOKS));
+        Files.writeString(hooks.resolve("Gone.class"), "not a class file");
+        check("Ariadne cannot simulate machines on JDK", "-Xbootclasspath/a:" + boot);
+    }
+
+    private static void check(String beginning, String option) throws Exception {
+        String output = ChildJvm.run(UnsupportedPlatformTest.class, option);
+        List<String> results = output.lines()
+                .filter(line -> line.startsWith(RESULT))
+                .map(line -> line.substring(RESULT.length()))
+                .toList();
+        String sentence = results.get(0);
+        assertThat(sentence).startsWith(beginning);
+        // Sim.play fails twice. Then three tests fail and one passes, followed by the replay of a test that adds a
+        // machine.
+        assertThat(results)
+                .as(output)
+                .containsExactlyInAnyOrder(sentence, sentence, sentence, sentence, sentence, "passed", sentence);
+        assertThat(output).doesNotContain("NoClassDefFoundError", "Replay", "-Dsim.");
+    }
+
+    public static void main(String[] arguments) {
+        for (int seed = 1; seed <= 2; seed++) {
+            try {
+                Sim.play(sim -> sim.machine("one"), seed, Budget.USUAL, new Trace());
+            } catch (IllegalStateException e) {
+                System.out.println(RESULT + e.getMessage());
+            }
+        }
+        launch(Mixed.class, Map.of());
+        launch(WithProgram.class, Map.of());
+        launch(WithProgram.class, Map.of("sim.seed", "1", "sim.faults", "2"));
+    }
+
+    private static void launch(Class<?> tests, Map<String, String> options) {
+        TestExecutionListener printer = new TestExecutionListener() {
+            @Override
+            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+                if (test.isTest() || result.getThrowable().isPresent()) {
+                    System.out.println(RESULT
+                            + result.getThrowable().map(Throwable::getMessage).orElse("passed"));
+                }
+            }
+        };
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectClass(tests))
+                                .configurationParameters(options)
+                                .build(),
+                        printer);
+    }
+
+    static class Mixed {
+        @SimTest(seeds = 3)
+        void adds_a_machine(Sim sim) {
+            sim.machine("one").run(() -> {});
+        }
+
+        @SimTest(seeds = 3)
+        void adds_no_machine(Sim sim) {
+            sim.after(
+                    Duration.ofMillis(1),
+                    () -> sim.always("time passes", sim.world().now() > 0, () -> "it does not"));
+            sim.runFor(Duration.ofSeconds(1));
+        }
+
+        @Test
+        @OnMachine
+        void runs_on_a_machine() {}
+    }
+
+    static class WithProgram {
+        private static final JavaProgram PROGRAM = JavaProgram.of(UnsupportedPlatformTest.class);
+
+        @SimTest(seeds = 3)
+        void adds_a_server(Sim sim) {
+            sim.server("one", PROGRAM);
+        }
+    }
+}
