@@ -13,7 +13,7 @@ public final class UnsupportedPlatformException extends IllegalStateException {
         super(message.replaceAll("\\s*\\R\\s*", " "), cause);
     }
 
-    /** Throws the exception of this class that is, or has caused, the given one. Does nothing if there is none. */
+    /** Searches an exception and its causes for an instance of this class, and throws the first instance that it finds. */
     public static void throwIfCauseOf(@Nullable Throwable thrown) {
         Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Throwable link = thrown; link != null && seen.add(link); link = link.getCause()) {
