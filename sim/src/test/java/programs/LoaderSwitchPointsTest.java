@@ -1,10 +1,16 @@
 package programs;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.world.Trace;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Switch points inside a program's own class loader never switch threads, and cost no more than other switch points. */
+/** Switch points and disk calls inside a program's own class loader never switch threads, and the switch points are cheap. */
 class LoaderSwitchPointsTest {
     /** Reports whether another thread ran while the main thread passed switch points, inside a loader and after it. */
     public static final class Program {
@@ -68,6 +74,11 @@ class LoaderSwitchPointsTest {
                 synchronized (Program.class) {
                     entries++;
                 }
+            }
+            try {
+                Files.writeString(Path.of(place), "the thread would usually wait for the disk", CREATE, SYNC);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
             System.out.println(place + (progress == before ? " alone" : " interleaved"));
         }

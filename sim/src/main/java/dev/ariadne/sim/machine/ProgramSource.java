@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and rewrites the classes of a program for all runs, and keeps the {@link ProgramSpace}s that no process is using. */
@@ -25,6 +27,13 @@ final class ProgramSource {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Rewriting(byte[] input, RewrittenClass output) {}
 
+    /** The limit for the class files in {@link #dynamic}. Programs can generate any number of different classes. */
+    private static final long DYNAMIC_BYTES_MAX = 128 << 20;
+
+    /** The rewritten classes of the program's own loaders, by the content of the original file. */
+    private final Map<ByteBuffer, RewrittenClass> dynamic = new ConcurrentHashMap<>();
+
+    private final AtomicLong dynamicBytes = new AtomicLong();
     private final ClassLoader parent;
     private final String classPath;
     private final ProgramClasses classes;
@@ -142,6 +151,20 @@ final class ProgramSource {
             rewritings.put(type, known);
         }
         return known.output;
+    }
+
+    /** Rewrites a class that each process defines again, unless an earlier process has defined the same file. */
+    RewrittenClass rewriteDynamic(byte[] file) {
+        RewrittenClass known = dynamic.get(ByteBuffer.wrap(file));
+        if (known == null) {
+            known = classes.rewriteDynamic(file);
+            if (dynamicBytes.addAndGet((long) file.length + known.file().length) > DYNAMIC_BYTES_MAX) {
+                dynamic.clear();
+                dynamicBytes.set(0);
+            }
+            dynamic.put(ByteBuffer.wrap(file.clone()), known);
+        }
+        return known;
     }
 
     private byte @Nullable [] bytes(String type) {

@@ -232,7 +232,9 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
             }
             RewrittenClass rewritten = isOwn
                     ? rewriteOwn(type, file, definition, file != original)
-                    : program.classes().rewriteDynamic(file);
+                    : file == original
+                            ? program.rewriteDynamic(file)
+                            : program.classes().rewriteDynamic(file);
             ProgramLoaders.remember(definer, Names.withoutAliases(type).replace('/', '.'), rewritten.shape());
             return rewritten.file();
         } catch (RuntimeException | StackOverflowError e) {
