@@ -44,6 +44,7 @@ class LoaderSwitchPointsTest {
             }
         }
 
+        @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes
         public static void main(String[] arguments) {
             points = Integer.parseInt(arguments[1]);
             Thread other = new Thread(() -> {
