@@ -61,6 +61,7 @@ public final class Agent {
     }
 
     /** Instruments the JDK if possible, and returns whether it is instrumented. A failure is final, because it can leave the JDK partly rewritten. */
+    @SuppressWarnings("StaticAssignmentOfThrowable") // install() throws copies
     public static synchronized boolean tryInstall() {
         if (installed == null && failure == null) {
             try {
