@@ -149,6 +149,22 @@ class DeploymentTest {
     }
 
     @Test
+    void gap_of_a_rolling_upgrade_begins_when_the_slow_server_is_ready() throws IOException {
+        JavaProgram first = store("a", "1");
+        JavaProgram second = store("b", "2");
+        Simulation test = sim -> {
+            Cluster cluster = sim.cluster("store", 2, first).readyOnLog("ready");
+            sim.run(Faults.of().during(Duration.ofSeconds(10)).rollingUpgrade(cluster.machines(), second));
+        };
+        var lines = play(test, 1).plan().faults();
+        Fault.Deploy deploy = (Fault.Deploy) lines.get(0).fault();
+        long readyNanos =
+                lines.get(0).at() + deploy.downNanos() + Duration.ofSeconds(3).toNanos();
+        assertThat(deploy.gapNanos()).isGreaterThan(Duration.ofMillis(50).toNanos());
+        assertThat(lines.get(1).at()).isGreaterThanOrEqualTo(readyNanos + deploy.gapNanos());
+    }
+
+    @Test
     void correct_cluster_is_upgraded_under_crashes_and_its_plan_replays_exactly() throws IOException {
         JavaProgram first = store("a", "1");
         JavaProgram second = store("b", "2");

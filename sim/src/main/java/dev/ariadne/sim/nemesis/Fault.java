@@ -355,7 +355,7 @@ public sealed interface Fault {
      *
      * @param rollout the number of the rolling upgrade in the run, counted from 1
      * @param program the name of the program, which only reports use
-     * @param gapNanos the minimum time between the down time and the next restart
+     * @param gapNanos the minimum time from the moment when all servers are ready again until the next restart
      */
     record Deploy(int rollout, int node, String program, boolean isBack, long downNanos, long gapNanos)
             implements Fault {

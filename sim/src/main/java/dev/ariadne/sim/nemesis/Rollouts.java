@@ -42,6 +42,7 @@ final class Rollouts {
     private long firstNanos;
     private long requestsUntilFirst;
     private long nextNanos;
+    private long gapNanos;
     private boolean isFinished;
 
     /** The state of one rollout. */
@@ -135,6 +136,13 @@ final class Rollouts {
         if (notReady > 0 || world.now() < nextNanos) {
             return;
         }
+        if (gapNanos > 0) {
+            // The gap begins only now. Otherwise a slow start would use it up, and the two versions would never serve
+            // together.
+            nextNanos = world.now() + gapNanos;
+            gapNanos = 0;
+            return;
+        }
         Progress current =
                 all.stream().filter(each -> !each.isComplete()).findFirst().orElse(null);
         if (!planned.isEmpty()) {
@@ -179,7 +187,8 @@ final class Rollouts {
         } else {
             progress.upgraded.put(deploy.node(), Deployment.current(server));
         }
-        nextNanos = world.now() + deploy.downNanos() + deploy.gapNanos();
+        nextNanos = world.now() + deploy.downNanos();
+        gapNanos = deploy.gapNanos();
         onBegin.accept(line);
         nemesis.record(kind(deploy.isBack()), deploy);
         onRestart.accept(deploy.node());
