@@ -327,9 +327,12 @@ class ApiServerTest implements EmptyBackend {
         }
         orphans.forEach(each -> each.outcome().complete(new Outcome.Done(new Result.Written(1))));
         prompt = true;
-        Client client = new Client();
-        client.send(put);
-        assertThat(client.answer()).startsWith("HTTP/1.1 204 ");
+        KvNodeFixture.eventually("the last connection is released", () -> {
+            try (Client client = new Client()) {
+                client.send(put);
+                return client.answer().startsWith("HTTP/1.1 204 ");
+            }
+        });
     }
 
     @Test
