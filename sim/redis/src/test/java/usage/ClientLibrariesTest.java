@@ -24,6 +24,7 @@ import redis.clients.jedis.Transaction;
 @NeedsServer
 class ClientLibrariesTest {
     @SimTest(seeds = 2)
+    @SuppressWarnings("deprecation") // many applications still use JedisPool
     void jedis_uses_a_pool_transactions_pipelines_and_large_values(Sim sim) {
         Redis redis = Redis.on(sim, "redis");
         sim.clients(3, client -> {
