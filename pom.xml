@@ -68,7 +68,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version> <!-- The simulator must work in projects that use JUnit 5. -->
     <microraft.version>0.7</microraft.version> <!-- The documented seeds and bugs depend on this version. -->
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <pcollections.version>5.0.0</pcollections.version>
