@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /** A fault counts as having an effect if a program can notice it, and not otherwise. */
+@SuppressWarnings("AddressSelection") // a machine has one address
 class FaultEffectsTest {
     private static final long SECOND = 1_000_000_000;
     private static final int PORT = 7000;
