@@ -66,7 +66,7 @@ final class Execution {
             if (Thread.interrupted()) { // the exceptions below report the interrupt
                 relay.recall();
                 running.execution.isLost = !toDriver.take(GRACE_NANOS);
-                if (!running.execution.isLost && !running.isComputing()) {
+                if (!running.execution.isLost && !running.computation.isComputing()) {
                     throw new IllegalStateException("interrupted");
                 }
                 throw new SpinningError(running);

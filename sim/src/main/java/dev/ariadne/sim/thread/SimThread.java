@@ -33,43 +33,19 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     /** How often a killed thread may catch {@link Gone} before it is abandoned. */
     private static final int CAUGHT_MAX = 1_000;
 
-    /** The simulated duration of a batch of loop iterations. It lets time pass during a busy wait. */
-    private static final long TURNS_NANOS = 1_000_000;
-
-    /** A thread that reads the clock for more than this many slices (about 10 ms) without blocking is assumed to be waiting for time to pass. */
-    private static final int CLOCK_SPINS_MAX = 250;
-
-    /** The duration of each slice after a thread has exceeded {@link #CLOCK_SPINS_MAX}. It bounds the real time that a busy wait costs. */
-    private static final long CLOCK_SPIN_NANOS = 1_000_000;
-
-    /** A thread that reads its interrupt status more than this many times without yielding is considered to be spinning. */
-    private static final int MAX_INTERRUPT_POLLS = 1 << 22;
-
-    /** A thread that only waits for shorter times than this is still busy. */
-    private static final long SHORT_WAIT_NANOS = 10_000;
-
     private final Thread thread;
     private final int number;
     private final String label;
     private final Draws draws;
 
     final Execution execution;
+    final Computation computation;
 
     private State state = State.READY;
     private boolean begun;
     private boolean isPermitted;
     private boolean isInterrupted;
     private boolean wakesOnInterrupt;
-
-    /** How often this thread has read its own interrupt status since it last yielded. */
-    private int interruptPolls;
-
-    /** The number of slices that the thread has spent reading the clock since it last blocked. */
-    private int clockSpins;
-
-    private final ClockPolling polling = new ClockPolling();
-
-    final BusyTime busy = new BusyTime();
 
     /** The trace event that made this thread ready. */
     int cause;
@@ -82,7 +58,6 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     private final WaitStatistics blocked = new WaitStatistics();
     private final WaitStatistics waited = new WaitStatistics();
-    private long cpuNanos;
     private @Nullable Throwable lastUncaught;
 
     private boolean timedOut;
@@ -111,8 +86,6 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     private boolean dependsOnThreads;
 
-    private boolean isComputing;
-
     private final List<SimThread> joiners = new ArrayList<>();
 
     SimThread(Threads threads, Thread thread, int number) {
@@ -124,6 +97,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         observer = threads.activities().observe(this);
         draws = threads.host.draws("thread.draws." + number);
         execution = new Execution(this);
+        computation = new Computation(this, threads);
         inside = isCarried(); // until it begins
     }
 
@@ -148,11 +122,6 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     int number() {
         return number;
-    }
-
-    /** Returns whether this thread is waiting only because its own computation takes time. */
-    boolean isComputing() {
-        return isComputing;
     }
 
     boolean isDaemon() {
@@ -238,7 +207,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     /** Yields, and returns when this thread has the turn again. */
     private void pause() {
-        interruptPolls = 0;
+        computation.beforePause();
         jdkMonitors.tell();
         boolean wasInside = inside;
         inside = true;
@@ -294,13 +263,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     void waitFor(long nanos, boolean isInterruptible) {
         checkAlive();
         threads.detail("waits", label);
-        if (!isComputing) {
-            clockSpins = 0;
-            polling.reset();
-            if (waitsFor == null && !isHeld && nanos >= SHORT_WAIT_NANOS) {
-                busy.reset();
-            }
-        }
+        computation.beforeWait(nanos, waitsFor != null || isHeld);
         state = State.WAITING;
         wakesOnInterrupt = isInterruptible;
         timedOut = false;
@@ -425,43 +388,19 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     @Override
     public void turns() {
-        computeFor(TURNS_NANOS);
+        computation.afterBatchOfIterations();
     }
 
     @Override
     public void iterated(int count, long total) {
-        charge(busy.afterIterations(count, total));
-    }
-
-    /** Lets the time pass that {@link BusyTime} has charged. */
-    void charge(long nanos) {
-        if (nanos > 0 && hasExtraPoints) {
-            computeFor(nanos);
-        }
+        computation.afterIterations(count, total);
     }
 
     /** Counts a poll for the simulated thread that is running the program's code, if there is one. */
     private static void callerPolled() {
         if (current() instanceof SimThread caller) {
-            caller.busy.polled();
+            caller.computation.polled();
         }
-    }
-
-    /** Ends a slice in which the thread has read the clock very often. */
-    void spinsOnClock() {
-        if (clockSpins < CLOCK_SPINS_MAX) {
-            clockSpins++;
-            yieldNow();
-        } else {
-            computeFor(CLOCK_SPIN_NANOS);
-        }
-    }
-
-    private void computeFor(long nanos) {
-        isComputing = true;
-        useProcessor(nanos);
-        waitFor(nanos, false);
-        isComputing = false;
     }
 
     @Override
@@ -551,10 +490,8 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     @Override
     public boolean isInterrupted() {
         callerPolled();
-        // Loop iterations in the JDK are not counted, and some JDK loops spin on this method until another thread makes
-        // progress.
-        if (current() == this && ++interruptPolls > MAX_INTERRUPT_POLLS) {
-            turns();
+        if (current() == this) {
+            computation.beforeInterruptPoll();
         }
         return isInterrupted;
     }
@@ -781,11 +718,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     public long nanoTime() {
         checkAlive();
         threads.detail("clock", label);
-        busy.readClock();
-        long pause = threads.scheduling() == Scheduling.LEGACY ? 0 : polling.pauseNanos(cpuNanos);
-        if (pause > 0) {
-            computeFor(pause);
-        }
+        computation.beforeClockReading();
         return threads.nanoTime(this);
     }
 
@@ -878,13 +811,7 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
 
     @Override
     public long cpuNanos() {
-        return cpuNanos;
-    }
-
-    /** Accounts for simulated processor time. */
-    void useProcessor(long nanos) {
-        cpuNanos += nanos;
-        threads.cpuNanos += nanos;
+        return computation.cpuNanos();
     }
 
     /** Runs simulator code on the current thread, with the hooks disabled. */

@@ -96,9 +96,9 @@ final class SitePasses {
             thread.holdFor(1); // the fault begins in a separate event
         }
         if (site.readsSharedState()) {
-            thread.busy.polled();
+            thread.computation.polled();
         }
-        thread.charge(thread.busy.afterPoint());
+        thread.computation.afterPoint();
     }
 
     /** Passes the first step of a new thread, at which the thread may be late. */

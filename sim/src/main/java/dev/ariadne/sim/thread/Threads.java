@@ -231,7 +231,7 @@ public final class Threads {
         readings = 0;
         verify(running == null, "%s runs, %s cannot", running, next);
         running = next;
-        next.useProcessor(SLICE_NANOS);
+        next.computation.useProcessor(SLICE_NANOS);
         if (next.takesTurn()) {
             relay.turn(next);
         } else {
@@ -281,9 +281,9 @@ public final class Threads {
         if (thread.observer != null && readings < READINGS_OBSERVED) {
             SimThread.simulate(thread.observer::readsClock);
         }
-        thread.useProcessor(READING_NANOS);
+        thread.computation.useProcessor(READING_NANOS);
         if (++readings > READINGS_MAX) {
-            thread.spinsOnClock();
+            thread.computation.spinsOnClock();
         }
         lastReading = Math.max(lastReading + 1, host.now() + readings * READING_NANOS);
         return lastReading;

@@ -1,0 +1,130 @@
+package dev.ariadne.sim.thread;
+
+import dev.ariadne.sim.schedule.Scheduling;
+
+/** Accounts for the processor time of one thread, and pauses the thread while its work takes simulated time. */
+final class Computation {
+    /** The simulated duration of a batch of loop iterations. It lets time pass during a busy wait. */
+    private static final long TURNS_NANOS = 1_000_000;
+
+    /** A thread that reads the clock for more than this many slices (about 10 ms) without blocking is assumed to be waiting for time to pass. */
+    private static final int CLOCK_SPINS_MAX = 250;
+
+    /** The duration of each slice after a thread has exceeded {@link #CLOCK_SPINS_MAX}. It bounds the real time that a busy wait costs. */
+    private static final long CLOCK_SPIN_NANOS = 1_000_000;
+
+    /** A thread that reads its interrupt status more than this many times without yielding is considered to be spinning. */
+    private static final int MAX_INTERRUPT_POLLS = 1 << 22;
+
+    /** A thread that only waits for shorter times than this is still busy. */
+    private static final long SHORT_WAIT_NANOS = 10_000;
+
+    private final SimThread thread;
+    private final Threads threads;
+    private final ClockPolling polling = new ClockPolling();
+    private final BusyTime busy = new BusyTime();
+
+    /** How often the thread has read its own interrupt status since it last yielded. */
+    private int interruptPolls;
+
+    /** The number of slices that the thread has spent reading the clock since it last blocked. */
+    private int clockSpins;
+
+    private long cpuNanos;
+    private boolean isComputing;
+
+    Computation(SimThread thread, Threads threads) {
+        this.thread = thread;
+        this.threads = threads;
+    }
+
+    /** Returns whether the thread is waiting only because its own computation takes time. */
+    boolean isComputing() {
+        return isComputing;
+    }
+
+    long cpuNanos() {
+        return cpuNanos;
+    }
+
+    void useProcessor(long nanos) {
+        cpuNanos += nanos;
+        threads.cpuNanos += nanos;
+    }
+
+    /** Must be called whenever the thread gives up its turn. */
+    void beforePause() {
+        interruptPolls = 0;
+    }
+
+    /**
+     * Must be called whenever the thread begins to wait.
+     *
+     * @param staysBusy whether the thread waits for a lock or for the end of a hold, which does not end a busy period
+     */
+    void beforeWait(long nanos, boolean staysBusy) {
+        if (!isComputing) {
+            clockSpins = 0;
+            polling.reset();
+            if (!staysBusy && nanos >= SHORT_WAIT_NANOS) {
+                busy.reset();
+            }
+        }
+    }
+
+    /** See {@link BusyTime#polled}. */
+    void polled() {
+        busy.polled();
+    }
+
+    void afterPoint() {
+        charge(busy.afterPoint());
+    }
+
+    /** See {@link BusyTime#afterIterations}. */
+    void afterIterations(int count, long total) {
+        charge(busy.afterIterations(count, total));
+    }
+
+    void afterBatchOfIterations() {
+        computeFor(TURNS_NANOS);
+    }
+
+    /** Loop iterations in the JDK are not counted, and some JDK loops spin on the interrupt status until another thread makes progress. */
+    void beforeInterruptPoll() {
+        if (++interruptPolls > MAX_INTERRUPT_POLLS) {
+            afterBatchOfIterations();
+        }
+    }
+
+    void beforeClockReading() {
+        busy.readClock();
+        long pause = threads.scheduling() == Scheduling.LEGACY ? 0 : polling.pauseNanos(cpuNanos);
+        if (pause > 0) {
+            computeFor(pause);
+        }
+    }
+
+    /** Ends a slice in which the thread has read the clock very often. */
+    void spinsOnClock() {
+        if (clockSpins < CLOCK_SPINS_MAX) {
+            clockSpins++;
+            thread.yieldNow();
+        } else {
+            computeFor(CLOCK_SPIN_NANOS);
+        }
+    }
+
+    private void charge(long nanos) {
+        if (nanos > 0 && thread.hasExtraPoints) {
+            computeFor(nanos);
+        }
+    }
+
+    private void computeFor(long nanos) {
+        isComputing = true;
+        useProcessor(nanos);
+        thread.waitFor(nanos, false);
+        isComputing = false;
+    }
+}
