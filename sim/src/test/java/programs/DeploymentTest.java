@@ -3,6 +3,7 @@ package programs;
 import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
@@ -162,6 +163,96 @@ class DeploymentTest {
                 lines.get(0).at() + deploy.downNanos() + Duration.ofSeconds(3).toNanos();
         assertThat(deploy.gapNanos()).isGreaterThan(Duration.ofMillis(50).toNanos());
         assertThat(lines.get(1).at()).isGreaterThanOrEqualTo(readyNanos + deploy.gapNanos());
+    }
+
+    @Test
+    void versions_overlap_even_if_the_faults_end_before_the_upgrade_begins() throws IOException {
+        JavaProgram first = store("a", "1");
+        JavaProgram second = store("b", "2");
+        Simulation test = sim -> {
+            Cluster cluster = sim.cluster("store", 2, first).readyOnLog("ready");
+            sim.run(Faults.of().during(Duration.ofMillis(1)).rollingUpgrade(cluster.machines(), second));
+        };
+        List<Duration> overlaps = LongStream.rangeClosed(1, 6)
+                .mapToObj(seed -> play(test, seed).plan().faults())
+                .map(lines -> Duration.ofNanos(lines.get(1).at()
+                                - lines.get(0).at()
+                                - ((Fault.Deploy) lines.get(0).fault()).downNanos())
+                        .minusSeconds(3))
+                .toList();
+        assertThat(overlaps)
+                .anyMatch(overlap -> overlap.toMillis() > 500)
+                .anyMatch(overlap -> overlap.toMillis() < 500);
+    }
+
+    @Test
+    void replay_fails_on_a_line_that_the_test_does_not_request() throws IOException {
+        JavaProgram first = store("a", "1");
+        JavaProgram second = store("b", "2");
+        Simulation crashes = sim -> {
+            sim.server("store", first).readyOnLog("ready");
+            sim.run(CRASHES);
+        };
+        Simulation deploys = sim -> {
+            Machine server = sim.server("store", first).readyOnLog("ready");
+            sim.run(CRASHES.duringStartup().rollingUpgrade(List.of(server), second));
+        };
+        assertUnusable(crashes, crashAtStep(1), "requests no faults during startup. Call Faults.duringStartup()");
+        assertUnusable(crashes, deploy(1, 1, false), "has no rollout 1. Add it with Faults.rollingUpgrade");
+        assertUnusable(sim -> sim.faults(List.of()), deploy(1, 1, false), "has no rollout 1");
+        assertUnusable(deploys, crashAtStep(7), "has no node 7. Name one of the nodes [1]");
+        assertUnusable(deploys, deploy(2, 1, false), "has no rollout 2");
+        assertUnusable(deploys, deploy(1, 7, false), "does not upgrade node 7. Name one of the nodes [1]");
+        assertUnusable(deploys, deploy(1, 1, true), "requests no rollback. Call Faults.rollingUpgradeAndRollback");
+    }
+
+    @Test
+    void failed_replay_keeps_its_failure_and_warns_about_the_unusable_line() {
+        Sim replay = replay(sim -> assertThat(1).isEqualTo(2), deploy(1, 1, false));
+        assertThat(replay.violation().detail()).contains("expected: 2");
+        assertThat(replay.warnings()).singleElement().asString().contains("has no rollout 1");
+    }
+
+    @Test
+    void upgrade_in_a_later_run_replays_after_explicit_faults() throws IOException {
+        JavaProgram first = store("a", "1");
+        JavaProgram second = store("b", "2");
+        Simulation test = sim -> {
+            Cluster cluster = sim.cluster("store", 2, first).readyOnLog("ready");
+            sim.run(CRASHES);
+            sim.faults(List.of());
+            sim.run(Faults.of().during(Duration.ofSeconds(1)).rollingUpgrade(cluster.machines(), second));
+        };
+        Sim run = play(test, 1);
+        Sim replay = Sim.play(test, run.plan(), BUDGET, new Trace());
+        assertThat(replay.violation()).isNull();
+        assertThat(replay.faultCounts()).containsEntry("upgrade", 2L);
+        assertThat(replay.world().trace().hash()).isEqualTo(run.world().trace().hash());
+    }
+
+    @Test
+    void deployment_line_cannot_be_scheduled_directly() {
+        Sim run = play(sim -> sim.faults(List.of(new Plan.TimedFault(0, deploy(1, 1, false)))), 1);
+        assertThat(run.violation().detail()).contains("deploy rollout=1", "cannot be scheduled directly");
+    }
+
+    private static Fault deploy(int rollout, int node, boolean isBack) {
+        return new Fault.Deploy(rollout, node, "b.jar", isBack, 0, 0);
+    }
+
+    private static Fault crashAtStep(int node) {
+        return new Fault.AtStep(node, "request", 1, new Fault.Crash(node, Crash.PROCESS_KILL, 9));
+    }
+
+    private static Sim replay(Simulation test, Fault line) {
+        Plan plan = play(test, 1).plan().withFaults(List.of(new Plan.TimedFault(0, line)));
+        return Sim.play(test, plan, BUDGET, new Trace());
+    }
+
+    private static void assertUnusable(Simulation test, Fault line, String causeAndRemedy) {
+        Sim replay = replay(test, line);
+        assertThat(replay.violation().check()).isEqualTo("Unusable plan");
+        assertThat(replay.violation().detail()).contains(causeAndRemedy).endsWith(", or remove the line.");
     }
 
     @Test

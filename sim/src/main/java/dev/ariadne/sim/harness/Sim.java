@@ -152,16 +152,22 @@ public final class Sim {
     }
 
     private static Sim play(Simulation simulation, Sim sim) {
+        boolean hasReturned = false;
         try {
             simulation.run(sim);
             if (sim.machines != null) {
                 sim.machines.testIsOver();
             }
+            hasReturned = true;
+            sim.findUnusableLine(Long.MAX_VALUE).ifPresent(why -> sim.violated("Unusable plan", why));
         } catch (Stopped e) {
             checkState(sim.violation() != null || !sim.checks.passedOver().isEmpty(), "stopped for no reason");
         } catch (Throwable e) {
             String text = Innermost.behind(String.valueOf(e.getMessage()), e);
             sim.checks.violated(e.getClass().getSimpleName(), text, e);
+        }
+        if (!hasReturned) { // the test may have failed because it skipped a line
+            sim.findUnusableLine(sim.world.now()).ifPresent(sim::warn);
         }
         Signals signals = sim.world.trace().signals();
         if (signals != null) {
@@ -176,6 +182,13 @@ public final class Sim {
             sim.world.trace().tell(violation.at(), "violation", 0, 0, violation.check() + ": " + violation.detail());
         }
         return sim;
+    }
+
+    /** Checks the lines of a replayed plan up to a time. A later {@link #run(Faults)} may still use a line, so call this when the test has ended. */
+    private Optional<String> findUnusableLine(long time) {
+        return branch.isReplay()
+                ? nemesis.findUnusableLine(PlanShrinker.upTo(given, time).faults())
+                : Optional.empty();
     }
 
     // Servers and clients.
@@ -458,7 +471,7 @@ public final class Sim {
         if (!begun) {
             begun = true;
             schedule(given.faults().stream()
-                    .filter(fault -> fault.at() >= world.now())
+                    .filter(fault -> fault.at() >= world.now() && !FaultWindow.isDeploymentLine(fault))
                     .toList());
         }
         schedule(faults.stream()
@@ -484,9 +497,7 @@ public final class Sim {
         FaultWindow window =
                 new FaultWindow(world, supervisor, nemesis, faults, added, clients, fault -> addToPlan(List.of(fault)));
         window.addRollouts();
-        if (!begun) {
-            window.replay(given.faults());
-        }
+        window.replay(unscheduledLines());
         Draws aims = Draws.of(branch.faultSeed(), "faults.aims", world.now());
         window.aimWith(fault -> branch.aims().aim(fault, aims));
         window.generateFrom(branch.generatesFrom(), clientsAreActive);
@@ -496,11 +507,16 @@ public final class Sim {
     FaultWindow openStartupWindow(Faults faults, List<Machine> clients) {
         FaultWindow window =
                 new FaultWindow(world, supervisor, nemesis, faults, added, clients, fault -> addToPlan(List.of(fault)));
-        if (!begun) {
-            window.replay(given.faults());
-        }
+        window.replay(unscheduledLines());
         window.generateAtStepsFrom(branch.generatesFrom());
         return window;
+    }
+
+    /** Returns the lines of the given plan that {@link #faults(List)} has left for a window. */
+    private List<TimedFault> unscheduledLines() {
+        return given.faults().stream()
+                .filter(line -> !begun || FaultWindow.isDeploymentLine(line))
+                .toList();
     }
 
     void closeStartupWindow(FaultWindow window) {

@@ -100,6 +100,7 @@ public final class FaultWindow {
             nemesis.counts().request(StartupFaults.KIND);
             startup = new StartupFaults(world, generator, world.draws("faults.startup", world.now()));
             for (Machine machine : machines) {
+                nemesis.deployments().watchStartup(machine);
                 Services.onStartupStep(
                         machine, (incarnation, step, nanos) -> stepped(machine.id(), incarnation, step, nanos));
             }
@@ -109,6 +110,11 @@ public final class FaultWindow {
     /** Returns whether the test has called {@link Faults#duringStartup}. */
     public static boolean coversStartup(Faults faults) {
         return faults.coversStartup();
+    }
+
+    /** Returns whether a plan line waits for a rollout or for a step of a starting server. Only a window can inject such a line. */
+    public static boolean isDeploymentLine(TimedFault line) {
+        return line.fault() instanceof Fault.Deploy || line.fault() instanceof Fault.AtStep;
     }
 
     private void stepped(int node, int incarnation, String step, long nanos) {
@@ -218,8 +224,7 @@ public final class FaultWindow {
     /** Injects the faults of a plan that have not begun yet, instead of generating any. */
     public void replay(List<TimedFault> planned) {
         for (TimedFault timed : planned) {
-            if (timed.fault() instanceof Fault.Deploy deploy
-                    && !faults.rollouts().isEmpty()) {
+            if (timed.fault() instanceof Fault.Deploy deploy) {
                 if (rollouts != null) {
                     rollouts.replay(timed, deploy);
                 }

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.nemesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.network.LinkQuality;
@@ -12,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -33,6 +36,7 @@ public final class Nemesis {
     private final CustomNemesis custom;
     private final DiskCallLog diskCalls;
     private final FaultCounts counts = new FaultCounts();
+    private final RequestedDeployments deployments = new RequestedDeployments();
 
     /** The requested kind of each fault that {@link #generate} has returned. */
     private final Map<TimedFault, String> kinds = new LinkedHashMap<>();
@@ -40,7 +44,6 @@ public final class Nemesis {
     private final List<FaultCase> cases = new ArrayList<>();
     private @Nullable FaultAtlas atlas;
     private @Nullable Schedule schedule;
-    private int rollouts;
 
     /** @param usual the quality of all links while no network fault is active */
     public Nemesis(World world, Supervisor supervisor, SimNetwork network, LinkQuality usual) {
@@ -114,7 +117,21 @@ public final class Nemesis {
      * simulated time.
      */
     public void schedule(List<TimedFault> faults) {
-        faults.forEach(timed -> schedule(kinds.remove(timed), timed));
+        for (TimedFault timed : faults) {
+            checkArgument(
+                    !FaultWindow.isDeploymentLine(timed),
+                    "The line '%s' cannot be scheduled directly. Request it with sim.run(Faults...), or remove it.",
+                    FaultText.write(timed.fault()));
+            schedule(kinds.remove(timed), timed);
+        }
+    }
+
+    /** Returns a message for the first plan line that needs a rollout or startup faults which the test has not requested so far. */
+    @Internal
+    public Optional<String> findUnusableLine(List<TimedFault> lines) {
+        return lines.stream()
+                .flatMap(line -> deployments.whyUnusable(line.fault()).stream())
+                .findFirst();
     }
 
     /** @param kind the name under which {@link #countsByKind} counts the fault, or null */
@@ -153,8 +170,7 @@ public final class Nemesis {
                 && !ofDisks.begin(it)
                 && !ofProcesses.begin(it)
                 && !custom.begin(it)) {
-            throw new IllegalArgumentException("The plan has the line '" + FaultText.write(line)
-                    + "', but the test requests no such rolling upgrade.");
+            throw new IllegalArgumentException("The nemesis cannot inject '" + FaultText.write(line) + "'.");
         }
     }
 
@@ -166,10 +182,6 @@ public final class Nemesis {
         cases.add(it);
         counts.add(kind, it);
         world.trace().record(world.now(), "nemesis", 0, 0, 0, FaultText.write(fault));
-    }
-
-    int nextRolloutNumber() {
-        return ++rollouts;
     }
 
     private void arm(FaultCase it, Fault.AtSite aimed) {
@@ -247,6 +259,10 @@ public final class Nemesis {
 
     FaultCounts counts() {
         return counts;
+    }
+
+    RequestedDeployments deployments() {
+        return deployments;
     }
 
     CustomNemesis custom() {

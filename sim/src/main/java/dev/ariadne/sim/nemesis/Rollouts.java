@@ -27,6 +27,9 @@ final class Rollouts {
     private static final long POLL_NANOS = 10_000_000;
     private static final long DOWN_MAX_NANOS = 1_000_000_000;
 
+    /** A gap can reach this length even if the fault window is short, because the versions must have time to exchange data. */
+    private static final long LONG_GAP_NANOS = 2_000_000_000;
+
     /** The first restart follows one of the first 2^n requests at the latest, where n is a random number below this constant. */
     private static final int REQUEST_OCTAVES = 14;
 
@@ -80,7 +83,7 @@ final class Rollouts {
         firstNanos = world.now() + draws.nextLong(windowNanos / 2);
         requestsUntilFirst = 1 + draws.nextLong(1L << draws.nextInt(REQUEST_OCTAVES));
         for (Faults.Rollout rollout : faults.rollouts()) {
-            Progress progress = new Progress(nemesis.nextRolloutNumber(), rollout);
+            Progress progress = new Progress(nemesis.deployments().add(rollout), rollout);
             for (Machine server : rollout.servers()) {
                 checkArgument(Services.isServer(server), "A rolling upgrade names %s, which is not a server.", server);
                 servers.put(server.id(), server);
@@ -99,9 +102,10 @@ final class Rollouts {
         return isBack ? "rollback" : "upgrade";
     }
 
-    /** Queues a line of a plan, unless it belongs to another window. */
+    /** Queues a line of a plan, unless it belongs to another window or the test cannot apply it. */
     void replay(TimedFault line, Fault.Deploy deploy) {
-        if (all.stream().anyMatch(progress -> progress.number == deploy.rollout())) {
+        if (all.stream().anyMatch(progress -> progress.number == deploy.rollout())
+                && nemesis.deployments().whyUnusable(deploy).isEmpty()) {
             planned.add(line);
         }
     }
@@ -152,11 +156,11 @@ final class Rollouts {
         } else if (!generates || current == null) {
             isFinished = isOverdue;
         } else if (isOverdue || world.now() >= firstNanos) {
-            begin(new TimedFault(world.now(), generate(current, isOverdue)), current);
+            begin(new TimedFault(world.now(), generate(current)), current);
         }
     }
 
-    private Fault generate(Progress progress, boolean isOverdue) {
+    private Fault generate(Progress progress) {
         boolean isBack = progress.rollout.rollsBack()
                 && !progress.upgraded.isEmpty()
                 && (progress.isRollingBack || draws.nextInt(progress.waiting.size() + 1) == 0);
@@ -164,11 +168,10 @@ final class Rollouts {
                 List.copyOf((isBack ? progress.upgraded : progress.waiting).entrySet());
         Map.Entry<Integer, Deployment> next = candidates.get(draws.nextInt(candidates.size()));
         long down = draws.nextLong(DOWN_MAX_NANOS >>> draws.nextInt(8));
-        long gapMax =
-                (windowNanos / (2L * servers.size() * all.size())) >>> (draws.nextBoolean() ? 0 : draws.nextInt(6));
+        long gapMax = Math.max(LONG_GAP_NANOS, windowNanos / (2L * servers.size() * all.size()));
+        long gap = draws.nextLong(gapMax >>> (draws.nextBoolean() ? 0 : draws.nextInt(6)));
         String name = next.getValue().name().replaceAll("[^\\w.-]", "_");
-        return new Fault.Deploy(
-                progress.number, next.getKey(), name, isBack, down, isOverdue ? 0 : draws.nextLong(gapMax + 1));
+        return new Fault.Deploy(progress.number, next.getKey(), name, isBack, down, gap);
     }
 
     /** Skips a line that does not continue the current rollout, so that a shrunk plan never mixes versions that the test keeps apart. */
