@@ -100,7 +100,10 @@ public sealed interface KvOperation extends Operation {
      */
     record Stale(Read read) implements Read {
         public Stale {
-            checkArgument(read instanceof Get || read instanceof Range, "%s is stale already", read);
+            checkArgument(
+                    read instanceof Get || read instanceof Range,
+                    "a stale read must wrap a Get or a Range, not %s",
+                    read);
         }
 
         @Override

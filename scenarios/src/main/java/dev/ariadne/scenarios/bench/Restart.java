@@ -102,7 +102,7 @@ record Restart(long up, long read, long led, long served) {
         int status =
                 HttpClient.newHttpClient().send(put, BodyHandlers.discarding()).statusCode();
         if (status / 100 != 2) {
-            throw new IOException("the first put after a restart failed with status" + status);
+            throw new IOException("the first put after a restart failed with HTTP status " + status);
         }
     }
 

@@ -86,13 +86,13 @@ public sealed interface Latency {
     double BELOW_ONE = 1 - 0x1.0p-53;
 
     private static void checkNanos(long nanos) {
-        checkArgument(nanos >= 0, "a delay must not be negative, is %s", nanos);
+        checkArgument(nanos >= 0, "a delay must not be negative, but it is %s ns", nanos);
     }
 
     private static void checkRange(long min, long max) {
         checkArgument(
                 min >= 0 && min <= max && max <= 1L << 56,
-                "delays must be from 0 up, in order and within two years, are %s to %s",
+                "invalid delay range of %s to %s ns: the minimum must be between 0 and the maximum, and the maximum must be at most 2^56 ns (about two years)",
                 min,
                 max);
     }

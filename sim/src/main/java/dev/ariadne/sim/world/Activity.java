@@ -62,7 +62,7 @@ public record Activity(
         /** A power loss discarded data of a file, and left that file empty. */
         LEFT_EMPTY(Category.FILE, "left empty"),
         /** A power loss undid a change of a directory entry. The text says whether the file is "missing", "reverted" or "reappeared". */
-        LOST_NAME(Category.FILE, "lost the change of the entry"),
+        LOST_NAME(Category.FILE, "lost an unsynced directory update, so"),
         /** The process ended while one of its own buffers still held unwritten data for a file. The origin is where the buffer was created. */
         LOST_BUFFER(Category.FILE, "lost buffered data of"),
         CONNECT(Category.NETWORK, "connect to"),
@@ -138,7 +138,14 @@ public record Activity(
         String start = target.isEmpty() ? kind.phrase : kind.phrase + " " + target;
         if (kind == Kind.RENAME) {
             return start + " to " + text;
-        } else if (bytes > 0 && kind != Kind.LOST_NAME) {
+        } else if (kind == Kind.LOST_NAME) {
+            return start
+                    + switch (text) {
+                        case "missing" -> " is missing";
+                        case "reverted" -> " has older contents";
+                        default -> " exists again";
+                    };
+        } else if (bytes > 0) {
             return start + ", " + bytes + (bytes == 1 ? " byte" : " bytes")
                     + (text.isEmpty() ? "" : ": \"" + text + "\"");
         }
