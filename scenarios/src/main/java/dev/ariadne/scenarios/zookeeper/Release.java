@@ -47,11 +47,6 @@ public final class Release {
         }
     }
 
-    /** Returns whether the version has been downloaded. */
-    static boolean isHere(String version) {
-        return guest(version).isHere();
-    }
-
     /** Performs one discarded run before the first real one, so that the JDK completes its one-time initialization. */
     synchronized void warmUp(Runnable run) {
         if (!isWarm) {

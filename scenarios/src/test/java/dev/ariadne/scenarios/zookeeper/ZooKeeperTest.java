@@ -2,8 +2,8 @@ package dev.ariadne.scenarios.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ZooKeeperTest {
@@ -37,8 +38,9 @@ class ZooKeeperTest {
         }
     }
 
+    /** The script {@code .ci/findings} replays these plans. */
     @Test
-    void saved_plans_of_found_bugs_are_valid() throws Exception {
+    void saved_plans_of_found_bugs_can_be_parsed() throws Exception {
         try (Stream<Path> files = Files.list(Path.of("..", "docs", "found"))) {
             for (Path file : files.toList()) {
                 Plan plan = PlanText.read(Files.readString(file));
@@ -77,11 +79,10 @@ class ZooKeeperTest {
         assertThatIllegalArgumentException().isThrownBy(() -> PlannedCall.parse("client=0 set a"));
     }
 
+    /** Maven downloads ZooKeeper on the first run. */
     @Test
-    void an_ensemble_survives_a_crash_of_its_leader() {
-        assumeTrue(
-                Release.isHere(USUAL.version()),
-                "ZooKeeper " + USUAL.version() + " is not here; './ariadne fuzz zookeeper' fetches it");
+    @Tag("live")
+    void an_ensemble_survives_the_isolation_of_its_leader() {
         Plan plan = new Plan(
                 ZooKeeper.NAME,
                 1,
@@ -93,6 +94,7 @@ class ZooKeeperTest {
                         new TimedOperation(7_000_000_000L, "client=2 read a")));
         ZooKeeperRun run = ZooKeeperRun.once(plan, new Trace());
         assertThat(run.violation()).isNull();
+        assertThat(run.counts().get(Count.MESSAGES_CUT_OFF)).isPositive();
         assertThat(run.history().operations()).hasSizeGreaterThan(3);
     }
 }
