@@ -65,6 +65,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | mvn | .ci/run
                     CONTRIBUTING.md | bash .ci/run | .ci/run
                     CONTRIBUTING.md | .ci/conformance | by hand
+                    CONTRIBUTING.md | .ci/findings | .ci/findings
                     CONTRIBUTING.md | .ci | .ci/run
                     architecture.md |  raft | drawing
                     assertions.md | Assert. | AntithesisSamples
@@ -98,6 +99,7 @@ class DocumentedBlocksTest {
                     farm.md | #!/bin/bash | by hand
                     farm.md | sbatch | not run
                     faults.md | ariadne-plan | ShownExamplesTest
+                    found.md | .ci/findings | .ci/findings
                     found.md | mvn test | MicroRaftStepsTest
                     http.md | Map<NodeId | RaftexampleTest
                     install.md | git clone | .ci/template
