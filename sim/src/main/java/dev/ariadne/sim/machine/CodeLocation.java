@@ -8,10 +8,10 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.security.CodeSource;
 import java.security.PermissionCollection;
 import java.security.Permissions;
-import java.security.cert.Certificate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -22,14 +22,34 @@ final class CodeLocation {
     private static final String JAR = "jar:";
     private static final String JAR_END = "!/";
 
+    private static final List<Attributes.Name> PACKAGE_ATTRIBUTES = List.of(
+            Attributes.Name.SPECIFICATION_TITLE,
+            Attributes.Name.SPECIFICATION_VERSION,
+            Attributes.Name.SPECIFICATION_VENDOR,
+            Attributes.Name.IMPLEMENTATION_TITLE,
+            Attributes.Name.IMPLEMENTATION_VERSION,
+            Attributes.Name.IMPLEMENTATION_VENDOR);
+
+    private final String name;
     private final @Nullable URL url;
     private final Manifest manifest;
+    private final boolean isDirectory;
+
+    /** @param name the text of the URL that a class's code source reports */
+    CodeLocation(String name, Manifest manifest, boolean isDirectory) {
+        this.name = name;
+        this.manifest = manifest;
+        this.isDirectory = isDirectory;
+        url = parse(name);
+    }
 
     /** @param root the result of {@link #rootOf}, or an empty string if the location is unknown */
-    CodeLocation(String root) {
-        boolean isJar = root.startsWith(JAR) && root.endsWith(JAR_END);
-        url = parse(isJar ? root.substring(JAR.length(), root.length() - JAR_END.length()) : root);
-        manifest = isJar ? read(parse(root + JarFile.MANIFEST_NAME)) : new Manifest();
+    static CodeLocation ofRoot(String root) {
+        if (root.startsWith(JAR) && root.endsWith(JAR_END)) {
+            String jar = root.substring(JAR.length(), root.length() - JAR_END.length());
+            return new CodeLocation(jar, read(parse(root + JarFile.MANIFEST_NAME)), false);
+        }
+        return new CodeLocation(root, new Manifest(), root.startsWith("file:") && root.endsWith("/"));
     }
 
     /** Returns the URL of the jar's root or of the directory in which a resource was found. */
@@ -62,12 +82,19 @@ final class CodeLocation {
         }
     }
 
-    boolean isDirectory() {
-        return url != null && url.getProtocol().equals("file") && url.getPath().endsWith("/");
+    String name() {
+        return name;
     }
 
-    CodeSource codeSource() {
-        return new CodeSource(url, (Certificate @Nullable []) null);
+    /** Returns null if only the program has a handler for the URL. */
+    @Nullable
+    URL url() {
+        return url;
+    }
+
+    /** Whether this is a directory, which may be inside a jar. */
+    boolean isDirectory() {
+        return isDirectory;
     }
 
     /** Returns the permissions that the JDK's application class loader grants to code from this location. */
@@ -81,11 +108,14 @@ final class CodeLocation {
         return permissions;
     }
 
-    /** Returns an attribute from the manifest's section for a package, or else from its main section. */
-    @Nullable
-    String attribute(String packageName, Attributes.Name name) {
+    /** Returns the six attributes of a package, each from the manifest's section for the package or else from its main section. */
+    List<@Nullable String> packageAttributes(String packageName) {
         Attributes section = manifest.getAttributes(packageName.replace('.', '/') + "/");
-        String value = section == null ? null : section.getValue(name);
-        return value == null ? manifest.getMainAttributes().getValue(name) : value;
+        List<@Nullable String> values = new ArrayList<>();
+        for (Attributes.Name attribute : PACKAGE_ATTRIBUTES) {
+            String value = section == null ? null : section.getValue(attribute);
+            values.add(value == null ? manifest.getMainAttributes().getValue(attribute) : value);
+        }
+        return values;
     }
 }

@@ -5,9 +5,13 @@ import dev.ariadne.sim.agent.ProgramClasses;
 import dev.ariadne.sim.agent.References;
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.hook.Names;
+import dev.ariadne.sim.machine.ClassSource.ClassFile;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Chooses the aliases of the classes that the current process generates in a {@link ProgramSpace}, such as the proxies of cglib and Byte Buddy.
@@ -17,7 +21,10 @@ final class GeneratedClasses {
     /** The JVM can unload the classes of a loader only all at once, so a space is discarded when it has this many generated classes. */
     private static final int CLASSES_MAX = 20_000;
 
-    private final ProgramSource program;
+    /** Finds the file of a class in any reusable loader of the process. */
+    private final Function<String, Optional<ClassFile>> files;
+
+    private final boolean reusesClasses;
     private final Set<String> aliased = ConcurrentHashMap.newKeySet();
 
     /** The generated classes that are defined under their own names. */
@@ -28,18 +35,19 @@ final class GeneratedClasses {
 
     private int total;
 
-    GeneratedClasses(ProgramSource program) {
-        this.program = program;
+    GeneratedClasses(Function<String, Optional<ClassFile>> files, boolean reusesClasses) {
+        this.files = files;
+        this.reusesClasses = reusesClasses;
     }
 
     /** Gives a new class an alias if that is possible, and returns the class file to define. */
     byte[] add(byte[] file) {
         String type = ProgramClasses.nameOf(file);
-        if (!program.reusesClasses() || !mayHaveAlias(type)) {
+        if (!reusesClasses || !mayHaveAlias(type)) {
             return file;
         }
         aliased.add(type);
-        return rename(file, true);
+        return rename(file, true, other -> false);
     }
 
     /** Records a generated class that did not pass through {@link #add}, or got no alias there. */
@@ -57,10 +65,10 @@ final class GeneratedClasses {
                 || Names.isAlias(type)
                 || unaliased.contains(type)
                 || SharedClasses.contains(type)
-                || program.file(type).isPresent()) {
+                || files.apply(type).isPresent()) {
             return false;
         }
-        return program.file(type.substring(0, dollar))
+        return files.apply(type.substring(0, dollar))
                 .filter(outer -> References.of(outer.bytes()).contains(type))
                 .isEmpty();
     }
@@ -79,8 +87,9 @@ final class GeneratedClasses {
      * Applies the aliases to a class file that is defined at run time.
      *
      * @param hasAlias whether the class itself has an alias; such a class may refer to companions that are generated later
+     * @param keepsName selects the names that the defining loader resolves to a class without an alias
      */
-    byte[] rename(byte[] file, boolean hasAlias) {
+    byte[] rename(byte[] file, boolean hasAlias, Predicate<String> keepsName) {
         if (aliased.isEmpty()) {
             return file;
         }
@@ -89,7 +98,7 @@ final class GeneratedClasses {
             if (hasAlias) {
                 return aliased.contains(type) || mayHaveAlias(type) ? Names.alias(type, generation) : type;
             }
-            return type.equals(own) ? type : jvmName(type);
+            return type.equals(own) || keepsName.test(type) ? type : jvmName(type);
         });
     }
 

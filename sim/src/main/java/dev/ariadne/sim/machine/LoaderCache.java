@@ -49,7 +49,8 @@ final class LoaderCache {
         return entries.stream().anyMatch(entry -> entry.startsWith(directory));
     }
 
-    private static long checksum(Path entry) {
+    /** Returns a hash of the contents of a file or directory. */
+    static synchronized long checksum(Path entry) {
         if (!Files.exists(entry)) {
             return 0;
         }

@@ -162,7 +162,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     }
 
     private Optional<CodeLocation> locationOf(String className) {
-        return space.program().file(className.replace('.', '/')).map(ProgramSource.ClassFile::location);
+        return space.file(className.replace('.', '/')).map(ClassSource.ClassFile::location);
     }
 
     @Override

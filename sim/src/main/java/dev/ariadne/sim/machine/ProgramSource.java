@@ -1,31 +1,28 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.agent.InterfaceState;
-import dev.ariadne.sim.agent.ProgramClasses;
 import dev.ariadne.sim.agent.RewrittenClass;
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.hook.ProgramLoaders;
+import dev.ariadne.sim.machine.ClassSource.ClassFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and rewrites the classes of a program for all runs, and keeps the {@link ProgramSpace}s that no process is using. */
 final class ProgramSource {
-    /** A class file, and the jar or directory that contains it. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    record ClassFile(byte[] bytes, CodeLocation location) {}
-
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Rewriting(byte[] input, RewrittenClass output) {}
+    /** @param checksums identify the contents of the path's files */
+    private record Launched(SearchPath path, @Nullable ClassSource above, List<Long> checksums) {}
 
     /** The limit for the class files in {@link #dynamic}. Programs can generate any number of different classes. */
     private static final long DYNAMIC_BYTES_MAX = 128 << 20;
@@ -36,10 +33,11 @@ final class ProgramSource {
     private final AtomicLong dynamicBytes = new AtomicLong();
     private final ClassLoader parent;
     private final String classPath;
-    private final ProgramClasses classes;
-    private final Map<String, Optional<ClassFile>> files;
-    private final Map<String, CodeLocation> locations;
-    private final Map<String, Rewriting> rewritings = new ConcurrentHashMap<>();
+    private final List<Path> classPathEntries;
+    private final boolean interleavesFields;
+    private final ClassSource classes;
+    private final Map<Launched, ClassSource> launched = new ConcurrentHashMap<>();
+    private final Map<String, CodeLocation> locations = new ConcurrentHashMap<>();
     private final boolean reusesClasses = !"false".equals(System.getProperty("sim.reuseClasses"));
     private final ArrayDeque<ProgramSpace> idle = new ArrayDeque<>();
 
@@ -65,18 +63,18 @@ final class ProgramSource {
 
     private ProgramSource(ClassLoader parent, boolean interleavesFields) {
         this.parent = parent;
-        files = new ConcurrentHashMap<>();
-        locations = new ConcurrentHashMap<>();
+        this.interleavesFields = interleavesFields;
         ClassPath.addEntriesOf(parent);
         classPath = ClassPath.property(parent);
-        classes = new ProgramClasses(this::bytes, type -> !SharedClasses.contains(type), interleavesFields);
+        classPathEntries = ClassPath.visibleEntries(parent);
+        classes = new ClassSource(this::read, type -> Optional.empty(), interleavesFields);
         forTests = new ProgramSource(this);
     }
 
     private ProgramSource(ProgramSource plain) {
         parent = plain.parent;
-        files = plain.files;
-        locations = plain.locations;
+        interleavesFields = plain.interleavesFields;
+        classPathEntries = plain.classPathEntries;
         classPath = plain.classPath;
         classes = plain.classes.forSeveralProcesses();
         forTests = this;
@@ -100,8 +98,43 @@ final class ProgramSource {
         return classPath;
     }
 
-    ProgramClasses classes() {
+    boolean hasOnClassPath(Path file) {
+        return classPathEntries.contains(file);
+    }
+
+    /** Whether several processes use each set of these classes at once. */
+    boolean isForTests() {
+        return forTests == this;
+    }
+
+    /** Returns the classes on the class path. */
+    ClassSource classes() {
         return classes;
+    }
+
+    /**
+     * Returns the classes of a launcher loader.
+     *
+     * @param above the classes of the loader's parent, or null if the parent belongs to the JDK
+     */
+    ClassSource launched(SearchPath path, @Nullable ClassSource above) {
+        List<Long> checksums = path.roots().stream()
+                .map(SearchPath.Root::file)
+                .distinct()
+                .map(LoaderCache::checksum)
+                .toList();
+        return launched.computeIfAbsent(new Launched(path, above, checksums), key -> {
+            SearchPathFiles files = new SearchPathFiles(path);
+            Function<String, Optional<ClassFile>> inherited = above != null
+                    ? above::visible
+                    : type -> SharedClasses.contains(type) ? classes.file(type) : Optional.empty();
+            return new ClassSource(
+                    type -> path.isParentFirst(type) && inherited.apply(type).isPresent()
+                            ? Optional.empty()
+                            : files.read(type),
+                    inherited,
+                    interleavesFields);
+        });
     }
 
     /**
@@ -140,24 +173,11 @@ final class ProgramSource {
         }
     }
 
-    /** Rewrites a reusable class. The input differs from the file on the class path if another agent has changed it. */
-    RewrittenClass rewrite(String type, byte[] input) {
-        Rewriting known = rewritings.get(type);
-        if (known == null || !Arrays.equals(known.input, input)) {
-            byte[] original = bytes(type);
-            known = new Rewriting(
-                    original != null && Arrays.equals(original, input) ? original : input,
-                    classes.rewriteReusable(input));
-            rewritings.put(type, known);
-        }
-        return known.output;
-    }
-
     /** Rewrites a class that each process defines again, unless an earlier process has defined the same file. */
     RewrittenClass rewriteDynamic(byte[] file) {
         RewrittenClass known = dynamic.get(ByteBuffer.wrap(file));
         if (known == null) {
-            known = classes.rewriteDynamic(file);
+            known = classes.classes().rewriteDynamic(file);
             if (dynamicBytes.addAndGet((long) file.length + known.file().length) > DYNAMIC_BYTES_MAX) {
                 dynamic.clear();
                 dynamicBytes.set(0);
@@ -167,25 +187,7 @@ final class ProgramSource {
         return known;
     }
 
-    private byte @Nullable [] bytes(String type) {
-        return file(type).map(ClassFile::bytes).orElse(null);
-    }
-
-    /** Returns the file of a class on the class path, by its internal name. */
-    Optional<ClassFile> file(String type) {
-        Optional<ClassFile> known = files.get(type);
-        if (known == null) {
-            known = read(type);
-            files.put(type, known);
-        }
-        return known;
-    }
-
     private Optional<ClassFile> read(String type) {
-        String ofInterface = InterfaceState.interfaceOf(type);
-        if (ofInterface != null) {
-            return file(ofInterface).map(file -> new ClassFile(InterfaceState.make(file.bytes), file.location));
-        }
         String name = type + ".class";
         URL url = parent.getResource(name);
         try (InputStream in = url == null ? parent.getResourceAsStream(name) : url.openStream()) {
@@ -193,7 +195,7 @@ final class ProgramSource {
                 return Optional.empty();
             }
             String root = url == null ? "" : CodeLocation.rootOf(url, name);
-            return Optional.of(new ClassFile(in.readAllBytes(), locations.computeIfAbsent(root, CodeLocation::new)));
+            return Optional.of(new ClassFile(in.readAllBytes(), locations.computeIfAbsent(root, CodeLocation::ofRoot)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

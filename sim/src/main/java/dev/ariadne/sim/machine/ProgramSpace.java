@@ -2,29 +2,23 @@ package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.agent.ProgramClasses;
 import dev.ariadne.sim.agent.RewrittenClass;
-import dev.ariadne.sim.hook.ClassCaches;
 import dev.ariadne.sim.hook.ClassShape;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.Names;
 import dev.ariadne.sim.hook.ProgramLoader;
 import dev.ariadne.sim.hook.ProgramLoaders;
 import dev.ariadne.sim.hook.StaticFields;
+import dev.ariadne.sim.machine.ClassSource.ClassFile;
 import dev.ariadne.sim.thread.SimThread;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.security.ProtectionDomain;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.jar.Attributes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,12 +39,8 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
     private final ProgramSource program;
     private final GeneratedClasses generated;
     private final Initializers initializers = new Initializers();
-    private final Map<CodeLocation, ProtectionDomain> domains = new ConcurrentHashMap<>();
-
-    /** Internal names of the classes that this loader has read from the class path. */
-    private final Set<String> fromClassPath = ConcurrentHashMap.newKeySet();
-
-    private final List<Class<?>> defined = Collections.synchronizedList(new ArrayList<>());
+    private final DefinedClasses classes;
+    private final LauncherLoaders launchers;
     private volatile @Nullable String reuseObstacle;
 
     /** The main class of the latest process that used these classes, or an empty string. */
@@ -59,7 +49,9 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
     ProgramSpace(ProgramSource program) {
         super(program.parent());
         this.program = program;
-        generated = new GeneratedClasses(program);
+        classes = new DefinedClasses(this, program.classes());
+        launchers = new LauncherLoaders(program, classes);
+        generated = new GeneratedClasses(this::file, program.reusesClasses());
         setDefaultAssertionStatus(true); // regardless of the JVM's options
         if (!program.reusesClasses()) {
             preventReuse("-Dsim.reuseClasses=false is set");
@@ -68,6 +60,15 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
 
     ProgramSource program() {
         return program;
+    }
+
+    /** Returns the file of a class on the class path or in a launcher loader of the current process, by its internal name. */
+    Optional<ClassFile> file(String type) {
+        Optional<ClassFile> file = classes.source.file(type);
+        for (DefinedClasses launched : launchers.active()) {
+            file = file.or(() -> launched.source.file(type));
+        }
+        return file;
     }
 
     /** See {@link Initializers#separateProcesses}. */
@@ -88,20 +89,15 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
 
     /** Whether a later process should use these classes. */
     boolean isReusable() {
-        return reuseObstacle == null && !generated.areTooMany();
+        return reuseObstacle == null && !generated.areTooMany() && !launchers.areTooMany();
     }
 
     /** Clears all static state for the next process. */
     void reset() {
         initializers.reset();
-        defined.forEach(ClassCaches::forget);
-        for (String alias : generated.endProcess()) {
-            Class<?> type = findLoadedClass(alias.replace('/', '.'));
-            if (type != null) {
-                StaticFields.release(type);
-                ClassCaches.forget(type);
-            }
-        }
+        List<String> aliases = generated.endProcess();
+        classes.reset(aliases);
+        launchers.reset(aliases);
         clearAssertionStatus();
         setDefaultAssertionStatus(true);
     }
@@ -134,9 +130,10 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
     @Override
     public Class<?> storage(Class<?> type) {
         ClassShape shape = type.isInterface() ? ProgramLoaders.shape(type) : null;
-        String holder = shape != null && shape.isReusable ? program.classes().holder(type) : null;
+        DefinedClasses own = shape != null && shape.isReusable ? launchers.classesOf(type.getClassLoader()) : null;
+        String holder = own == null ? null : own.source.classes().holder(type);
         try {
-            return holder == null ? type : loadClass(holder);
+            return holder == null ? type : Class.forName(holder, false, type.getClassLoader());
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(e);
         }
@@ -162,35 +159,18 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        String path = name.replace('.', '/');
-        ProgramSource.ClassFile file =
-                name.contains("/") ? null : program.file(path).orElse(null);
-        if (file == null) {
-            return getPlatformClassLoader().loadClass(name); // agents add classes to the boot class path
-        }
-        definePackageOf(name, file.location());
-        ProtectionDomain domain = domains.computeIfAbsent(
-                file.location(),
-                location -> new ProtectionDomain(location.codeSource(), location.permissions(), this, null));
-        fromClassPath.add(path);
-        Class<?> type = defineClass(name, file.bytes(), 0, file.bytes().length, domain);
-        defined.add(type);
-        return type;
+        Class<?> type = classes.define(name);
+        return type != null ? type : getPlatformClassLoader().loadClass(name); // agents extend the boot class path
     }
 
-    private synchronized void definePackageOf(String className, CodeLocation location) {
-        String name = className.substring(0, Math.max(0, className.lastIndexOf('.')));
-        if (!name.isEmpty() && getDefinedPackage(name) == null) {
-            definePackage(
-                    name,
-                    location.attribute(name, Attributes.Name.SPECIFICATION_TITLE),
-                    location.attribute(name, Attributes.Name.SPECIFICATION_VERSION),
-                    location.attribute(name, Attributes.Name.SPECIFICATION_VENDOR),
-                    location.attribute(name, Attributes.Name.IMPLEMENTATION_TITLE),
-                    location.attribute(name, Attributes.Name.IMPLEMENTATION_VERSION),
-                    location.attribute(name, Attributes.Name.IMPLEMENTATION_VENDOR),
-                    null);
-        }
+    @Override
+    public ClassLoader reuse(ClassLoader fresh, Guest guest) {
+        return program.isForTests() ? fresh : launchers.reuse(fresh, guest);
+    }
+
+    @Override
+    public Class<?> load(ClassLoader reused, String name) throws ClassNotFoundException {
+        return launchers.load(reused, name);
     }
 
     @Override
@@ -223,18 +203,21 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
         String type = "a class";
         try {
             type = ProgramClasses.nameOf(original);
-            boolean isOwn = definer == this && definition != Definition.HIDDEN;
-            byte[] file = isOwn && fromClassPath.contains(type)
+            DefinedClasses own = definition == Definition.HIDDEN ? null : launchers.classesOf(definer);
+            byte[] file = own != null && own.isFromSource(type)
                     ? original
-                    : generated.rename(original, isOwn && generated.hasAlias(type));
+                    : generated.rename(
+                            original,
+                            own != null && generated.hasAlias(type),
+                            other -> ProgramLoaders.seesUnreused(definer, other.replace('/', '.')));
             if (definition == Definition.HIDDEN && ProgramClasses.isLambda(file)) {
                 return file; // it only calls a method that is already rewritten
             }
-            RewrittenClass rewritten = isOwn
-                    ? rewriteOwn(type, file, definition, file != original)
+            RewrittenClass rewritten = own != null
+                    ? rewriteOwn(own, type, file, definition, file != original)
                     : file == original
                             ? program.rewriteDynamic(file)
-                            : program.classes().rewriteDynamic(file);
+                            : classes.source.classes().rewriteDynamic(file);
             ProgramLoaders.remember(definer, Names.withoutAliases(type).replace('/', '.'), rewritten.shape());
             return rewritten.file();
         } catch (RuntimeException | StackOverflowError e) {
@@ -247,22 +230,23 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
     }
 
     /** @param usesAliases whether the class refers to a class that this process has generated */
-    private RewrittenClass rewriteOwn(String type, byte[] file, Definition definition, boolean usesAliases) {
-        boolean isProxy = !fromClassPath.contains(type) && ProgramClasses.isProxy(file);
+    private RewrittenClass rewriteOwn(
+            DefinedClasses own, String type, byte[] file, Definition definition, boolean usesAliases) {
+        boolean isProxy = !own.isFromSource(type) && ProgramClasses.isProxy(file);
         if (definition == Definition.REDEFINED) {
             preventReuse("an agent, such as Mockito's, changes the program's classes");
         } else if (isProxy && usesAliases) {
             preventReuse("the program creates a proxy for an interface that it generated");
-        } else if (!fromClassPath.contains(type) && !isProxy && !generated.hasAlias(type)) {
+        } else if (!own.isFromSource(type) && !isProxy && !generated.hasAlias(type)) {
             generated.addUnaliased(type);
             preventReuse("the program defines " + type.replace('/', '.') + " at run time");
         }
         if (isProxy
                 ? usesAliases
-                : generated.hasAlias(type) || program.file(type).isEmpty()) {
-            return program.classes().rewriteDynamic(file);
+                : generated.hasAlias(type) || own.source.file(type).isEmpty()) {
+            return own.source.classes().rewriteDynamic(file);
         }
-        RewrittenClass rewritten = program.rewrite(type, file);
+        RewrittenClass rewritten = own.source.rewrite(type, file);
         for (String bootstrap : rewritten.retainingBootstraps()) {
             preventReuse("the program computes constants with " + bootstrap.replace('/', '.'));
         }

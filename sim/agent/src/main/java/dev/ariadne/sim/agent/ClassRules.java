@@ -38,6 +38,14 @@ final class ClassRules {
         rules.after(loader + "loadClass(" + STRING + ")" + CLASS, "ProgramLoaders.endsLoading");
         // Shared classes are loaded once for all runs, so loading them must not take simulated time.
         rules.outsideIf(loader + "loadClass(" + STRING + "Z)" + CLASS, "ProgramLoaders.isOfHost");
+        rules.answer(loader + "loadClass(" + STRING + "Z)" + CLASS, "LauncherHooks.isReused", "LauncherHooks.load");
+        String urls = "java/net/URLClassLoader.";
+        rules.answer(urls + "findClass(" + STRING + ")" + CLASS, "LauncherHooks.isReused", "LauncherHooks.find");
+        for (String parent : List.of("", LOADER)) {
+            rules.returns(
+                    urls + "newInstance([Ljava/net/URL;" + parent + ")Ljava/net/URLClassLoader;",
+                    "LauncherHooks.constructed");
+        }
         rules.returns(
                 loader + "defineClass(" + STRING + "[BIILjava/security/ProtectionDomain;)" + CLASS,
                 "HashHooks.defined");

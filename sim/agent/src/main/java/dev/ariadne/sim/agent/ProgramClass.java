@@ -164,8 +164,8 @@ final class ProgramClass extends ClassVisitor {
                 : super.visitMethod(access & ~Opcodes.ACC_SYNCHRONIZED, method, descriptor, signature, thrown);
         return next == null
                 ? null
-                : new ProgramMethod(
-                        next, context, access, method, descriptor, version, source, loops.get(method + descriptor));
+                : new LauncherCalls(new ProgramMethod(
+                        next, context, access, method, descriptor, version, source, loops.get(method + descriptor)));
     }
 
     /** Returns the method that receives the code of the static initializer, or null if {@link InterfaceState} has that code. */

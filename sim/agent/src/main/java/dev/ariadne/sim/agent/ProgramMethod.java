@@ -1,5 +1,6 @@
 package dev.ariadne.sim.agent;
 
+import dev.ariadne.sim.hook.LauncherHooks;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -91,6 +92,9 @@ final class ProgramMethod extends CallRewriter {
             findHooks();
             loading("beginsLoading");
         }
+        if (method.equals("loadClass(Ljava/lang/String;Z)Ljava/lang/Class;") && LauncherHooks.isKnown(owner)) {
+            loadIfReused();
+        }
         if (counters != null) {
             counters.initialize();
         }
@@ -139,6 +143,24 @@ final class ProgramMethod extends CallRewriter {
             frame(new Frame(List.of(owner, "java/lang/String"), List.of()));
         }
         super.visitInsn(Opcodes.NOP); // the method's own first frame may be at its first instruction
+    }
+
+    /** Emits code that skips the body of {@code loadClass(String, boolean)} in a reused loader. */
+    private void loadIfReused() {
+        Label other = new Label();
+        super.visitVarInsn(Opcodes.ALOAD, 0);
+        call(Rules.hook("LauncherHooks.isReused"), "(Ljava/lang/ClassLoader;)Z");
+        super.visitJumpInsn(Opcodes.IFEQ, other);
+        super.visitVarInsn(Opcodes.ALOAD, 0);
+        super.visitVarInsn(Opcodes.ALOAD, 1);
+        super.visitVarInsn(Opcodes.ILOAD, 2);
+        call(Rules.hook("LauncherHooks.load"), "(Ljava/lang/ClassLoader;Ljava/lang/String;Z)Ljava/lang/Class;");
+        super.visitInsn(Opcodes.ARETURN);
+        super.visitLabel(other);
+        if (hasFrames) {
+            frame(new Frame(List.of(owner, "java/lang/String", Opcodes.INTEGER), List.of()));
+        }
+        super.visitInsn(Opcodes.NOP);
     }
 
     private void monitor(String hook) {

@@ -2,6 +2,10 @@ package dev.ariadne.sim.hook;
 
 import java.lang.invoke.MethodHandles;
 import java.security.ProtectionDomain;
+import java.util.Iterator;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * aliases back.
  */
 public final class AliasHooks {
+    private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    private static final Caller CALLER = new Caller();
+
     private AliasHooks() {}
 
     /** Filters the class file that is passed to {@code Lookup.defineClass}. */
     public static byte @Nullable [] defines(MethodHandles.Lookup lookup, byte @Nullable [] file) {
-        if (file == null
-                || !(lookup.lookupClass().getClassLoader() instanceof ProgramLoader loader)
-                || !Guest.isHere()) {
+        ProgramLoader loader = ProgramLoaders.reuser(lookup.lookupClass().getClassLoader());
+        if (file == null || loader == null || !Guest.isHere()) {
             return file;
         }
         Guest.beginOutside();
@@ -35,7 +41,8 @@ public final class AliasHooks {
             int offset,
             int length,
             @Nullable ProtectionDomain domain) {
-        if (bytes == null || !(definer instanceof ProgramLoader loader) || !Guest.isHere()) {
+        ProgramLoader loader = Guest.isHere() ? ProgramLoaders.reuser(definer) : null;
+        if (bytes == null || loader == null) {
             return name;
         }
         Guest.beginOutside();
@@ -52,11 +59,19 @@ public final class AliasHooks {
     /** Filters the name that is passed to {@code Class.forName}. */
     public static @Nullable String finds(@Nullable String name) {
         Guest guest = Guest.current();
-        return guest == null ? name : finds(guest.systemLoader(), name);
+        if (guest == null || Objects.equals(name, finds(guest.systemLoader(), name))) {
+            return name; // walking the stack is slow, and most names have no alias
+        }
+        Guest.beginOutside();
+        try {
+            return finds(name, WALKER.walk(CALLER));
+        } finally {
+            Guest.endOutside();
+        }
     }
 
-    public static @Nullable String finds(@Nullable String name, Class<?> caller) {
-        return finds(name);
+    public static @Nullable String finds(@Nullable String name, @Nullable Class<?> caller) {
+        return caller == null ? name : finds(caller.getClassLoader(), name);
     }
 
     public static @Nullable String finds(@Nullable String name, boolean initializes, @Nullable ClassLoader loader) {
@@ -76,9 +91,23 @@ public final class AliasHooks {
         }
         Guest.beginOutside();
         try {
-            return owner.jvmName(name);
+            return ProgramLoaders.seesUnreused(loader, name) ? name : owner.jvmName(name);
         } finally {
             Guest.endOutside();
+        }
+    }
+
+    /** Finds the class that has called {@code Class.forName}. */
+    private static final class Caller implements Function<Stream<StackWalker.StackFrame>, @Nullable Class<?>> {
+        @Override
+        public @Nullable Class<?> apply(Stream<StackWalker.StackFrame> frames) {
+            for (Iterator<StackWalker.StackFrame> all = frames.iterator(); all.hasNext(); ) {
+                Class<?> type = all.next().getDeclaringClass();
+                if (type != AliasHooks.class && type != Class.class) {
+                    return type;
+                }
+            }
+            return null;
         }
     }
 }

@@ -217,7 +217,7 @@ public final class GarbageHooks {
     public static boolean takesFinalizer(Object object) {
         Guest guest = Guest.current();
         if (guest == null) {
-            return object.getClass().getClassLoader() instanceof ProgramLoader;
+            return ProgramLoaders.reuser(object.getClass().getClassLoader()) != null;
         }
         Heap heap = Heap.of(guest);
         heap.finalizers.add(object);

@@ -31,7 +31,8 @@ public final class InitHooks {
             return;
         }
         JvmInitializers.await(type);
-        if (loader instanceof ProgramLoader program) {
+        ProgramLoader program = ProgramLoaders.reuser(loader);
+        if (program != null) {
             Guest guest = Guest.of(Thread.currentThread());
             // Code outside the simulation must not run the program's initializers. The first real use of the class runs
             // them.
@@ -163,9 +164,8 @@ public final class InitHooks {
     private static Class<?> storage(Field field) {
         Class<?> type = field.getDeclaringClass();
         ClassShape shape = ProgramLoaders.shape(type);
-        return shape != null
-                        && shape.staticFields.containsKey(field.getName())
-                        && type.getClassLoader() instanceof ProgramLoader loader
+        ProgramLoader loader = ProgramLoaders.reuser(type.getClassLoader());
+        return shape != null && shape.staticFields.containsKey(field.getName()) && loader != null
                 ? loader.storage(type)
                 : type;
     }

@@ -19,13 +19,14 @@ public final class LinkHooks {
     private LinkHooks() {}
 
     /**
-     * Returns whether a call site is linked only once for many processes, without running program code. A program's own loaders and bootstrap methods
-     * count as program code, and their classes are never reused.
+     * Returns whether a call site is linked only once for many processes, without running program code. A program's own bootstrap methods count as
+     * program code, and so do the loaders whose classes are not reused.
      */
     public static boolean isShared(
             Object caller, Object bootstrap, Object name, Object type, Object arguments, Object[] appendix) {
         ClassLoader loader = ((Class<?>) caller).getClassLoader();
-        if (!(loader instanceof ProgramLoader program)) {
+        ProgramLoader program = ProgramLoaders.reuser(loader);
+        if (program == null) {
             return ProgramLoaders.owner(loader) == null;
         }
         Guest.beginOutside();

@@ -67,10 +67,10 @@ public final class LinkOrder {
         planner = implementation;
     }
 
-    /** Returns the class file to define in a loader of a program. A machine's own loader needs no markers, because it runs outside the simulation. */
+    /** Returns the class file to define in a loader of a program. A reusable loader needs no markers, because it runs outside the simulation. */
     public static byte[] plan(ClassLoader loader, byte[] file) {
         Planner present = planner;
-        return present == null || loader instanceof ProgramLoader ? file : present.plan(loader, file);
+        return present == null || ProgramLoaders.reuser(loader) != null ? file : present.plan(loader, file);
     }
 
     /** Adds a class from the signature of a method or constructor. */
@@ -97,7 +97,7 @@ public final class LinkOrder {
 
     private static void lists(Class<?> type, int group) {
         ClassLoader loader = type.getClassLoader();
-        if (loader == null || loader instanceof ProgramLoader || !ProgramLoaders.isProgram(type) || type.isHidden()) {
+        if (loader == null || !ProgramLoaders.isProgram(type) || type.isHidden()) {
             return;
         }
         if (ProgramLoaders.attachments(loader).get(MARKER.concat(type.getName())) instanceof LinkOrder order) {

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
@@ -154,15 +155,20 @@ public final class MachineHooks {
 
     /** See {@link ProgramLoader#begins}. */
     public static boolean begins(Class<?> type) {
-        return ((ProgramLoader) type.getClassLoader()).begins(type);
+        return reuser(type).begins(type);
     }
 
     public static void ended(Class<?> type, @Nullable Throwable thrown) {
-        ((ProgramLoader) type.getClassLoader()).ended(type, thrown);
+        reuser(type).ended(type, thrown);
+    }
+
+    private static ProgramLoader reuser(Class<?> type) {
+        return Objects.requireNonNull(ProgramLoaders.reuser(type.getClassLoader()));
     }
 
     private static void initialize(Class<?> type) {
-        if (type.getClassLoader() instanceof ProgramLoader loader) {
+        ProgramLoader loader = ProgramLoaders.reuser(type.getClassLoader());
+        if (loader != null) {
             loader.initialize(type);
         }
     }

@@ -45,6 +45,19 @@ public interface ProgramLoader {
      */
     default void links(String bootstrapClass) {}
 
+    /**
+     * Returns the loader that a process must use in place of one that it has just constructed. If the result is {@linkplain LauncherHooks reusable},
+     * this object initializes its classes, as it does its own.
+     */
+    default ClassLoader reuse(ClassLoader fresh, Guest guest) {
+        return fresh;
+    }
+
+    /** Loads a class on behalf of a reusable result of {@link #reuse}. */
+    default Class<?> load(ClassLoader reused, String name) throws ClassNotFoundException {
+        throw new ClassNotFoundException(name);
+    }
+
     /** Rewrites a class that this loader, or a loader created by its program, is about to define. */
     default byte[] rewrite(ClassLoader definer, byte[] file, Definition definition) {
         return file;

@@ -3,6 +3,7 @@ package dev.ariadne.sim.hook;
 import java.lang.invoke.MethodHandles;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ public final class ProgramLoaders {
         final ProgramLoader owner;
         final Map<String, ClassShape> shapes = new ConcurrentHashMap<>();
         boolean isSerial;
+        boolean isReused;
 
         Registration(ProgramLoader owner) {
             this.owner = owner;
@@ -41,6 +43,20 @@ public final class ProgramLoaders {
         return registration == null ? null : registration.owner;
     }
 
+    /** Returns the loader that initializes the classes of the given one for each process, or null if the JVM initializes them. */
+    public static @Nullable ProgramLoader reuser(@Nullable ClassLoader loader) {
+        if (loader instanceof ProgramLoader itself) {
+            return itself;
+        }
+        Registration registration = registration(loader);
+        return registration != null && registration.isReused ? registration.owner : null;
+    }
+
+    /** Records that later processes will use a loader of a program. The loader must not have defined any class yet. */
+    public static void markReused(ClassLoader loader) {
+        Objects.requireNonNull(registration(loader)).isReused = true;
+    }
+
     public static boolean isProgram(Class<?> type) {
         return registration(type.getClassLoader()) != null;
     }
@@ -57,6 +73,20 @@ public final class ProgramLoaders {
     public static @Nullable ClassShape shape(Class<?> type) {
         Registration registration = registration(type.getClassLoader());
         return registration == null ? null : registration.shapes.get(Names.stable(type.getName()));
+    }
+
+    /**
+     * Returns whether a loader or one of its ancestors has defined a class for the current process only. Such a class has no alias, even if a reused
+     * loader has generated a class of the same name.
+     */
+    public static boolean seesUnreused(@Nullable ClassLoader loader, String className) {
+        for (ClassLoader each = loader; each != null && reuser(each) == null; each = each.getParent()) {
+            Registration registration = registration(each);
+            if (registration != null && registration.shapes.containsKey(className)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Called at the end of the constructor of every class loader. */

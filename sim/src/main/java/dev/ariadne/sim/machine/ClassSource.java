@@ -1,0 +1,93 @@
+package dev.ariadne.sim.machine;
+
+import dev.ariadne.sim.agent.InterfaceState;
+import dev.ariadne.sim.agent.ProgramClasses;
+import dev.ariadne.sim.agent.RewrittenClass;
+import dev.ariadne.sim.agent.SharedClasses;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and rewrites the reusable classes of one class loader, once for all runs. All names here are internal names. */
+final class ClassSource {
+    /** A class file, and the jar or directory that contains it. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record ClassFile(byte[] bytes, CodeLocation location) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Rewriting(byte[] input, RewrittenClass output) {}
+
+    private final Function<String, Optional<ClassFile>> own;
+    private final Function<String, Optional<ClassFile>> inherited;
+    private final Map<String, Optional<ClassFile>> files;
+    private final Map<String, Rewriting> rewritings = new ConcurrentHashMap<>();
+    private final ProgramClasses classes;
+
+    /**
+     * @param own reads the classes that the loader defines
+     * @param inherited reads the classes that the loader gets from its parent
+     * @param interleavesFields whether every field access is a scheduling point
+     */
+    ClassSource(
+            Function<String, Optional<ClassFile>> own,
+            Function<String, Optional<ClassFile>> inherited,
+            boolean interleavesFields) {
+        this.own = own;
+        this.inherited = inherited;
+        files = new ConcurrentHashMap<>();
+        classes = new ProgramClasses(
+                type -> visible(type).map(ClassFile::bytes).orElse(null),
+                type -> !SharedClasses.contains(type),
+                interleavesFields);
+    }
+
+    private ClassSource(ClassSource plain) {
+        own = plain.own;
+        inherited = plain.inherited;
+        files = plain.files;
+        classes = plain.classes.forSeveralProcesses();
+    }
+
+    /** Returns the same classes, rewritten for several processes at once. */
+    ClassSource forSeveralProcesses() {
+        return new ClassSource(this);
+    }
+
+    ProgramClasses classes() {
+        return classes;
+    }
+
+    /** Returns the file of a class that the loader defines. */
+    Optional<ClassFile> file(String type) {
+        Optional<ClassFile> known = files.get(type);
+        if (known == null) {
+            String ofInterface = InterfaceState.interfaceOf(type);
+            known = ofInterface == null
+                    ? own.apply(type)
+                    : file(ofInterface).map(file -> new ClassFile(InterfaceState.make(file.bytes), file.location));
+            files.put(type, known);
+        }
+        return known;
+    }
+
+    /** Returns the file of a class that the loader or one of its ancestors defines. */
+    Optional<ClassFile> visible(String type) {
+        return file(type).or(() -> inherited.apply(type));
+    }
+
+    /** Rewrites a reusable class. The input differs from the class's file if another agent has changed it. */
+    RewrittenClass rewrite(String type, byte[] input) {
+        Rewriting known = rewritings.get(type);
+        if (known == null || !Arrays.equals(known.input, input)) {
+            byte @Nullable [] original = file(type).map(ClassFile::bytes).orElse(null);
+            known = new Rewriting(
+                    original != null && Arrays.equals(original, input) ? original : input,
+                    classes.rewriteReusable(input));
+            rewritings.put(type, known);
+        }
+        return known.output;
+    }
+}
