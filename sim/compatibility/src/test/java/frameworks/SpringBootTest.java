@@ -1,26 +1,49 @@
 package frameworks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;
+import java.lang.management.ClassLoadingMXBean;
+import java.lang.management.ManagementFactory;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
 class SpringBootTest {
+    private static final String DATABASE = "--spring.datasource.url=jdbc:h2:file:/data/stock";
+
     @SimTest(seeds = 1, hangSeconds = 300)
     void service_keeps_its_data_across_a_kill_and_a_restart(Sim sim) {
         Machine service = sim.machine("stock");
-        service.main("frameworks.StockService", "--spring.datasource.url=jdbc:h2:file:/data/stock");
+        service.main("frameworks.StockService", DATABASE);
+        restartBetweenRequests(sim, service);
+        Runs.printHash(sim, "Spring Boot");
+    }
+
+    @SimTest(seeds = 1, hangSeconds = 300)
+    void executable_jar_reuses_its_classes_after_a_restart(Sim sim) {
+        Machine service = sim.server("stock", JavaProgram.jar("target/stock.jar"), DATABASE);
+        long loaded = restartBetweenRequests(sim, service);
+        // Without reuse, a start loads about 7,000 classes.
+        assertTrue(loaded < 2_000, "The restart loaded " + loaded + " classes");
+        Runs.printHash(sim, "Spring Boot's jar");
+    }
+
+    /** Returns the number of classes that the JVM has loaded since the restart. */
+    private static long restartBetweenRequests(Sim sim, Machine service) {
         Runs.complete(sim, "before", () -> {
             request("PUT", "/stock/nails");
             request("PUT", "/stock/bolts");
         });
 
+        ClassLoadingMXBean classes = ManagementFactory.getClassLoadingMXBean();
+        long before = classes.getTotalLoadedClassCount();
         service.kill();
         service.start();
 
@@ -28,7 +51,7 @@ class SpringBootTest {
             request("PUT", "/stock/screws");
             assertEquals("[\"bolts\",\"nails\",\"screws\"]", request("GET", "/stock"));
         });
-        Runs.printHash(sim, "Spring Boot");
+        return classes.getTotalLoadedClassCount() - before;
     }
 
     /** Sends a request as soon as the service accepts connections, and returns the body of the response. */
