@@ -31,11 +31,13 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 
 /** The files of a machine behave like those of a small Linux host. */
 class LinuxFilesTest {
@@ -49,6 +51,27 @@ class LinuxFilesTest {
         });
         sim.runFor(Duration.ofSeconds(5));
         assertThat(isDone).isTrue();
+    }
+
+    @SimTest(seeds = 2)
+    void another_thread_can_find_the_target_of_a_replacing_copy_missing(Sim sim) {
+        run(sim, sim.machine("one"), () -> {
+            Path source = Files.writeString(Path.of("source"), "new");
+            Path target = Files.writeString(Path.of("target"), "old");
+            FutureTask<Path> copies = new FutureTask<>(() -> {
+                for (int i = 0; i < 100; i++) {
+                    Files.copy(source, target, StandardCopyOption.REPLACE_EXISTING);
+                }
+                return target;
+            });
+            new Thread(copies).start();
+            boolean wasMissing = false;
+            while (!copies.isDone()) {
+                wasMissing |= Files.notExists(target);
+            }
+            assertThat(wasMissing).isTrue();
+            assertThat(Files.readString(copies.get())).isEqualTo("new");
+        });
     }
 
     @SimTest(seeds = 2)

@@ -25,7 +25,7 @@ record AttributeView(SimFiles files, String path, boolean follows, String name) 
         if (!name.equals("basic")) {
             PermissionChecks.runtime("accessUserInformation");
         }
-        return files.attributes(path, follows);
+        return Lookups.run(() -> files.attributes(path, follows));
     }
 
     @Override

@@ -24,8 +24,19 @@ final class Moves {
     private static final int COPIED_AT_ONCE = 1 << 20;
     private static final int OWNER_READS = 0400;
 
+    private static final int RELEASE = Runtime.version().feature();
+
     /** Whether the JDK checks that the source of a copy is readable before it deletes the target. */
-    private static final boolean CHECKS_SOURCE_FIRST = Runtime.version().feature() >= 21;
+    private static final boolean CHECKS_SOURCE_FIRST = RELEASE >= 21;
+
+    /** Whether the JDK throws a plain {@link FileSystemException} if another thread creates the target that a copy has just deleted. */
+    private static final boolean HIDES_EXISTING_TARGET = RELEASE >= 22;
+
+    private enum Target {
+        MISSING,
+        DELETED,
+        IS_SOURCE,
+    }
 
     private final SimFiles files;
     private final FileTree tree;
@@ -35,33 +46,54 @@ final class Moves {
         tree = files.tree();
     }
 
+    /** Moves a file. This method must run inside a disk call. */
     void move(String source, String target, CopyOption... options) throws IOException {
         List<CopyOption> asked = known(options);
         if (asked.contains(StandardCopyOption.COPY_ATTRIBUTES)) {
-            throw new UnsupportedOperationException("Unsupported copy option");
+            throw unsupported(RELEASE >= 21 ? "option" : "copy option", StandardCopyOption.COPY_ATTRIBUTES);
         }
         if (asked.contains(StandardCopyOption.ATOMIC_MOVE)) {
             files.rename(source, target);
-        } else if (makesRoom(tree.attributes(source, false), target, asked)) {
+        } else if (clear(target, Lookups.run(() -> tree.attributes(source, false)), asked) != Target.IS_SOURCE) {
             files.rename(source, target);
         }
     }
 
+    /** Copies a file. Replacing a target takes a second disk call, before which other threads can find the target missing or create it. */
     void copy(String source, String target, CopyOption... options) throws IOException {
         List<CopyOption> asked = known(options);
         if (asked.contains(StandardCopyOption.ATOMIC_MOVE)) {
-            throw new UnsupportedOperationException("Unsupported copy option");
+            throw unsupported("copy option", StandardCopyOption.ATOMIC_MOVE);
         }
         boolean follows = !asked.contains(LinkOption.NOFOLLOW_LINKS);
-        Attributes from = tree.attributes(source, follows);
+        Target found = files.call(() -> {
+            Attributes from = copiedAttributes(source, follows);
+            Target state = clear(target, from, asked);
+            if (state == Target.MISSING) {
+                create(target, source, from, asked);
+            }
+            return state;
+        });
+        if (found == Target.DELETED) {
+            try {
+                files.run(() -> create(target, source, copiedAttributes(source, follows), asked));
+            } catch (FileAlreadyExistsException e) {
+                throw HIDES_EXISTING_TARGET ? new FileSystemException(target) : e;
+            }
+        }
+    }
+
+    private Attributes copiedAttributes(String source, boolean follows) throws IOException {
+        Attributes from = Lookups.run(() -> tree.attributes(source, follows));
         if (CHECKS_SOURCE_FIRST
                 && from.kind() != Kind.SYMBOLIC_LINK
                 && (from.stamps().permissions() & OWNER_READS) == 0) {
             throw new AccessDeniedException(source);
         }
-        if (!makesRoom(from, target, asked)) {
-            return;
-        }
+        return from;
+    }
+
+    private void create(String target, String source, Attributes from, List<CopyOption> options) throws IOException {
         int permissions = from.stamps().permissions();
         if (from.kind() == Kind.DIRECTORY) {
             files.createDirectory(target, permissions);
@@ -70,7 +102,8 @@ final class Moves {
         } else {
             copyBytes(files.openOnDisk(source, 0, Opening.READ), files.openOnDisk(target, permissions, Opening.NEW));
         }
-        if (asked.contains(StandardCopyOption.COPY_ATTRIBUTES)) {
+        if (options.contains(StandardCopyOption.COPY_ATTRIBUTES)) {
+            boolean follows = !options.contains(LinkOption.NOFOLLOW_LINKS);
             for (Map.Entry<String, byte[]> attribute :
                     tree.userAttributes(source, follows).entrySet()) {
                 tree.setUserAttribute(target, false, attribute.getKey(), attribute.getValue());
@@ -79,19 +112,20 @@ final class Moves {
         }
     }
 
-    /** Deletes a target that is to be replaced. Returns whether the copy or move is still necessary. */
-    private boolean makesRoom(Attributes source, String target, List<CopyOption> options) throws IOException {
-        Attributes there = find(target);
-        if (there != null && there.id() == source.id()) {
-            return false;
+    /** Deletes a target that is to be replaced. */
+    private Target clear(String target, Attributes source, List<CopyOption> options) throws IOException {
+        Attributes existing = find(target);
+        if (existing == null) {
+            return Target.MISSING;
         }
-        if (there != null && !options.contains(StandardCopyOption.REPLACE_EXISTING)) {
+        if (existing.id() == source.id()) {
+            return Target.IS_SOURCE;
+        }
+        if (!options.contains(StandardCopyOption.REPLACE_EXISTING)) {
             throw new FileAlreadyExistsException(target);
         }
-        if (there != null) {
-            files.delete(target);
-        }
-        return true;
+        files.delete(target);
+        return Target.DELETED;
     }
 
     private @Nullable Attributes find(String path) throws IOException {
@@ -110,6 +144,10 @@ final class Moves {
                 position += to.write(position, some);
             }
         }
+    }
+
+    private static UnsupportedOperationException unsupported(String kind, CopyOption option) {
+        return new UnsupportedOperationException("Unsupported " + kind + (RELEASE >= 21 ? ": " + option : ""));
     }
 
     private static List<CopyOption> known(CopyOption... options) {

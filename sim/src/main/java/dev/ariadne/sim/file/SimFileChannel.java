@@ -18,8 +18,7 @@ import java.util.Objects;
 
 /** The channel of an {@link OpenFile}. As in the JDK, interrupting a thread during a call closes the channel. */
 final class SimFileChannel extends FileChannel {
-    /** The maximum number of bytes in one step of a transfer to or from another channel. */
-    private static final int TRANSFER_MAX = 1 << 20;
+    private static final int RELEASE = Runtime.version().feature();
 
     final OpenFile open;
 
@@ -46,8 +45,13 @@ final class SimFileChannel extends FileChannel {
         if (position % block != 0) {
             throw new IOException("Channel position (" + position + ")" + problem);
         }
-        if (buffer.isDirect() && buffer.alignmentOffset(buffer.position(), block) != 0) {
-            throw new IOException("Current location of the bytebuffer (" + buffer.position() + ")" + problem);
+        int offset = buffer.isDirect() ? buffer.alignmentOffset(buffer.position(), block) : 0;
+        if (offset != 0) {
+            String subject = " of the bytebuffer (" + buffer.position() + ")";
+            throw new IOException(
+                    RELEASE >= 21
+                            ? "Current position" + subject + problem + ": alignment offset = " + offset
+                            : "Current location" + subject + problem);
         }
         if (buffer.remaining() % block != 0) {
             throw new IOException("Number of remaining bytes (" + buffer.remaining() + ")" + problem);
@@ -156,45 +160,21 @@ final class SimFileChannel extends FileChannel {
         if (target instanceof SimFileChannel file) {
             file.checkWritable();
         }
-        long done = 0;
-        // Compute the count first, because the target may append to this same file.
-        long there = Math.min(count, size() - position);
-        while (done < there) {
-            ByteBuffer some = ByteBuffer.allocate((int) Math.min(there - done, TRANSFER_MAX));
-            if (read(some, position + done) <= 0) {
-                break;
-            }
-            int written = target.write(some.flip());
-            done += written;
-            if (some.hasRemaining()) {
-                break;
-            }
-        }
-        return done;
+        return new ChannelTransfer(this, position, count).to(target);
     }
 
     @Override
     public long transferFrom(ReadableByteChannel source, long position, long count) throws IOException {
         checkTransfer(position, count, source.isOpen());
+        if (RELEASE >= 21 && source instanceof SimFileChannel file) {
+            file.checkAccess(false); // earlier releases check the source last
+        }
         checkWritable();
-        if (position > size()) {
-            return 0;
-        }
-        if (source instanceof SimFileChannel file) {
-            file.checkReadable();
-        }
-        long done = 0;
-        while (done < count) {
-            ByteBuffer some = ByteBuffer.allocate((int) Math.min(count - done, TRANSFER_MAX));
-            if (source.read(some) <= 0) {
-                break;
-            }
-            some.flip();
-            while (some.hasRemaining()) {
-                done += write(some, position + done);
-            }
-        }
-        return done;
+        return new ChannelTransfer(this, position, count).from(source);
+    }
+
+    boolean isOnDisk() {
+        return open.file instanceof DiskContent;
     }
 
     private void checkTransfer(long position, long count, boolean isOtherOpen) throws IOException {
@@ -289,7 +269,7 @@ final class SimFileChannel extends FileChannel {
     public FileLock lock(long position, long size, boolean shared) throws IOException {
         checkOpen();
         checkAccess(!shared);
-        if (isInterruptible && Thread.currentThread().isInterrupted()) {
+        if (isCallerInterrupted()) {
             close();
             throw new FileLockInterruptionException();
         }
@@ -300,7 +280,7 @@ final class SimFileChannel extends FileChannel {
     public FileLock tryLock(long position, long size, boolean shared) throws IOException {
         checkOpen();
         checkAccess(!shared);
-        boolean isUnbounded = size == 0 && Runtime.version().feature() >= 19;
+        boolean isUnbounded = size == 0 && RELEASE >= 19;
         return open.files.locks.lock(
                 this, position, isUnbounded ? Long.MAX_VALUE - Math.max(0, position) : size, shared);
     }
@@ -315,6 +295,11 @@ final class SimFileChannel extends FileChannel {
     }
 
     // Interruption and closing.
+
+    /** Returns whether the current thread has an interrupt that this channel must act on. */
+    boolean isCallerInterrupted() {
+        return isInterruptible && Thread.currentThread().isInterrupted();
+    }
 
     /** Runs a disk call. An interrupt aborts the call and closes the channel. */
     private <T> T call(IoCall<T> call) throws IOException {

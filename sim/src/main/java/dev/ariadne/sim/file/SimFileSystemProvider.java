@@ -258,7 +258,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         if (files.external(text(source)) != null) {
             copyIn(source, target, options);
         } else {
-            files.run(() -> moves.copy(text(source), text(target), options));
+            moves.copy(text(source), text(target), options);
         }
     }
 
@@ -332,7 +332,7 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         if ((access & 1) != 0) {
             PermissionChecks.execute(path.toString());
         }
-        if (!files.attributes(text(path), true).allows(access)) {
+        if (!Lookups.run(() -> files.attributes(text(path), true)).allows(access)) {
             throw new AccessDeniedException(path.toString());
         }
     }

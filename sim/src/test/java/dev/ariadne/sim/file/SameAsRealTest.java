@@ -1,14 +1,17 @@
 package dev.ariadne.sim.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +39,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a machine's file system provider gives the same results and exceptions as the real provider. */
 class SameAsRealTest {
@@ -64,6 +70,13 @@ class SameAsRealTest {
 
         Path realPath(Path path) throws IOException {
             return files == null ? path.toRealPath() : files.toRealPath(path);
+        }
+
+        FileChannel create(Path path, int size) throws IOException {
+            FileChannel channel = provider.newFileChannel(
+                    path, Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
+            channel.write(ByteBuffer.allocate(size), 0);
+            return channel;
         }
 
         FileChannel channel(int index) throws IOException {
@@ -102,6 +115,91 @@ class SameAsRealTest {
                 channel.close();
             }
         }
+    }
+
+    @Test
+    void path_below_a_regular_file_gives_the_same_errors(@TempDir Path home) throws IOException {
+        Path file = home.resolve("file");
+        Path below = file.resolve("below");
+        assertSameResult(home, side -> {
+            side.provider.newOutputStream(file).close();
+            List<Call> calls = List.of(
+                    any -> side.provider.readAttributes(below, BasicFileAttributes.class),
+                    any -> side.provider.readAttributes(below, "posix:*"),
+                    any -> side.provider.isSameFile(below, file),
+                    any -> side.provider.newFileChannel(below, Set.of()),
+                    any -> {
+                        side.provider.checkAccess(below);
+                        return "";
+                    },
+                    any -> {
+                        side.provider.copy(below, home.resolve("copy"));
+                        return "";
+                    },
+                    any -> {
+                        side.provider.move(below, home.resolve("moved"));
+                        return "";
+                    });
+            return calls.stream().map(side::result).toList();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void interrupted_transfer_closes_the_same_channels(boolean isTo, @TempDir Path home) throws IOException {
+        assertSameResult(home, side -> {
+            try (FileChannel source = side.create(home.resolve("source"), 100);
+                    FileChannel target = side.create(home.resolve("target"), 0)) {
+                Thread.currentThread().interrupt();
+                String result = side.result(
+                        any -> isTo ? source.transferTo(0, 100, target) : target.transferFrom(source, 0, 100));
+                return List.of(result, Thread.interrupted(), source.isOpen(), target.isOpen());
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "0, 10", "500, 10"})
+    void transfer_from_a_failing_source_has_the_same_result(long position, int readable, @TempDir Path home)
+            throws IOException {
+        assertSameResult(home, side -> {
+            InputStream failing = new InputStream() {
+                private int left = readable;
+
+                @Override
+                public int read() throws IOException {
+                    if (left-- <= 0) {
+                        throw new IOException("source failed");
+                    }
+                    return 1;
+                }
+            };
+            try (FileChannel target = side.create(home.resolve("target"), 0)) {
+                return target.transferFrom(Channels.newChannel(failing), position, 100) + " " + target.size();
+            }
+        });
+    }
+
+    @Test
+    void misaligned_direct_write_has_the_same_result(@TempDir Path home) throws Exception {
+        Object direct = Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                .getField("DIRECT")
+                .get(null);
+        Set<OpenOption> options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, (OpenOption) direct);
+        Call write = side -> {
+            try (FileChannel channel = side.provider.newFileChannel(home.resolve("file"), options)) {
+                return channel.write(
+                        ByteBuffer.allocateDirect(3 * 4096).alignedSlice(4096).position(1));
+            }
+        };
+        assumeThat(new Side(null).result(write))
+                .as("the temporary directory supports direct I/O with the block size of a machine")
+                .contains("(4096)");
+        assertSameResult(home, write);
+    }
+
+    private static void assertSameResult(Path home, Call call) throws IOException {
+        assertThat(new Side(machine(home)).result(call)).isEqualTo(new Side(null).result(call));
     }
 
     private static SimFiles machine(Path home) throws IOException {
