@@ -1,6 +1,7 @@
 package programs;
 
 import java.lang.reflect.InvocationTargetException;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,6 +23,10 @@ public final class Loom {
 
     static Thread start(Runnable task) throws Exception {
         return (Thread) call("java.lang.Thread", null, "startVirtualThread", Runnable.class, task);
+    }
+
+    static Object join(Thread thread, Duration time) throws Exception {
+        return call("java.lang.Thread", thread, "join", Duration.class, time);
     }
 
     static ExecutorService executor() throws Exception {

@@ -20,11 +20,13 @@ import java.nio.channels.Pipe;
 import java.nio.channels.Selector;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +60,12 @@ public final class VirtualThreads {
         thread.join();
         tell("state", thread::getState);
         tell("virtual", () -> Thread.class.getMethod("isVirtual").invoke(thread));
+        tell("join for the most negative time", () -> Loom.join(thread, Duration.ofSeconds(Long.MIN_VALUE)));
+        try {
+            Loom.join(new Thread(() -> {}), null);
+        } catch (RuntimeException e) {
+            tell("join of an unstarted thread without a time", e::getClass);
+        }
         ExecutorService executor = Loom.executor();
         List<Future<Integer>> results = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
@@ -204,6 +212,23 @@ public final class VirtualThreads {
             }
             tell("sibling was cancelled", server::isClosed);
         }
+        tell("subtask of a scope that its parent has closed ran", VirtualThreads::forksIntoClosedScope);
+    }
+
+    private static boolean forksIntoClosedScope() throws Exception {
+        Loom.Scope outer = new Loom.Scope();
+        Loom.Scope inner = new Loom.Scope();
+        tell("closed out of order", () -> {
+            outer.close();
+            return "accepted";
+        });
+        CountDownLatch ran = new CountDownLatch(1);
+        try {
+            inner.fork(Executors.callable(ran::countDown));
+        } catch (IllegalStateException e) {
+            // Some releases throw, and others return a subtask that never runs.
+        }
+        return ran.await(20, TimeUnit.MILLISECONDS);
     }
 
     private static void scheduler() throws Exception {

@@ -46,6 +46,9 @@ final class JdkRequirements {
     static void check(Rules rules) {
         check(rules, NEEDED);
         check(rules, NetRules.NEEDED);
+        if (Runtime.version().feature() >= 21) {
+            check(rules, List.of(Set.of(ThreadRules.LAST_STEP_BEFORE_START)));
+        }
     }
 
     private static void check(Rules rules, List<Set<String>> needed) {

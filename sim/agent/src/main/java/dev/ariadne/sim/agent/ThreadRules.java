@@ -6,6 +6,10 @@ import java.util.function.BiConsumer;
 
 /** Rules for threads and for the executors that the JDK shares between all threads. */
 final class ThreadRules {
+    /** The last method that can reject a thread that is started in a container, such as an executor or a task scope. */
+    static final String LAST_STEP_BEFORE_START =
+            "java/lang/Thread.inheritScopedValueBindings(Ljdk/internal/vm/ThreadContainer;)V";
+
     private ThreadRules() {}
 
     static void add(Rules rules) {
@@ -19,7 +23,11 @@ final class ThreadRules {
 
     private static void threads(Rules rules) {
         rules.before("java/lang/Thread.start()V", "ThreadHooks.starts");
-        rules.before("java/lang/Thread.start(Ljdk/internal/vm/ThreadContainer;)V", "ThreadHooks.starts");
+        if (Runtime.version().feature() >= 21) {
+            rules.after(LAST_STEP_BEFORE_START, "ThreadHooks.startsInContainer");
+        } else {
+            rules.before("java/lang/Thread.start(Ljdk/internal/vm/ThreadContainer;)V", "ThreadHooks.starts");
+        }
         rules.before("java/lang/Thread.exit()V", "ThreadHooks.ending");
         rules.after("java/lang/Thread.exit()V", "ThreadHooks.ends");
         rules.answer("java/lang/Thread.nextThreadID()J", "ThreadHooks.nextId");

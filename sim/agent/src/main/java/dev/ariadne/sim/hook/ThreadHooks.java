@@ -73,6 +73,13 @@ public final class ThreadHooks {
         }
     }
 
+    /** Before a thread is started in a container that has accepted it. The JDK's own scheduler runs real virtual threads. */
+    public static void startsInContainer(Thread thread) {
+        if (!thread.getClass().getName().equals("java.lang.VirtualThread")) {
+            starts(thread);
+        }
+    }
+
     /** At the beginning of every {@code run} of a thread. */
     public static void begins(Thread thread) {
         Guest guest = Guest.of(thread);
@@ -175,6 +182,7 @@ public final class ThreadHooks {
     }
 
     public static boolean join(Thread thread, Duration time) throws InterruptedException {
+        long nanos = nanos(time);
         Guest guest = Guest.current();
         Guest other = Guest.of(thread);
         if (guest == null) {
@@ -184,14 +192,17 @@ public final class ThreadHooks {
         if (other == null) {
             throw new IllegalThreadStateException("Thread not started");
         }
-        if (other.isAlive() && time.compareTo(Duration.ZERO) > 0) {
-            guest.join(other, nanos(time));
+        if (other.isAlive() && nanos > 0) {
+            guest.join(other, nanos);
         }
         return !other.isAlive();
     }
 
     private static long nanos(Duration time) {
-        return time.compareTo(LONGEST) > 0 ? Long.MAX_VALUE : Math.max(0, time.toNanos());
+        if (time.isNegative()) {
+            return 0;
+        }
+        return time.compareTo(LONGEST) > 0 ? Long.MAX_VALUE : time.toNanos();
     }
 
     static long nanos(long millis, int nanos) {
