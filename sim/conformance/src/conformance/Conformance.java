@@ -135,8 +135,8 @@ public final class Conformance {
             try (MachineRuns runs = new MachineRuns(options, results)) {
                 for (Job job = jobs.poll(); job != null; job = jobs.poll()) {
                     boolean skips = !options.runsSlowTests()
-                            && known.get(job.suite()).isTooSlow(job.test().id());
-                    record(job, skips ? new Result(Outcome.TOO_SLOW, "not run") : runs.run(job.test()));
+                            && known.get(job.suite()).isSkipped(job.test().id());
+                    record(job, skips ? new Result(Outcome.SKIPPED, "not run") : runs.run(job.test()));
                 }
             }
             return null;
@@ -158,7 +158,7 @@ public final class Conformance {
         KnownDifferences differences = known.get(job.suite());
         boolean isListed = differences.ids().contains(id);
         if (outcome == Outcome.PASSED) {
-            if (isListed && !differences.isTooSlow(id)) {
+            if (isListed && !differences.isSkipped(id)) {
                 error("STALE " + id + ": is listed as a known difference, but passes");
             }
             return;
@@ -183,7 +183,7 @@ public final class Conformance {
                 "passed",
                 "failed",
                 "rejected",
-                "too slow",
+                "skipped",
                 "two hashes",
                 "hung",
                 "crashed",

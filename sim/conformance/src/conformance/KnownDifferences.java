@@ -36,8 +36,8 @@ final class KnownDifferences {
         return reasons.keySet();
     }
 
-    /** Returns whether the test makes progress on a machine but needs too much CPU time to be run by default. */
-    boolean isTooSlow(String id) {
-        return reasons.getOrDefault(id, "").startsWith("Too slow:");
+    /** Returns whether the test needs too much CPU time or heap on a machine to be run by default. */
+    boolean isSkipped(String id) {
+        return reasons.getOrDefault(id, "").matches("Too (slow|large):.*");
     }
 }

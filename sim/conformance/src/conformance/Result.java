@@ -7,8 +7,8 @@ record Result(Outcome outcome, String detail) {
         FAILED,
         /** The simulator ended the run with a message. */
         REJECTED,
-        /** The list of known differences marks the test as too slow, so it was not run. */
-        TOO_SLOW,
+        /** The list of known differences marks the test as too slow or too large, so it was not run. */
+        SKIPPED,
         TWO_HASHES,
         HUNG,
         CRASHED;
