@@ -78,6 +78,20 @@ final class ClassSource {
         return file(type).or(() -> inherited.apply(type));
     }
 
+    /**
+     * Rewrites a class before the JVM passes it to the transformer. Rewriting reads other class files, which can load classes of the JDK, for
+     * example to verify a signed jar. The JVM does not transform classes that are loaded during a transformation, so they would run unsimulated.
+     */
+    void prepare(String type, ClassFile file) {
+        try {
+            if (!rewritings.containsKey(type)) {
+                rewrite(type, file.bytes);
+            }
+        } catch (RuntimeException | StackOverflowError e) {
+            // The transformer fails in the same way, and reports the failure.
+        }
+    }
+
     /** Rewrites a reusable class. The input differs from the class's file if another agent has changed it. */
     RewrittenClass rewrite(String type, byte[] input) {
         Rewriting known = rewritings.get(type);

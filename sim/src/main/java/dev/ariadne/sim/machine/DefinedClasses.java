@@ -61,6 +61,7 @@ final class DefinedClasses {
         }
         definePackageOf(name, file.location());
         fromSource.add(type);
+        source.prepare(type, file);
         Class<?> result = LoaderInternals.defineClass(
                 loader, name, file.bytes(), domains.computeIfAbsent(file.location(), this::domain));
         defined.add(result);
