@@ -2,6 +2,7 @@ package dev.ariadne.sim.file;
 
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
+import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
 /** The services that files need from their process, apart from the disk. The defaults suit code that runs without the agent. */
@@ -13,6 +14,9 @@ public interface ProcessServices {
     default <T> T outside(IoCall<T> call) throws IOException {
         return call.run();
     }
+
+    /** Reports that the program looked for a file, or tried to list a directory, that is not on its disk. */
+    default void notFound(Path path, boolean isDirectory) {}
 
     /** Returns the address of a mapping, or zero if it is unknown. */
     default long address(MappedByteBuffer buffer) {

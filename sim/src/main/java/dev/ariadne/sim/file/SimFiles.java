@@ -23,6 +23,7 @@ import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.ProviderMismatchException;
 import java.nio.file.WatchEvent;
@@ -34,7 +35,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -131,14 +134,17 @@ public final class SimFiles {
     /** Durably creates the standard directories of a machine, if they are missing. Call this while the disk is not attached. */
     public static void prepare(SimDisk disk, String workingDirectory) throws IOException {
         FileTree tree = disk.tree("/");
-        for (String directory : List.of(TEMPORARY, workingDirectory)) {
-            for (Path path : parents(Path.of(directory))) {
-                try {
-                    tree.createDirectory(path.toString(), directory.equals(TEMPORARY) ? 01777 : 0755);
-                    tree.open(String.valueOf(path.getParent()), 0).sync();
-                } catch (FileAlreadyExistsException e) {
-                    // created by an earlier incarnation, or as the parent of another directory
-                }
+        createDurably(tree, Path.of(TEMPORARY), 01777);
+        createDurably(tree, Path.of(workingDirectory), 0755);
+    }
+
+    private static void createDurably(FileTree tree, Path directory, int permissions) throws IOException {
+        for (Path path : parents(directory)) {
+            try {
+                tree.createDirectory(path.toString(), permissions);
+                tree.open(String.valueOf(path.getParent()), 0).sync();
+            } catch (FileAlreadyExistsException e) {
+                // created by an earlier incarnation, or as the parent of another directory
             }
         }
     }
@@ -184,9 +190,18 @@ public final class SimFiles {
         return system.resolve(absolute(path).toString(), true);
     }
 
-    /** If the path is {@code /etc} or {@code /dev}, creates that directory on the disk, so that it can hold the program's own files. */
+    /**
+     * If the path is {@code /etc}, {@code /dev} or a real directory, creates that directory on the disk, so that it can hold the program's own
+     * files.
+     */
     void materialize(String path) {
         String directory = absolute(path).toString();
+        if (tree.peek(directory) == null && isOutside(directory) && peekIsDirectory(directory)) {
+            disk.aside(() -> {
+                createDurably(disk.tree("/"), Path.of(directory), 0755);
+                return this;
+            });
+        }
         if ((directory.equals("/etc") || directory.equals("/dev"))
                 && system.isDirectory(directory)
                 && tree.peek(directory) == null) {
@@ -272,13 +287,22 @@ public final class SimFiles {
     /** Returns the names in a directory, in ascending order. */
     List<String> list(String path) throws IOException {
         ExternalFile external = external(path);
-        if (external != null) {
+        if (external == null) {
+            return lookUp(path, true, () -> {
+                activities.record(Activity.Kind.READ, path);
+                return tree.list(path);
+            });
+        } else if (!isMaterialized(external)) {
             return external.list();
         }
-        return call(() -> {
-            activities.record(Activity.Kind.READ, path);
-            return tree.list(path);
-        });
+        Set<String> both = new TreeSet<>(external.list());
+        both.addAll(tree.peekNames(absolute(path).toString()));
+        return List.copyOf(both);
+    }
+
+    /** Returns whether a file is a real directory that also exists on the disk. */
+    private boolean isMaterialized(ExternalFile file) {
+        return file instanceof RealFile real && tree.peek(real.path().toString()) == Kind.DIRECTORY;
     }
 
     // Methods that change directories. They must run inside a disk call.
@@ -363,13 +387,13 @@ public final class SimFiles {
 
     /**
      * Throws if the path refers to a file that is not on the disk, because a program cannot create or change such a
-     * file. If the path's parent is {@code /etc} or {@code /dev}, this method creates that directory on the disk.
+     * file. Otherwise {@linkplain #materialize materializes} the path's parent.
      */
     void checkInside(String path) throws AccessDeniedException {
         if (external(path, false) != null) {
             throw new AccessDeniedException(path);
         }
-        if (path.contains("etc") || path.contains("dev")) {
+        if (path.contains("etc") || path.contains("dev") || isOutside(path + "/..")) {
             materialize(path + "/..");
         }
     }
@@ -386,6 +410,16 @@ public final class SimFiles {
             return access.call(call);
         } catch (DiskFullException e) {
             throw new IOException("No space left on device", e);
+        }
+    }
+
+    /** Like {@link #call}, for a call that needs an existing file or directory. */
+    private <T> T lookUp(String path, boolean isDirectory, IoCall<T> call) throws IOException {
+        try {
+            return call(call);
+        } catch (NoSuchFileException e) {
+            services.notFound(absolute(path), isDirectory);
+            throw e;
         }
     }
 
@@ -406,7 +440,8 @@ public final class SimFiles {
     /** Opens a file in one call. */
     OpenFile open(String path, OpenMode mode, int permissions) throws IOException {
         ExternalFile external = external(path);
-        if (external != null) {
+        // Syncing a directory must reach the files that the program has created in it.
+        if (external != null && !isMaterialized(external)) {
             if (mode.writable()
                     && (external instanceof RealFile || !external.attributes().allows(2))) {
                 throw new AccessDeniedException(path);
@@ -419,7 +454,7 @@ public final class SimFiles {
         if (mode.writable()) {
             checkInside(path);
         }
-        return call(() -> {
+        return lookUp(path, false, () -> {
             DiskContent file = openOnDisk(path, permissions, mode.flags());
             if (file.isDirectory() && mode.writable()) {
                 throw new FileSystemException(path, null, "Is a directory");
@@ -436,7 +471,7 @@ public final class SimFiles {
         if (external != null) {
             return external.attributes();
         }
-        return new SimAttributes(this, Volume.DISK, call(() -> {
+        return new SimAttributes(this, Volume.DISK, lookUp(path, false, () -> {
             activities.examined(path);
             return tree.attributes(path, follows);
         }));

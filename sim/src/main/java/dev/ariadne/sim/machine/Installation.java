@@ -3,9 +3,14 @@ package dev.ariadne.sim.machine;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
@@ -21,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param files selects the real files that the program may read in addition to its class path
  */
 record Installation(String name, String mainClass, ClassLoader loader, Predicate<Path> files) {
+    static final Predicate<Path> NO_FILES = path -> false;
+
     /** Matches the test output of Maven, Gradle, sbt and IDEs, and the jars of common test libraries. */
     private static final Pattern FOR_TESTS = Pattern.compile("/test-classes$"
             + "|/(classes/\\w+|resources|bin)/(test|testFixtures|\\w+Test)$|/out/test/[^/]+$"
@@ -51,7 +58,7 @@ record Installation(String name, String mainClass, ClassLoader loader, Predicate
     static Installation ofClassPath(String mainClass, List<Path> entries) {
         checkArgument(!entries.isEmpty(), "The class path of %s is empty. Name a jar or a directory.", mainClass);
         List<Path> real = entries.stream().map(Installation::existing).toList();
-        return new Installation(mainClass, mainClass, LoaderCache.loader(real), path -> false);
+        return new Installation(mainClass, mainClass, LoaderCache.loader(real), NO_FILES);
     }
 
     private static Path existing(Path file) {
@@ -67,15 +74,32 @@ record Installation(String name, String mainClass, ClassLoader loader, Predicate
     private static Predicate<Path> filesNextTo(Path jar) {
         Path folder = jar.getParent();
         if (folder == null || folder.getNameCount() < 2) {
-            return path -> false;
+            return NO_FILES;
         }
         try (Stream<Path> listing = Files.list(folder)) {
             List<Path> present = listing.toList();
             return path -> path.startsWith(folder)
                     && (path.equals(folder) || present.stream().anyMatch(path::startsWith));
         } catch (IOException e) {
-            return path -> false;
+            return NO_FILES;
         }
+    }
+
+    Installation withFiles(List<Path> paths) {
+        Set<Path> present = new HashSet<>();
+        for (Path given : paths) {
+            Path real = existing(given);
+            checkArgument(real.getParent() != null, "%s is the root directory. Name the program's own files.", given);
+            try (Stream<Path> walk = Files.walk(real, FileVisitOption.FOLLOW_LINKS)) {
+                // The class path has real paths, whereas the program's arguments may lead through a symbolic link.
+                Path absolute = given.toAbsolutePath().normalize();
+                walk.forEach(file -> Collections.addAll(present, file, absolute.resolve(real.relativize(file))));
+            } catch (IOException | UncheckedIOException e) {
+                throw new IllegalArgumentException(
+                        "Cannot list the files in " + given + " (" + e + "). Name only readable directories.", e);
+            }
+        }
+        return new Installation(name, mainClass, loader, files.or(present::contains));
     }
 
     /** Returns the loader of a class, or null if the test's own loader delegates to that loader. */

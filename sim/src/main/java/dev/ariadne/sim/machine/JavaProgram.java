@@ -67,12 +67,21 @@ public final class JavaProgram {
 
     /** Returns a program whose classes come from a loader. Pass the same loader in all runs, because its classes are cached. */
     public static JavaProgram of(String mainClass, ClassLoader loader) {
-        return foundBy(() -> new Installation(mainClass, mainClass, TestClasses.origin(loader), path -> false));
+        return foundBy(() -> new Installation(mainClass, mainClass, TestClasses.origin(loader), Installation.NO_FILES));
     }
 
     /** Removes the directories of test classes and the well-known test libraries from the class path. Both are recognized by their names. */
     public JavaProgram withoutTestClasses() {
         return new JavaProgram(() -> finder.get().withoutTestClasses(), arguments, properties, environment);
+    }
+
+    /**
+     * Lets the program read real files and directories, such as an unpacked distribution, at their absolute paths. The files are read-only. New
+     * files that the program creates in these directories are on the machine's disk.
+     */
+    public JavaProgram withFiles(Path... paths) {
+        List<Path> copy = List.of(paths);
+        return new JavaProgram(() -> finder.get().withFiles(copy), arguments, properties, environment);
     }
 
     /** Sets arguments that replace those with which the machine was added. */

@@ -162,6 +162,7 @@ public final class Machine {
         Body.Installed installed = program.install(defaultArguments);
         // A program from the test's own class path needs no wrapper, whose name would appear in its stack traces.
         boolean isPlain = installed.installation().loader() == TestClasses.defaultOrigin()
+                && installed.installation().files() == Installation.NO_FILES
                 && installed.properties().isEmpty()
                 && installed.environment().isEmpty();
         install(isPlain ? installed.main() : installed);

@@ -67,7 +67,7 @@ final class MachineFiles extends FileCalls {
                 machine.body() instanceof Body.Installed installed
                         ? installed.installation().files().or(ClassPath::contains)
                         : ClassPath::contains,
-                new ThreadServices(host),
+                new ThreadServices(host, machine),
                 system,
                 false);
         files.recordTo(log);

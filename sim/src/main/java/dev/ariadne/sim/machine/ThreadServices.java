@@ -7,13 +7,22 @@ import dev.ariadne.sim.hook.MappingHooks;
 import dev.ariadne.sim.process.ThreadedHost;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** The services that the files of a process get from its simulated threads. */
 final class ThreadServices implements ProcessServices {
-    private final ThreadedHost host;
+    /** Matches the files of the operating system, which libraries probe, and everything at the top level. */
+    private static final Pattern OF_SYSTEM =
+            Pattern.compile("/[^/]*|/(etc|proc|sys|dev|(var/)?run|(usr/)?(s?bin|lib|lib64)|usr/share/zoneinfo)(/.*)?");
 
-    ThreadServices(ThreadedHost host) {
+    private final ThreadedHost host;
+    private final Machine machine;
+
+    ThreadServices(ThreadedHost host, Machine machine) {
         this.host = host;
+        this.machine = machine;
     }
 
     @Override
@@ -21,6 +30,23 @@ final class ThreadServices implements ProcessServices {
         Guest.beginOutside();
         try {
             return call.run();
+        } finally {
+            Guest.endOutside();
+        }
+    }
+
+    /** Warns if the path exists on the real computer, because the test then probably expects the program to see it. */
+    @Override
+    public void notFound(Path path, boolean isDirectory) {
+        Guest.beginOutside();
+        try {
+            if (!OF_SYSTEM.matcher(path.toString()).matches()
+                    && (isDirectory ? Files.isDirectory(path) : Files.isRegularFile(path))) {
+                machine.machines()
+                        .warn(
+                                machine.name() + ": " + path + " exists on this computer, but not on the machine."
+                                        + " Share it or its directory with JavaProgram.withFiles, or create it with Machine.write.");
+            }
         } finally {
             Guest.endOutside();
         }
