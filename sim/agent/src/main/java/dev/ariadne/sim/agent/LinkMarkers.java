@@ -1,8 +1,12 @@
 package dev.ariadne.sim.agent;
 
 import dev.ariadne.sim.hook.LinkOrder;
+import dev.ariadne.sim.hook.LinkRequests;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -12,35 +16,47 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Computes the {@link LinkOrder} of a class, and adds the class's marker to each method. */
+/** Computes the {@link LinkRequests} of a class, and adds the class's marker to each method. */
 final class LinkMarkers implements LinkOrder.Planner {
     private static final String THROWABLE = "java/lang/Throwable";
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Marked(byte[] file, LinkRequests requests) {}
+
+    /** The results by the identity of the input. Each process that defines a class passes the same cached array. */
+    private final Map<byte[], Marked> results = Collections.synchronizedMap(new WeakHashMap<>());
+
     @Override
     public byte[] plan(ClassLoader loader, byte[] file) {
-        try {
-            ClassReader reader = new ClassReader(file);
-            LinkOrder order = new LinkOrder(loader, reader.getClassName().replace('/', '.'));
-            ClassWriter writer = new ClassWriter(reader, 0);
-            reader.accept(new Marking(writer, order), ClassReader.EXPAND_FRAMES);
-            byte[] marked = writer.toByteArray();
-            order.register();
-            return marked;
-        } catch (RuntimeException malformed) {
-            return file; // the JVM reports what is wrong with it
+        Marked marked = results.get(file);
+        if (marked == null) {
+            try {
+                marked = mark(file);
+            } catch (RuntimeException malformed) {
+                return file; // the JVM reports what is wrong with it
+            }
+            results.put(file, marked);
         }
+        LinkOrder.register(loader, marked.requests);
+        return marked.file;
+    }
+
+    private static Marked mark(byte[] file) {
+        ClassReader reader = new ClassReader(file);
+        LinkRequests requests = new LinkRequests(reader.getClassName().replace('/', '.'), file);
+        ClassWriter writer = new ClassWriter(reader, 0);
+        reader.accept(new Marking(writer, requests), ClassReader.EXPAND_FRAMES);
+        return new Marked(writer.toByteArray(), requests);
     }
 
     @Override
     public Class<?> defineMarker(String name) {
-        ClassWriter writer = new ClassWriter(0);
-        writer.visit(Opcodes.V17, Opcodes.ACC_PUBLIC, name.replace('.', '/'), null, THROWABLE, null);
-        return MarkerLoader.define(name, writer.toByteArray());
+        return MarkerLoader.define(name);
     }
 
     /** Defines markers. The loader is replaced regularly, so that the markers of old processes can be unloaded. */
     private static final class MarkerLoader extends ClassLoader {
-        private static final int MARKERS_MAX = 4_096;
+        private static final int MARKERS_MAX = 32_768;
         private static MarkerLoader current = new MarkerLoader();
         private int count;
 
@@ -48,23 +64,29 @@ final class LinkMarkers implements LinkOrder.Planner {
             super(null);
         }
 
-        static synchronized Class<?> define(String name, byte[] file) {
+        static synchronized Class<?> define(String name) {
+            Class<?> known = current.findLoadedClass(name);
+            if (known != null) {
+                return known;
+            }
             if (++current.count > MARKERS_MAX) {
                 current = new MarkerLoader();
             }
-            Class<?> known = current.findLoadedClass(name);
-            return known != null ? known : current.defineClass(name, file, 0, file.length);
+            ClassWriter writer = new ClassWriter(0);
+            writer.visit(Opcodes.V17, Opcodes.ACC_PUBLIC, name.replace('.', '/'), null, THROWABLE, null);
+            byte[] file = writer.toByteArray();
+            return current.defineClass(name, file, 0, file.length);
         }
     }
 
     private static final class Marking extends ClassVisitor {
-        private final LinkOrder order;
+        private final LinkRequests requests;
         private String name = "";
         private int version;
 
-        Marking(ClassVisitor next, LinkOrder order) {
+        Marking(ClassVisitor next, LinkRequests requests) {
             super(Opcodes.ASM9, next);
-            this.order = order;
+            this.requests = requests;
         }
 
         @Override
@@ -77,7 +99,7 @@ final class LinkMarkers implements LinkOrder.Planner {
                 String @Nullable [] interfaces) {
             name = className;
             version = classVersion & 0xffff;
-            order.superclass = parent == null ? null : parent.replace('/', '.');
+            requests.superclass = parent == null ? null : parent.replace('/', '.');
             super.visit(classVersion, access, className, signature, parent, interfaces);
         }
 
@@ -93,11 +115,11 @@ final class LinkMarkers implements LinkOrder.Planner {
             for (Type type : types) {
                 Type element = type.getSort() == Type.ARRAY ? type.getElementType() : type;
                 if (element.getSort() == Type.OBJECT) {
-                    order.addToSignatures(
+                    requests.addToSignatures(
                             element.getClassName(), method.equals("<init>"), (access & Opcodes.ACC_PUBLIC) != 0);
                 }
             }
-            return new VerifierRequests(next, order, name, access, descriptor, version >= Opcodes.V1_7);
+            return new VerifierRequests(next, requests, name, access, descriptor, version >= Opcodes.V1_7);
         }
 
         /** Appends an unreachable handler for the marker, and makes it the first entry of the exception table. */
@@ -112,7 +134,7 @@ final class LinkMarkers implements LinkOrder.Planner {
             @Override
             public void visitCode() {
                 super.visitCode();
-                super.visitTryCatchBlock(handler, end, handler, order.marker.replace('.', '/'));
+                super.visitTryCatchBlock(handler, end, handler, requests.marker.replace('.', '/'));
             }
 
             @Override

@@ -135,8 +135,9 @@ final class ProgramMethod extends CallRewriter {
         super.visitVarInsn(Opcodes.ALOAD, 1);
         call(Rules.hook("ProgramLoaders.isHook"), "(Ljava/lang/String;)Z");
         super.visitJumpInsn(Opcodes.IFEQ, other);
+        super.visitVarInsn(Opcodes.ALOAD, 0);
         super.visitVarInsn(Opcodes.ALOAD, 1);
-        call(Rules.hook("ProgramLoaders.hook"), "(Ljava/lang/String;)Ljava/lang/Class;");
+        call(Rules.hook("ProgramLoaders.hook"), "(Ljava/lang/Object;Ljava/lang/String;)Ljava/lang/Class;");
         super.visitInsn(Opcodes.ARETURN);
         super.visitLabel(other);
         if (hasFrames) {

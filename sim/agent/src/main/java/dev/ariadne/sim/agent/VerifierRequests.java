@@ -1,6 +1,6 @@
 package dev.ariadne.sim.agent;
 
-import dev.ariadne.sim.hook.LinkOrder;
+import dev.ariadne.sim.hook.LinkRequests;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Follows the reference types through a method, as the verifier does (JVMS 4.10.1), and adds the classes that it needs to a {@link LinkOrder}. Each
+ * Follows the reference types through a method, as the verifier does (JVMS 4.10.1), and adds the classes that it needs to {@link LinkRequests}. Each
  * slot holds an internal name, or {@link #NONE}. Slots of primitive values may keep a stale name, because valid code never uses them as references.
  */
 final class VerifierRequests extends MethodVisitor {
@@ -31,7 +31,7 @@ final class VerifierRequests extends MethodVisitor {
 
     private record Handler(Label start, Label end, Label entry, String type) {}
 
-    private final LinkOrder order;
+    private final LinkRequests requests;
     private final String owner;
     private final Type result;
 
@@ -51,9 +51,9 @@ final class VerifierRequests extends MethodVisitor {
     private boolean hasChanged;
 
     VerifierRequests(
-            MethodVisitor next, LinkOrder order, String owner, int access, String descriptor, boolean hasFrames) {
+            MethodVisitor next, LinkRequests requests, String owner, int access, String descriptor, boolean hasFrames) {
         super(Opcodes.ASM9, next);
-        this.order = order;
+        this.requests = requests;
         this.owner = owner;
         this.hasFrames = hasFrames;
         result = Type.getReturnType(descriptor);
@@ -77,7 +77,7 @@ final class VerifierRequests extends MethodVisitor {
         if (type.startsWith("[")) {
             mention(component(type));
         } else if (!type.isEmpty()) {
-            order.optional.add(type.replace('/', '.'));
+            requests.optional.add(type.replace('/', '.'));
         }
     }
 
@@ -90,7 +90,8 @@ final class VerifierRequests extends MethodVisitor {
         } else if (to.startsWith("[")) {
             assign(component(from), component(to));
         } else {
-            order.assignments.add(List.of(to.replace('/', '.'), (from.startsWith("[") ? to : from).replace('/', '.')));
+            requests.assignments.add(
+                    List.of(to.replace('/', '.'), (from.startsWith("[") ? to : from).replace('/', '.')));
         }
     }
 
@@ -360,7 +361,7 @@ final class VerifierRequests extends MethodVisitor {
 
     private void popReceiver(String type) {
         assign(pop(), type);
-        order.owners.add(type.replace('/', '.'));
+        requests.owners.add(type.replace('/', '.'));
     }
 
     private void popArguments(String descriptor) {

@@ -1,32 +1,16 @@
 package dev.ariadne.sim.hook;
 
-import java.lang.ref.WeakReference;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classes that the JVM may request from a program's own loader on behalf of one class, in the order of the class file.
+ * Makes the {@linkplain LinkRequests requests} of one class to a program's own loader, in the order of the class file.
  *
  * <p>HotSpot verifies methods, and reflects on them, in the order of the addresses of their names. Its optimizing compiler requests the types in a
  * method's signature whenever the method becomes hot. To hide both, each method names a <em>marker</em> class as its first catch type. The verifier
  * therefore requests the marker first, and {@link #link} then loads everything else. The JVM remembers the results and does not call the loader again.
  */
 public final class LinkOrder {
-    /** The prefix of the binary names of markers. */
-    public static final String MARKER = "dev.ariadne.sim.hook.Marker";
-
-    private static final AtomicLong COUNTER = new AtomicLong();
-    private static final int PRUNING_INTERVAL = 1 << 14;
-
-    /** All orders, by marker. Each loader keeps its own orders alive. */
-    private static final Map<String, WeakReference<LinkOrder>> ORDERS = new ConcurrentHashMap<>();
-
     private static volatile @Nullable Planner planner;
 
     /** Adds the markers to a class file. The implementation needs ASM, which the hooks cannot use. */
@@ -36,31 +20,15 @@ public final class LinkOrder {
         Class<?> defineMarker(String name);
     }
 
-    /** The binary name of this class's marker. */
-    public final String marker = MARKER.concat(Long.toString(COUNTER.incrementAndGet()));
-
-    /** The verifier's assignability checks, each as a list of the target class and the source class. */
-    public final Set<List<String>> assignments = new LinkedHashSet<>();
-
-    /** The classes whose members the code uses. The verifier requests those that are superclasses. */
-    public final Set<String> owners = new LinkedHashSet<>();
-
-    /** Classes that the JVM may request, and that need not exist. */
-    public final Set<String> optional = new LinkedHashSet<>();
-
-    public @Nullable String superclass;
-
-    /** The classes in the signatures that reflection resolves, indexed by {@link #group}. A set is cleared once its classes are loaded. */
-    private final List<Set<String>> signatures =
-            List.of(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
-
     private final ClassLoader loader;
-    private final String name;
+    private final LinkRequests requests;
 
-    /** @param name the binary name of the class */
-    public LinkOrder(ClassLoader loader, String name) {
+    /** For each group of signatures, whether its classes are loaded. */
+    private final boolean[] hasListed = new boolean[LinkRequests.GROUPS];
+
+    private LinkOrder(ClassLoader loader, LinkRequests requests) {
         this.loader = loader;
-        this.name = name;
+        this.requests = requests;
     }
 
     public static void install(Planner implementation) {
@@ -73,26 +41,13 @@ public final class LinkOrder {
         return present == null || ProgramLoaders.reuser(loader) != null ? file : present.plan(loader, file);
     }
 
-    /** Adds a class from the signature of a method or constructor. */
-    public void addToSignatures(String type, boolean isConstructor, boolean isPublic) {
-        optional.add(type);
-        signatures.get(group(isConstructor, false)).add(type);
-        if (isPublic) {
-            signatures.get(group(isConstructor, true)).add(type);
-        }
-    }
-
-    private static int group(boolean isConstructor, boolean isPublicOnly) {
-        return (isConstructor ? 2 : 0) + (isPublicOnly ? 1 : 0);
-    }
-
     /** Called before the JVM lists the methods of a class, which need not have any code or marker. */
     public static void listsMethods(Class<?> type, boolean isPublicOnly) {
-        lists(type, group(false, isPublicOnly));
+        lists(type, LinkRequests.group(false, isPublicOnly));
     }
 
     public static void listsConstructors(Class<?> type, boolean isPublicOnly) {
-        lists(type, group(true, isPublicOnly));
+        lists(type, LinkRequests.group(true, isPublicOnly));
     }
 
     private static void lists(Class<?> type, int group) {
@@ -100,36 +55,29 @@ public final class LinkOrder {
         if (loader == null || !ProgramLoaders.isProgram(type) || type.isHidden()) {
             return;
         }
-        if (ProgramLoaders.attachments(loader).get(MARKER.concat(type.getName())) instanceof LinkOrder order) {
-            Set<String> types = order.signatures.get(group);
-            for (String each : types.toArray(new String[0])) {
+        if (ProgramLoaders.attachments(loader).get(LinkRequests.MARKER.concat(type.getName()))
+                        instanceof LinkOrder order
+                && !order.hasListed[group]) {
+            for (String each : order.requests.signatures.get(group)) {
                 order.require(each);
             }
-            types.clear();
+            order.hasListed[group] = true;
         }
     }
 
-    /** Makes this order known to {@link #link}. */
-    public void register() {
-        ProgramLoaders.attachments(loader).put(marker, this);
-        ProgramLoaders.attachments(loader).putIfAbsent(MARKER.concat(name), this);
-        ORDERS.put(marker, new WeakReference<>(this));
-        if (COUNTER.get() % PRUNING_INTERVAL == 0) {
-            for (Iterator<WeakReference<LinkOrder>> all = ORDERS.values().iterator(); all.hasNext(); ) {
-                if (all.next().refersTo(null)) {
-                    all.remove();
-                }
-            }
-        }
+    /** Makes the requests of a class that a loader is about to define known to {@link #link}. */
+    public static void register(ClassLoader loader, LinkRequests requests) {
+        LinkOrder order = new LinkOrder(loader, requests);
+        ProgramLoaders.attachments(loader).put(requests.marker, order);
+        ProgramLoaders.attachments(loader).putIfAbsent(LinkRequests.MARKER.concat(requests.name), order);
     }
 
     /** Loads the classes that belong to a marker, and returns the marker. */
-    static Class<?> link(String marker) throws ClassNotFoundException {
+    static Class<?> link(ClassLoader loader, String marker) throws ClassNotFoundException {
         LinkOrder order;
         Guest.beginOutside();
         try {
-            WeakReference<LinkOrder> reference = ORDERS.get(marker);
-            order = reference == null ? null : reference.get();
+            order = (LinkOrder) ProgramLoaders.attachments(loader).get(marker);
         } finally {
             Guest.endOutside();
         }
@@ -149,20 +97,20 @@ public final class LinkOrder {
     }
 
     private void load() {
-        for (List<String> assignment : assignments) {
+        for (List<String> assignment : requests.assignments) {
             Class<?> target = require(assignment.get(0));
             if (target == null || !target.isInterface()) {
                 require(assignment.get(1));
             }
         }
-        for (Class<?> type = superclass == null ? null : require(superclass);
+        for (Class<?> type = requests.superclass == null ? null : require(requests.superclass);
                 type != null;
                 type = type.getSuperclass()) {
-            if (owners.contains(type.getName())) {
+            if (requests.owners.contains(type.getName())) {
                 request(type.getName());
             }
         }
-        for (String type : optional) {
+        for (String type : requests.optional) {
             request(type);
         }
     }
@@ -170,7 +118,7 @@ public final class LinkOrder {
     /** Loads a class, or fails as the verifier would. Returns null for the class that is being linked, which may be hidden. */
     private @Nullable Class<?> require(String type) {
         try {
-            return type.equals(name) ? null : Class.forName(type, false, loader);
+            return type.equals(requests.name) ? null : Class.forName(type, false, loader);
         } catch (ClassNotFoundException e) {
             NoClassDefFoundError error = new NoClassDefFoundError(type.replace('.', '/'));
             error.initCause(e);

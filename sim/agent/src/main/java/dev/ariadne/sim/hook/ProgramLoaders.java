@@ -214,12 +214,13 @@ public final class ProgramLoaders {
     }
 
     public static Class<?> hook(ClassLoader loader, String className) throws ClassNotFoundException {
-        return hook(className);
+        return hook((Object) loader, className);
     }
 
-    public static Class<?> hook(String className) throws ClassNotFoundException {
-        return className.startsWith(LinkOrder.MARKER)
-                ? LinkOrder.link(className)
+    /** @param receiver an object whose method {@code loadClass} was called, which need not be a class loader */
+    public static Class<?> hook(Object receiver, String className) throws ClassNotFoundException {
+        return className.startsWith(LinkRequests.MARKER) && receiver instanceof ClassLoader loader
+                ? LinkOrder.link(loader, className)
                 : Class.forName(className, false, null);
     }
 
