@@ -273,15 +273,18 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
             statistics.begin(threads.host.now());
         }
         Timer timer = nanos == Long.MAX_VALUE ? null : threads.host.after(Math.max(0, nanos), this::timeOut);
-        pause();
+        try {
+            pause();
+        } finally {
+            if (timer != null) {
+                timer.cancel(); // also for a killed thread, whose objects the timer would retain
+            }
+        }
         if (statistics != null) {
             statistics.end(threads.host.now());
         }
         waitState = Thread.State.RUNNABLE;
         wakesOnInterrupt = false;
-        if (timer != null) {
-            timer.cancel();
-        }
     }
 
     /** Like {@link #waitFor}, for a wait that only another thread of the process can end. */
