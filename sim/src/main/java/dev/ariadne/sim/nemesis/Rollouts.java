@@ -194,6 +194,9 @@ final class Rollouts {
         gapNanos = deploy.gapNanos();
         onBegin.accept(line);
         nemesis.record(kind(deploy.isBack()), deploy);
+        List<Integer> nodes =
+                progress.rollout.servers().stream().map(Machine::id).toList();
+        world.trace().attach(new RolloutRestart(world.now(), deploy, nodes));
         onRestart.accept(deploy.node());
         next.apply(deploy.downNanos());
     }

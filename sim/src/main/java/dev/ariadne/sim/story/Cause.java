@@ -43,6 +43,7 @@ public record Cause(
         LOST_UPDATE,
         EXPIRED_LOCK,
         DUAL_WRITE,
+        MIXED_VERSIONS,
     }
 
     public Cause {

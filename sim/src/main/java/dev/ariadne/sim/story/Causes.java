@@ -1,5 +1,6 @@
 package dev.ariadne.sim.story;
 
+import dev.ariadne.sim.nemesis.RolloutRestart;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,6 +61,7 @@ public final class Causes {
         found.addAll(ProcessDeaths.find(run));
         found.addAll(UnansweredRequests.find(run));
         found.addAll(Pauses.find(run));
+        found.addAll(MixedVersions.find(run, chronicle.attachments(RolloutRestart.class)));
         for (CauseFinder finder : chronicle.attachments(CauseFinder.class)) {
             found.addAll(finder.find(chronicle, run.isEveryFaultSuspect()));
         }

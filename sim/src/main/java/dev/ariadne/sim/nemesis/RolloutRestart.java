@@ -1,0 +1,13 @@
+package dev.ariadne.sim.nemesis;
+
+import dev.ariadne.sim.Internal;
+import java.util.List;
+
+/**
+ * A restart that a rollout has begun. A traced run attaches it to its chronicle, so that the cause analysis knows which version each process ran.
+ *
+ * @param time nanoseconds of simulated time
+ * @param servers all nodes of the rollout, including those that it has not restarted
+ */
+@Internal
+public record RolloutRestart(long time, Fault.Deploy line, List<Integer> servers) {}
