@@ -3,6 +3,7 @@ package dev.ariadne.sim.machine;
 import dev.ariadne.sim.hook.SecurityManagers;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The code that the first thread of a process runs. */
@@ -11,6 +12,11 @@ interface Body {
 
     /** Returns the main class and its arguments. */
     List<String> command();
+
+    /** Returns the value of {@code sun.java.command}. */
+    default String launcherCommand() {
+        return String.join(" ", command());
+    }
 
     /** Returns the classes for a new process. */
     ProgramSpace takeSpace(ProgramSource program);
@@ -72,6 +78,12 @@ interface Body {
         @Override
         public List<String> command() {
             return main.command();
+        }
+
+        @Override
+        public String launcherCommand() {
+            String target = Objects.toString(installation.jar(), main.className());
+            return new Main(target, main.arguments()).launcherCommand();
         }
 
         @Override

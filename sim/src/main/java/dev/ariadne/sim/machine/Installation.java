@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.agent.ModuleAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -24,8 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name in plans and reports
  * @param files selects the real files that the program may read in addition to its class path
+ * @param jar the executable jar, or null if the program is started by the name of its main class
  */
-record Installation(String name, String mainClass, ClassLoader loader, Predicate<Path> files) {
+record Installation(
+        String name,
+        String mainClass,
+        ClassLoader loader,
+        Predicate<Path> files,
+        @Nullable Path jar) {
     static final Predicate<Path> NO_FILES = path -> false;
 
     /** Matches the test output of Maven, Gradle, sbt and IDEs, and the jars of common test libraries. */
@@ -43,7 +50,8 @@ record Installation(String name, String mainClass, ClassLoader loader, Predicate
             throw new IllegalArgumentException(
                     given + " is not a jar. For a directory of classes, use JavaProgram.classPath.", e);
         }
-        String main = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.MAIN_CLASS);
+        Attributes attributes = manifest == null ? new Attributes() : manifest.getMainAttributes();
+        String main = attributes.getValue(Attributes.Name.MAIN_CLASS);
         checkArgument(
                 main != null && !main.isBlank(),
                 "%s has no Main-Class in its manifest. Add one, or name the class with JavaProgram.classPath.",
@@ -51,14 +59,15 @@ record Installation(String name, String mainClass, ClassLoader loader, Predicate
         return new Installation(
                 String.valueOf(jar.getFileName()),
                 main.strip().replace('/', '.'),
-                LoaderCache.loader(List.of(jar)),
-                filesNextTo(jar));
+                LoaderCache.loader(List.of(jar), ModuleAccess.of(attributes)),
+                filesNextTo(jar),
+                jar);
     }
 
     static Installation ofClassPath(String mainClass, List<Path> entries) {
         checkArgument(!entries.isEmpty(), "The class path of %s is empty. Name a jar or a directory.", mainClass);
         List<Path> real = entries.stream().map(Installation::existing).toList();
-        return new Installation(mainClass, mainClass, LoaderCache.loader(real), NO_FILES);
+        return new Installation(mainClass, mainClass, LoaderCache.loader(real, ModuleAccess.NONE), NO_FILES, null);
     }
 
     private static Path existing(Path file) {
@@ -99,7 +108,7 @@ record Installation(String name, String mainClass, ClassLoader loader, Predicate
                         "Cannot list the files in " + given + " (" + e + "). Name only readable directories.", e);
             }
         }
-        return new Installation(name, mainClass, loader, files.or(present::contains));
+        return new Installation(name, mainClass, loader, files.or(present::contains), jar);
     }
 
     /** Returns the loader of a class, or null if the test's own loader delegates to that loader. */
@@ -117,11 +126,11 @@ record Installation(String name, String mainClass, ClassLoader loader, Predicate
         List<Path> entries = ClassPath.visibleEntries(loader).stream()
                 .filter(entry -> !FOR_TESTS.matcher(entry.toString()).find() && Files.exists(entry))
                 .toList();
-        ClassLoader main = LoaderCache.loader(entries);
+        ClassLoader main = LoaderCache.loader(entries, ProgramFiles.accessOf(loader));
         checkArgument(
                 main.getResource(mainClass.replace('.', '/') + ".class") != null,
                 "%s is a test class, so withoutTestClasses() removes it. Move it to the main sources.",
                 mainClass);
-        return new Installation(name, mainClass, main, files);
+        return new Installation(name, mainClass, main, files, jar);
     }
 }

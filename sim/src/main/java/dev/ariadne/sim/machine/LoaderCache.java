@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import dev.ariadne.sim.agent.ModuleAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 final class LoaderCache {
     private static final int LOADERS_MAX = 16;
 
-    private record Key(List<Path> entries, List<Long> checksums) {}
+    private record Key(List<Path> entries, List<Long> checksums, ModuleAccess access) {}
 
     /** @param stamp a hash of the files' metadata, which is cheaper to compute than the checksum of their contents */
     private record Version(long stamp, long checksum) {}
@@ -31,13 +32,13 @@ final class LoaderCache {
 
     private LoaderCache() {}
 
-    static synchronized ClassLoader loader(List<Path> entries) {
+    static synchronized ClassLoader loader(List<Path> entries, ModuleAccess access) {
         List<Long> checksums = Manifests.withReferences(entries).stream()
                 .filter(entry -> entries.contains(entry) || !Files.isDirectory(entry) || !containsAny(entry, entries))
                 .map(LoaderCache::checksum)
                 .toList();
-        ClassLoader loader =
-                LOADERS.computeIfAbsent(new Key(entries, checksums), key -> ProgramFiles.isolated(entries));
+        ClassLoader loader = LOADERS.computeIfAbsent(
+                new Key(entries, checksums, access), key -> ProgramFiles.isolated(entries, access));
         if (LOADERS.size() > LOADERS_MAX) {
             LOADERS.remove(LOADERS.keySet().iterator().next());
         }

@@ -113,7 +113,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         group = ThreadGroupHooks.createMainGroup();
         allowedNativeCode = machine.allowedNativeCode();
         startEpochMillis = program.epochNanos(host.now()) / 1_000_000;
-        properties = SystemProperties.of(body.command(), space.program().classPath(), machine.properties());
+        properties = SystemProperties.of(body.launcherCommand(), space.program().classPath(), machine.properties());
         environment = Collections.unmodifiableMap(SystemProperties.environment(machine.name(), machine.environment()));
         Output standard = new Output(host, "out", line -> printed("out", line));
         Output errors = new Output(host, "err", line -> printed("err", line));
@@ -523,7 +523,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     @Override
     public void properties(@Nullable Properties replaced) {
         properties = replaced == null
-                ? SystemProperties.of(body.command(), space.program().classPath(), machine.properties())
+                ? SystemProperties.of(body.launcherCommand(), space.program().classPath(), machine.properties())
                 : replaced;
     }
 

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.agent.ModuleAccess;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -16,22 +17,30 @@ public final class ProgramFiles extends URLClassLoader {
         registerAsParallelCapable();
     }
 
+    private final ModuleAccess access;
+
     /** @param files jars and class directories, in search order */
     public ProgramFiles(List<Path> files) {
-        this(files, new Shared());
+        this(files, ModuleAccess.NONE, new Shared());
     }
 
-    private ProgramFiles(List<Path> files, Shared parent) {
+    private ProgramFiles(List<Path> files, ModuleAccess access, Shared parent) {
         super(files.stream().map(ProgramFiles::url).toArray(URL[]::new), parent);
+        this.access = access;
         ClassPath.add(files);
     }
 
     /** Returns a loader that finds Ariadne and the test libraries only if the given files contain them. */
-    static ProgramFiles isolated(List<Path> files) {
+    static ProgramFiles isolated(List<Path> files, ModuleAccess access) {
         Shared parent = new Shared();
-        ProgramFiles loader = new ProgramFiles(files, parent);
+        ProgramFiles loader = new ProgramFiles(files, access, parent);
         parent.isNeeded = file -> loader.findResource(file) != null;
         return loader;
+    }
+
+    /** Returns the JDK packages that a program from the given loader may use in addition to the exported ones. */
+    static ModuleAccess accessOf(ClassLoader loader) {
+        return loader instanceof ProgramFiles files ? files.access : ModuleAccess.NONE;
     }
 
     private static URL url(Path file) {

@@ -203,6 +203,7 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
         String type = "a class";
         try {
             type = ProgramClasses.nameOf(original);
+            ProgramFiles.accessOf(program.parent()).grantTo(definer);
             DefinedClasses own = definition == Definition.HIDDEN ? null : launchers.classesOf(definer);
             byte[] file = own != null && own.isFromSource(type)
                     ? original

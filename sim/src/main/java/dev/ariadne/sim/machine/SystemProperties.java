@@ -1,7 +1,6 @@
 package dev.ariadne.sim.machine;
 
 import com.google.common.collect.ImmutableMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -85,13 +84,13 @@ final class SystemProperties {
     /**
      * Returns the system properties of a new process.
      *
-     * @param command the main class and its arguments
+     * @param command the main class or the jar, and the arguments
      * @param overrides the properties that the test has set
      */
-    static Properties of(List<String> command, String classPath, Map<String, String> overrides) {
+    static Properties of(String command, String classPath, Map<String, String> overrides) {
         Properties all = new Properties();
         STANDARD.forEach(all::setProperty);
-        all.setProperty("sun.java.command", String.join(" ", command));
+        all.setProperty("sun.java.command", command);
         all.setProperty("java.class.path", classPath);
         overrides.forEach(all::setProperty);
         return all;
