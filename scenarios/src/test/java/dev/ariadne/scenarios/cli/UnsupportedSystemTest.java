@@ -1,0 +1,51 @@
+package dev.ariadne.scenarios.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** If the agent cannot run, a command that needs machines prints one sentence and no result. A replay first describes its plan. */
+@Tag("live")
+class UnsupportedSystemTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            -Dos.name=Mac OS X          | fuzz zookeeper --seeds 4  | 0 | cannot simulate machines on Mac OS X
+            -Dos.name=Mac OS X          | prove zookeeper --seeds 2 | 0 | cannot simulate machines on Mac OS X
+            -Dos.name=Mac OS X          | replay zookeeper --seed 1 | 3 | cannot simulate machines on Mac OS X
+            -XX:+DisableAttachMechanism | fuzz zookeeper --seeds 4  | 0 | cannot attach an agent to this JVM
+            """)
+    void command_ends_with_one_sentence(String option, String arguments, int planLines, String reason)
+            throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                option,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
+        command.addAll(List.of(arguments.split(" ")));
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+
+        List<String> lines = process.inputReader().lines().toList();
+
+        assertThat(lines)
+                .hasSize(planLines + 1)
+                .last()
+                .asString()
+                .startsWith("ariadne: ")
+                .contains(reason);
+        assertThat(process.waitFor()).isEqualTo(2);
+    }
+}
