@@ -73,6 +73,7 @@ class ArchitectureTest {
                     "sim.search",
                     "sim.story",
                     "sim.harness",
+                    "sim.batch",
                     "sim.junit"),
             List.of(
                     "checker.edn",
@@ -128,6 +129,7 @@ class ArchitectureTest {
         "dev.ariadne.sim.thread..",
         "dev.ariadne.sim.socket..",
         "dev.ariadne.sim.machine..",
+        "dev.ariadne.sim.batch..",
         "dev.ariadne.sim.junit..",
         "dev.ariadne.scenarios.live..",
         "dev.ariadne.scenarios.run..",
@@ -348,7 +350,7 @@ class ArchitectureTest {
                                 "does not run seeds in parallel",
                                 (JavaClass c) -> !c.getName()
                                         .matches(
-                                                "dev\\.ariadne\\.sim\\.harness\\.(Batch(\\$.*)?|ParallelRuns(\\$.*)?|PlanShrinker|TimeLimit|FairClock|ParallelTrials)")))
+                                                "dev\\.ariadne\\.sim\\.harness\\.(Batch(\\$.*)?|ParallelRuns(\\$.*)?|TimeLimit|FairClock|ParallelTrials)")))
                 .and(describe(
                         "is not the real disk",
                         (JavaClass c) -> !c.getName().startsWith("dev.ariadne.raft.storage.FileDisk")));

@@ -21,6 +21,7 @@ import dev.ariadne.scenarios.planted.HuntCommand;
 import dev.ariadne.scenarios.planted.NeedsCommand;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.sim.agent.UnsupportedPlatformException;
+import dev.ariadne.sim.batch.BadSettingException;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -127,7 +128,7 @@ public class Main implements Runnable {
         }
         try {
             return runCommand(parsed);
-        } catch (UnsupportedPlatformException e) {
+        } catch (UnsupportedPlatformException | BadSettingException e) {
             command.commandSpec().commandLine().getErr().println("ariadne: " + e.getMessage());
             return CommandLine.ExitCode.USAGE;
         }
@@ -138,6 +139,9 @@ public class Main implements Runnable {
             return new CommandLine.RunLast().execute(parsed);
         } catch (RuntimeException | LinkageError e) {
             UnsupportedPlatformException.throwIfCauseOf(e);
+            if (e.getCause() instanceof BadSettingException bad) {
+                throw bad;
+            }
             throw e;
         }
     }

@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.determinism;
 
-import dev.ariadne.scenarios.cli.support.ProgressLine;
 import dev.ariadne.scenarios.determinism.RunEnvironment.Seeds;
+import dev.ariadne.sim.batch.ProgressLine;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Parting;
 import java.io.IOException;

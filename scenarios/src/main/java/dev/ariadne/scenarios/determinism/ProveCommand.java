@@ -2,10 +2,10 @@ package dev.ariadne.scenarios.determinism;
 
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
-import dev.ariadne.scenarios.cli.support.ProgressLine;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.determinism.RunEnvironment.Seeds;
 import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.sim.batch.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package dev.ariadne.scenarios.oracle;
 
+import dev.ariadne.sim.batch.FailureKind;
+
 /**
  * An invariant that an oracle found violated. Unlike the simulator's own violations, it names a node.
  *
@@ -11,6 +13,10 @@ public record Violation(String oracle, long at, int node, String what) {
     /** Returns the message, preceded by the node if there is one. */
     public String detail() {
         return node == 0 ? what : "node " + node + "  " + what;
+    }
+
+    public FailureKind kind() {
+        return FailureKind.ofMessage(oracle, what);
     }
 
     @Override

@@ -2,11 +2,11 @@ package dev.ariadne.scenarios.planted;
 
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
-import dev.ariadne.scenarios.cli.support.ProgressLine;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.planted.PlantedBugResult.First;
-import dev.ariadne.scenarios.run.Fleet;
 import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.scenarios.run.ScenarioRun;
+import dev.ariadne.sim.batch.ProgressLine;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,20 +59,14 @@ public final class HuntCommand implements Callable<Integer> {
 
     private First first(Scenario chosen, long before, ProgressLine progress) {
         int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-        List<RunReport> failures = new ArrayList<>();
-        List<RunReport> reports = Fleet.run(chosen, before + 1, seeds, threads, failures::isEmpty, report -> {
-            if (isFailure(report)) {
-                failures.add(report);
-            }
-            progress.done(failures.size());
+        List<RunReport> reports = ScenarioRun.ofSeeds(chosen, before + 1, seeds, threads, report -> {
+            progress.done(isFailure(report) ? 1 : 0);
+            return !isFailure(report);
         });
-        for (RunReport report : reports) {
-            Violation violation = report.violation();
-            if (violation != null && isFailure(report)) {
-                return new First(report.plan().seed() - before, violation.oracle());
-            }
-        }
-        return First.NONE;
+        RunReport last = reports.isEmpty() ? null : reports.get(reports.size() - 1);
+        return last == null || last.violation() == null || !isFailure(last)
+                ? First.NONE
+                : new First(last.plan().seed() - before, last.violation().oracle());
     }
 
     private boolean isFailure(RunReport report) {

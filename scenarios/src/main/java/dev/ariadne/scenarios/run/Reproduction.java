@@ -1,12 +1,9 @@
 package dev.ariadne.scenarios.run;
 
 import dev.ariadne.scenarios.cluster.Knobs;
+import dev.ariadne.sim.batch.BuildTool;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,20 +67,7 @@ public final class Reproduction {
         if (Launcher.isInstalled()) {
             return Launcher.VERSION.replace(' ', '-');
         }
-        try {
-            Process git = new ProcessBuilder("git", "describe", "--always", "--dirty", "--exclude", "*")
-                    .redirectErrorStream(true)
-                    .start();
-            try (BufferedReader out =
-                    new BufferedReader(new InputStreamReader(git.getInputStream(), StandardCharsets.UTF_8))) {
-                String commit = out.readLine();
-                return git.waitFor() == 0 && commit != null ? commit : "unknown";
-            }
-        } catch (IOException e) {
-            return "unknown";
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "unknown";
-        }
+        String commit = BuildTool.commit();
+        return commit.isEmpty() ? "unknown" : commit;
     }
 }

@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.run;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.sim.nemesis.DiskCallLog;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param violation the first violation, or null
  * @param situations how often the run reached each situation, including zero counts
  * @param effects the effects of the faults, by kind
+ * @param diskCalls the calls at which a node could have crashed; empty for a third-party system
  */
 public record RunReport(
         Plan plan,
@@ -25,7 +27,8 @@ public record RunReport(
         Counts counts,
         SortedMap<String, Long> situations,
         SortedMap<String, Effect> effects,
-        History history) {
+        History history,
+        List<DiskCallLog.Call> diskCalls) {
     /**
      * Returns a copy without the history, so that thousands of reports fit in memory. The history can be reproduced
      * from the seed and, for a third-party system, the system's version.
@@ -34,6 +37,6 @@ public record RunReport(
         SortedMap<String, String> version = new TreeMap<>(plan.knobs());
         version.keySet().retainAll(List.of("version"));
         Plan bare = new Plan(plan.scenario(), plan.seed(), version, List.of(), List.of());
-        return new RunReport(bare, hash, violation, counts, situations, effects, new History(List.of()));
+        return new RunReport(bare, hash, violation, counts, situations, effects, new History(List.of()), List.of());
     }
 }

@@ -139,7 +139,8 @@ final class StoreRun {
                 counts,
                 situations(),
                 nemesis.effects(),
-                workload.historyOfAllKeys());
+                workload.historyOfAllKeys(),
+                nemesis.diskCalls().calls());
     }
 
     private List<TimedFault> faults() {

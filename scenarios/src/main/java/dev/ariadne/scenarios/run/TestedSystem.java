@@ -3,8 +3,8 @@ package dev.ariadne.scenarios.run;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.sim.Internal;
-import dev.ariadne.sim.harness.PlanRunner;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * IllegalArgumentException} with a one-line reason if a scenario, an option or a plan is invalid.
  */
 @Internal
-public interface TestedSystem extends PlanRunner<RunReport> {
+public interface TestedSystem {
     /**
      * Returns the system that a scenario tests. An unknown name selects the store, because the store's plans may have
      * any scenario name.
@@ -27,6 +27,9 @@ public interface TestedSystem extends PlanRunner<RunReport> {
                 .findFirst()
                 .orElseThrow();
     }
+
+    /** Runs a plan, and records its events in an unused trace. Several threads may call this method at once. */
+    RunReport run(Plan plan, Trace trace);
 
     /** Returns whether the scenario tests this system. */
     boolean hasScenario(String name);

@@ -49,7 +49,14 @@ final class ZooKeeperSystem implements TestedSystem {
     public RunReport run(Plan plan, Trace trace) {
         ZooKeeperRun run = ZooKeeperRun.of(plan, trace);
         return new RunReport(
-                plan, trace.hashText(), run.violation(), run.counts(), run.situations(), run.effects(), run.history());
+                plan,
+                trace.hashText(),
+                run.violation(),
+                run.counts(),
+                run.situations(),
+                run.effects(),
+                run.history(),
+                List.of());
     }
 
     @Override

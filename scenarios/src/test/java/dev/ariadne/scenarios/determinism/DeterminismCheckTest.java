@@ -3,8 +3,8 @@ package dev.ariadne.scenarios.determinism;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.cli.support.ProgressLine;
 import dev.ariadne.scenarios.determinism.RunEnvironment.Seeds;
+import dev.ariadne.sim.batch.ProgressLine;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Stretch;
 import dev.ariadne.sim.harness.Fingerprint;

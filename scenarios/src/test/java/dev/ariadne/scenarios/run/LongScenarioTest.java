@@ -72,8 +72,8 @@ class LongScenarioTest {
     @Test
     void nearly_all_swarm_seeds_make_progress_under_faults_and_most_change_their_leader() {
         int seeds = 40;
-        List<RunReport> reports = Fleet.run(
-                Scenario.SWARM, 1, seeds, Runtime.getRuntime().availableProcessors(), () -> true, report -> {});
+        List<RunReport> reports = ScenarioRun.ofSeeds(
+                Scenario.SWARM, 1, seeds, Runtime.getRuntime().availableProcessors(), report -> true);
         assertThat(reports)
                 .filteredOn(report -> report.counts().get(Count.DONE_UNDER_FAULTS) >= 1)
                 .hasSizeGreaterThanOrEqualTo(seeds * 95 / 100);

@@ -2,20 +2,10 @@ package dev.ariadne.sim.harness;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.collect.Maps;
-import dev.ariadne.sim.Internal;
-import dev.ariadne.sim.check.Reached;
 import dev.ariadne.sim.check.Violation;
-import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.search.Branch;
-import dev.ariadne.sim.thread.SpinningError;
-import dev.ariadne.sim.world.Mixer;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
-import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -31,14 +21,10 @@ public final class Batch {
     private final Duration hang;
     private final Listener listener;
 
-    private final Reached checks = new Reached();
-    private final Reached buggify = new Reached();
-    private final Reached faults = new Reached();
-    private final TreeMap<Integer, SeedFailure> failures = new TreeMap<>();
-    private final long[] hashes;
-    private int counted;
-    private long events;
-    private long nanos;
+    private final BatchTally tally = new BatchTally();
+
+    /** The trace hash of the first run, if it passed. */
+    private @Nullable String firstHash;
 
     /** Receives the progress and the results of a batch, on the thread that started it. */
     @FunctionalInterface
@@ -63,7 +49,6 @@ public final class Batch {
         this.seeds = seeds.clone();
         this.hang = hang;
         this.listener = listener;
-        hashes = new long[seeds.length];
     }
 
     /**
@@ -84,7 +69,7 @@ public final class Batch {
                 new Batch(index -> Sim.play(simulation, seeds[index], budget, new Trace()), seeds, hang, listener);
         batch.run(threads);
         batch.repeatFirst();
-        return batch.report();
+        return batch.tally.report();
     }
 
     /** Runs each seed at most once, with a trace from which a {@link Fingerprint} can be taken. The caller checks determinism. */
@@ -92,25 +77,6 @@ public final class Batch {
             Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
         IntFunction<Sim> play =
                 index -> Sim.play(simulation, seeds[index], budget, Trace.withCheckpoints(Fingerprint.EVERY));
-        return new Batch(play, seeds, hang, listener).run(threads);
-    }
-
-    /** Runs each branch at most once, with a trace that has checkpoints and signals. */
-    @Internal
-    public static BatchReport runBranches(
-            Simulation simulation,
-            List<Branch> branches,
-            Budget budget,
-            int threads,
-            Duration hang,
-            Listener listener) {
-        long[] seeds =
-                branches.stream().mapToLong(branch -> branch.given().seed()).toArray();
-        IntFunction<Sim> play = index -> Sim.play(
-                simulation,
-                branches.get(index),
-                budget,
-                Trace.withCheckpoints(Fingerprint.EVERY).withSignals());
         return new Batch(play, seeds, hang, listener).run(threads);
     }
 
@@ -129,80 +95,47 @@ public final class Batch {
 
     private BatchReport run(int threads) {
         ParallelRuns.run(seeds.length, index -> play.apply((int) index), threads, hang, new Results());
-        return report();
-    }
-
-    private void count(int index, Sim sim) {
-        hashes[index] = sim.world().trace().hash();
-        events += sim.world().steps();
-        nanos += sim.world().now();
-        checks.add(sim.checks().reached());
-        buggify.add(sim.buggify().fired());
-        faults.add(Maps.transformValues(sim.nemesis().effects(), Effect::felt));
-        Violation violation = sim.violation();
-        Throwable where = sim.checks().where();
-        if (listener.ended(sim) && violation != null && where != null) {
-            failures.put(index, new SeedFailure(sim.seed(), sim.world().trace().hashText(), violation, where));
-        }
+        return tally.report();
     }
 
     private void repeatFirst() {
-        boolean hasHung =
-                failures.values().stream().anyMatch(failure -> failure.hash().isEmpty());
-        if (hasHung || failures.containsKey(0)) {
+        if (firstHash == null
+                || tally.failures.stream().anyMatch(failure -> failure.hash().isEmpty())) {
             return;
         }
-        Trace again = play.apply(0).world().trace();
-        if (again.hash() != hashes[0]) {
-            String detail = String.format(
-                    Locale.ROOT,
-                    "two runs of the same seed have the hashes %016x and %s, so the simulation is not deterministic",
-                    hashes[0],
-                    again.hashText());
-            failures.put(
+        String again = play.apply(0).world().trace().hashText();
+        if (!again.equals(firstHash)) {
+            String detail = "two runs of the same seed have the hashes " + firstHash + " and " + again
+                    + ", so the simulation is not deterministic";
+            tally.failures.add(
                     0,
                     new SeedFailure(seeds[0], "", new Violation("Determinism", 0, detail), new AssertionError(detail)));
         }
-    }
-
-    private BatchReport report() {
-        long hash = 0;
-        for (long one : hashes) {
-            hash = Mixer.fold(hash, one);
-        }
-        return new BatchReport(
-                counted,
-                List.copyOf(failures.values()),
-                checks,
-                buggify,
-                faults,
-                events,
-                nanos,
-                String.format(Locale.ROOT, "%016x", hash));
     }
 
     /** Counts the runs, and passes them on to the batch's listener. */
     private final class Results implements ParallelRuns.Listener<Sim> {
         @Override
         public boolean finished(long index, Sim sim) {
-            counted++;
-            count((int) index, sim);
-            return counted < seeds.length && !listener.hasEnough();
+            String hash = sim.world().trace().hashText();
+            Violation violation = sim.violation();
+            Throwable where = sim.checks().where();
+            SeedFailure failure = listener.ended(sim) && violation != null && where != null
+                    ? new SeedFailure(sim.seed(), hash, violation, where)
+                    : null;
+            tally.add(sim, failure);
+            firstHash = index == 0 && failure == null ? hash : firstHash;
+            return tally.runs < seeds.length && !listener.hasEnough();
         }
 
         @Override
         public void hung(long index, Throwable stack, @Nullable Sim late) {
-            counted++;
-            Throwable where =
-                    late != null && late.checks().where() instanceof SpinningError spinning ? spinning : stack;
-            String detail = "still running after " + hang.toSeconds() + " s of real time"
-                    + (where instanceof SpinningError ? ": " + where.getMessage() : "");
-            failures.put((int) index, new SeedFailure(seeds[(int) index], "", new Violation("Hang", 0, detail), where));
+            tally.add(null, BatchTally.hang(seeds[(int) index], hang, stack, late));
         }
 
         @Override
         public void poll() {
-            listener.at(counted, failures.size());
+            listener.at(tally.runs, tally.failures.size());
         }
     }
 }

@@ -186,9 +186,7 @@ public final class Sim {
 
     /** Checks the lines of a replayed plan up to a time. A later {@link #run(Faults)} may still use a line, so call this when the test has ended. */
     private Optional<String> findUnusableLine(long time) {
-        return branch.isReplay()
-                ? nemesis.findUnusableLine(PlanShrinker.upTo(given, time).faults())
-                : Optional.empty();
+        return branch.isReplay() ? nemesis.findUnusableLine(given.upTo(time).faults()) : Optional.empty();
     }
 
     // Servers and clients.

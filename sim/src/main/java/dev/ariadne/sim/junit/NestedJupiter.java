@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.batch.BadSettingException;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.HashMap;
 import java.util.Map;
@@ -57,15 +58,19 @@ final class NestedJupiter {
      * @param isOnMachine whether a machine executes the test
      */
     NestedJupiter(ExtensionContext outer, Map<String, String> settings, boolean isOnMachine) {
-        String id = outer.getUniqueId(); // a suite adds segments before the engine
         Map<String, String> all = new HashMap<>(OVERRIDES);
         all.putAll(settings);
         plan = launcher.discover(LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectUniqueId(id.substring(id.lastIndexOf(ENGINE_SEGMENT))))
+                .selectors(DiscoverySelectors.selectUniqueId(idOf(outer)))
                 .enableImplicitConfigurationParameters(false)
                 .configurationParameters(all)
                 .parentConfigurationParameters(new OuterParameters(outer, isOnMachine))
                 .build());
+    }
+
+    /** Returns the unique ID of a test, without the segments that a suite adds before the engine. */
+    static String idOf(ExtensionContext context) {
+        return context.getUniqueId().substring(context.getUniqueId().lastIndexOf(ENGINE_SEGMENT));
     }
 
     /** Returns whether a context belongs to an execution inside a run. */

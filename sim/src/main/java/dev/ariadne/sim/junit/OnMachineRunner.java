@@ -1,7 +1,15 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.batch.FailureReport;
+import dev.ariadne.sim.batch.Nondeterminism;
+import dev.ariadne.sim.batch.OutputFolder;
+import dev.ariadne.sim.batch.RunResult;
+import dev.ariadne.sim.batch.SeedRunner;
+import dev.ariadne.sim.batch.SimFailure;
+import dev.ariadne.sim.batch.SimRunner;
+import dev.ariadne.sim.batch.TracedRun;
 import dev.ariadne.sim.check.Violation;
-import dev.ariadne.sim.harness.Batch;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
@@ -22,7 +30,6 @@ import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
-import org.opentest4j.TestAbortedException;
 
 /** Runs the seeds of one {@link OnMachine} test. */
 final class OnMachineRunner {
@@ -33,7 +40,7 @@ final class OnMachineRunner {
 
     OnMachineRunner(ExtensionContext context) {
         this.context = context;
-        folder = new OutputFolder(context);
+        folder = TestEntries.folder(context);
         settings = nearest(context, OnMachine.class).orElseThrow();
         if (settings.seeds().length == 0 || settings.simulatedSecondsMax() <= 0 || settings.hangSeconds() <= 0) {
             throw new BadSettingException(
@@ -54,7 +61,7 @@ final class OnMachineRunner {
     List<DynamicNode> run() {
         Map<Long, List<String>> warnings = new TreeMap<>();
         List<DynamicNode> nodes = null;
-        TestAbortedException assumption = null;
+        RuntimeException assumption = null;
         for (long seed : settings.seeds()) {
             NestedResults results = new NestedResults(() -> {});
             RunResult result = run(seed, new Trace(), hang, results);
@@ -77,7 +84,7 @@ final class OnMachineRunner {
             }
         }
         if (nodes == null) {
-            throw Objects.requireNonNull(assumption);
+            throw TestEntries.forJupiter(Objects.requireNonNull(assumption));
         }
         Warnings.ofSeeds(warnings).forEach(warning -> System.out.println(folder.test() + ": " + warning));
         return nodes;
@@ -88,7 +95,7 @@ final class OnMachineRunner {
         String stem = Long.toString(failure.seed());
         Duration limit = hang.multipliedBy(SeedRunner.TRACED_HANG_FACTOR);
         Function<Trace, RunResult> again = trace -> run(failure.seed(), trace, limit, new NestedResults(() -> {}));
-        TracedRun traced = TracedRun.of(folder, stem, again);
+        TracedRun traced = TracedRun.of(folder, stem, false, again);
         List<String> fields = new ArrayList<>(List.of(replay()));
         fields.addAll(traced.files());
         if (results.isDynamic(failure.where())) {
@@ -96,7 +103,7 @@ final class OnMachineRunner {
                 Violation violation =
                         new Violation("Uncaught", failure.violation().at(), thrown.toString());
                 SeedFailure own = new SeedFailure(failure.seed(), "", violation, thrown);
-                return RunResult.assumption(thrown) != null
+                return RunResult.isAssumption(thrown)
                         ? thrown
                         : new SimFailure(
                                 new FailureReport(own)
@@ -117,17 +124,13 @@ final class OnMachineRunner {
     }
 
     private String replay() {
-        return FailureReport.field("Replay", ReplayLine.of(context).text());
+        return FailureReport.field("Replay", TestEntries.replayLine(context).text());
     }
 
     private RunResult run(long seed, Trace trace, Duration limit, NestedResults results) {
         Duration atMost = Duration.ofSeconds(settings.simulatedSecondsMax());
         Budget budget = new Budget(Budget.USUAL.events(), Math.max(Budget.USUAL.nanos(), atMost.toNanos()));
-        return RunResult.of(
-                seed,
-                null,
-                trace,
-                listener -> Batch.runOnce(sim -> simulate(sim, atMost, results), seed, budget, trace, limit, listener));
+        return new SimRunner(sim -> simulate(sim, atMost, results), budget, limit, () -> {}).once(seed, null, trace);
     }
 
     private void simulate(Sim sim, Duration atMost, NestedResults results) {

@@ -17,9 +17,11 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Removes the callbacks of other extensions from the outer execution of a test, because each run calls those callbacks itself. JUnit has no API for
- * this, so this class edits the engine's extension registry by reflection. If that is not possible, the callbacks also run on the outer, unused
- * instance.
+ * Removes the callbacks of other extensions from the outer execution of a test, because each run calls those callbacks itself.
+ *
+ * <p>No public extension point can do this. An extension can add others but not remove them, an {@code InvocationInterceptor} skips only the test's
+ * own methods, and an {@code ExecutionCondition} would report the whole test as skipped. This class therefore edits the engine's extension registry
+ * by reflection. If that is not possible, the callbacks also run on the outer, unused instance.
  */
 final class OuterRegistry {
     /** The extension interfaces that select and report tests. Those tasks remain with the outer execution. */

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@code -Dsim.shrink=600} shrinks each kind of failure for this number of seconds instead of 60; {@code 0} or {@code false} turns
  *       shrinking off. A replay is shrunk only if this property is set.
  *   <li>{@code -Dsim.keepGoing} runs all seeds, instead of stopping soon after a failure.
+ *   <li>{@code -Dsim.failures=3} stops after this number of failures, and {@code -Dsim.time=10m} after this real time.
+ *   <li>{@code -Dsim.stopAt=117} or {@code TEXT} halts a replay at that event, for a debugger on port 5005 or {@code -Dsim.debugPort}.
  *   <li>{@code -Dsim.guided} or {@code -Dsim.guided=false} replaces {@link #guided}.
  *   <li>{@code -Dsim.corpus=DIR} turns guidance on, and uses this folder to keep plans for later batches. It keeps the plans that reached
  *       a check, a log statement or a code site.

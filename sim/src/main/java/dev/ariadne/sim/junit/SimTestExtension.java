@@ -1,6 +1,8 @@
 package dev.ariadne.sim.junit;
 
 import com.google.common.base.Throwables;
+import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.batch.SimFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.UnfinishedWork;
 import java.lang.annotation.Annotation;

@@ -1,8 +1,9 @@
 package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.agent.Agent;
+import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.batch.SeededTest;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.TestClasses;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,9 +17,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
+import org.opentest4j.TestAbortedException;
 
 /** Performs one run of a {@link SimTest}: it chooses the classes, and executes the test with its lifecycle on the current thread. */
-final class SimTestRun implements Simulation {
+final class SimTestRun implements SeededTest {
     private static final ThreadLocal<Sim> CURRENT = new ThreadLocal<>();
 
     private final ExtensionContext context;
@@ -63,30 +65,33 @@ final class SimTestRun implements Simulation {
         return Objects.requireNonNull(CURRENT.get(), "an extension has moved the @SimTest to another thread");
     }
 
-    boolean isIsolated() {
+    @Override
+    public boolean isIsolated() {
         return isIsolated;
     }
 
-    /**
-     * Gives all later runs their own classes if a run has unexpectedly added a machine. This happens when the test's class files do not refer to
-     * machines, for example because a helper in a jar adds them. Returns whether the runs so far must be discarded for this reason.
-     */
-    boolean isolateIfNeeded() {
-        boolean isNeeded = needsIsolation();
-        isIsolated |= isNeeded;
-        return isNeeded;
+    @Override
+    public void isolate() {
+        isIsolated = true;
     }
 
-    boolean needsIsolation() {
+    /** This happens when the test's class files do not refer to machines, for example because a helper in a jar adds them. */
+    @Override
+    public boolean needsIsolation() {
         return hasAddedMachine && !isIsolated;
     }
 
-    /** Throws the error in the test's declaration, if a run has found one. */
-    void throwIfRejected() {
+    @Override
+    public void throwIfRejected() {
         RuntimeException error = rejection;
         if (error != null) {
             throw error;
         }
+    }
+
+    @Override
+    public RuntimeException skipped(String reason) {
+        return new TestAbortedException(reason);
     }
 
     /** Publishes each distinct report entry of the runs so far. */

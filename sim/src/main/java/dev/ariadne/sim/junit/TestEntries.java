@@ -1,196 +1,79 @@
 package dev.ariadne.sim.junit;
 
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.nemesis.PlanFormatException;
-import dev.ariadne.sim.nemesis.PlanText;
-import dev.ariadne.sim.story.Sentences;
-import dev.ariadne.sim.story.Warnings;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import com.google.common.primitives.Longs;
+import dev.ariadne.sim.batch.Options;
+import dev.ariadne.sim.batch.OutputFolder;
+import dev.ariadne.sim.batch.ReplayLine;
+import dev.ariadne.sim.batch.RunResult;
+import dev.ariadne.sim.batch.SeedRunner;
+import dev.ariadne.sim.batch.TestParts;
+import dev.ariadne.sim.harness.Budget;
+import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
-import java.util.stream.LongStream;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
 
-/** Lists the results that JUnit shows for a {@link SimTest}: the runs that the options select, or else the saved plans and the batch. */
+/** Turns the {@link TestParts} of a {@link SimTest} into the results that JUnit shows. */
 final class TestEntries {
-    private static final int REPLAYED_MAX = 1_000;
+    private static final Pattern INVOCATION = Pattern.compile("-invocation:#(\\d+)]");
 
-    private final Class<?> testClass;
-    private final Options options;
-    private final SeedRunner runner;
-    private final ReplayLine replay;
-    private final OutputFolder folder;
+    private TestEntries() {}
 
-    /** A replay shows exactly the requested run, so it shrinks only on request. */
-    private final Diagnosis diagnosis;
+    /** Returns the folder {@code CLASS.METHOD}. Its name ends with the numbers of the invocations if the class or method is parameterized. */
+    static OutputFolder folder(ExtensionContext context) {
+        String invocations = INVOCATION
+                .matcher(context.getUniqueId())
+                .results()
+                .map(number -> "-" + number.group(1))
+                .collect(Collectors.joining());
+        return new OutputFolder(ReplayLine.nameOf(context.getRequiredTestClass()) + "."
+                + context.getRequiredTestMethod().getName() + invocations);
+    }
 
-    private TestEntries(ExtensionContext context) {
-        testClass = context.getRequiredTestClass();
-        options = new Options(context);
-        runner = new SeedRunner(context);
-        replay = ReplayLine.of(context);
-        folder = runner.folder();
-        diagnosis = new Diagnosis(runner, replay, options.shrinkTime(false), options);
+    static ReplayLine replayLine(ExtensionContext context) {
+        return new ReplayLine(
+                context.getRequiredTestClass(), context.getRequiredTestMethod().getName(), Map.of());
+    }
+
+    /** Turns a failed assumption of JUnit 4 into one that Jupiter recognizes, and returns any other exception unchanged. */
+    static RuntimeException forJupiter(RuntimeException thrown) {
+        return RunResult.isAssumption(thrown) && !(thrown instanceof TestAbortedException)
+                ? new TestAbortedException(thrown.toString(), thrown)
+                : thrown;
     }
 
     static Stream<TestEntry> of(ExtensionContext context) {
-        TestEntries entries = new TestEntries(context);
-        return entries.list()
-                .map(entry -> new TestEntry(entry.name(), () -> {
+        SimTest declared = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), SimTest.class)
+                .orElseThrow();
+        SimTestRun test = new SimTestRun(context, declared.interleaveFields());
+        Options options = new Options(context::getConfigurationParameter);
+        Budget budget = new Budget(declared.eventsMax(), declared.simulatedSecondsMax() * 1_000_000_000);
+        SeedRunner runner = new SeedRunner(test, budget, Duration.ofSeconds(declared.hangSeconds()), folder(context));
+        TestParts.Settings settings = new TestParts.Settings(
+                declared.from(),
+                declared.seeds(),
+                Longs.asList(declared.regressions()),
+                declared.regressionsFile(),
+                List.of(declared.plans()),
+                declared.guided(),
+                declared.crashAtEveryDiskCall(),
+                declared.reachAll());
+        Stream<TestEntry> parts = new TestParts(runner, replayLine(context), options)
+                .list(settings)
+                .map(part -> new TestEntry(part.name(), () -> {
                     try {
-                        entry.body().execute();
+                        part.body().run();
+                    } catch (RuntimeException e) {
+                        throw forJupiter(e);
                     } finally {
-                        entries.runner.publishEntries(context);
+                        test.publishEntries(context);
                     }
                 }));
-    }
-
-    private Stream<TestEntry> list() {
-        String plan = options.get("sim.plan").orElse(null);
-        String repeated = options.get("sim.repeat").orElse(null);
-        String replayed = options.get("sim.seed").orElse(null);
-        if (options.get("sim.faults").isPresent() && (replayed == null || plan != null || repeated != null)) {
-            throw new BadSettingException(
-                    "-Dsim.faults selects faults of a seed; use it only together with -Dsim.seed");
-        } else if (plan != null) {
-            return Stream.of(new TestEntry("plan " + plan, () -> replayFile(plan)));
-        } else if (repeated != null) {
-            return Seeds.parse("-Dsim.repeat", repeated, REPLAYED_MAX).stream()
-                    .map(seed -> new TestEntry("seed " + seed + " twice", () -> repeat(seed)));
-        } else if (replayed != null) {
-            return Seeds.parse("-Dsim.seed", replayed, REPLAYED_MAX).stream()
-                    .map(seed -> new TestEntry("seed " + seed, () -> replaySeed(seed)));
-        }
-        SeedBatch batch = new SeedBatch(runner, replay, options, regressions());
-        folder.clear();
-        Stream<TestEntry> plans = Stream.of(runner.settings().plans())
-                .map(name -> new TestEntry("plan " + name, () -> replayResource(name)));
-        // flatMap is lazy, so JUnit requests the further failures only after it has run the batch's entry.
-        Stream<TestEntry> seeds =
-                Stream.of(true, false).flatMap(first -> first ? Stream.of(batch.entry()) : batch.furtherFailures());
-        return Stream.concat(plans, seeds);
-    }
-
-    private void replaySeed(long seed) {
-        String stem = Long.toString(seed);
-        ReplayLine command = replay.with("sim.seed", stem);
-        String selection = options.get("sim.faults").orElse(null);
-        Sim whole = null;
-        if (selection != null) {
-            Warmed<RunResult> runs = warmed(seed, null, () -> runner.run(seed, null));
-            checkFirstRun(runs.first(), runs.later());
-            whole = runs.later().sim();
-        }
-        if (selection == null || whole == null) {
-            replay(seed, null, stem, command);
-        } else {
-            replay(seed, FaultSelection.apply(selection, whole.plan()), stem, command.with("sim.faults", selection));
-        }
-    }
-
-    private void replayFile(String file) {
-        Path path = ReplayLine.top().resolve(file);
-        Plan plan;
-        try {
-            plan = PlanText.read(path);
-        } catch (NoSuchFileException e) {
-            throw new BadSettingException("-Dsim.plan: there is no file " + path);
-        } catch (IOException e) {
-            throw new BadSettingException("-Dsim.plan: cannot read " + path + ": " + e.getMessage());
-        }
-        replay(plan.seed(), plan, Long.toString(plan.seed()), replay.with("sim.plan", file));
-    }
-
-    private void replayResource(String name) throws IOException {
-        Plan plan;
-        try (InputStream in = open(name)) {
-            plan = PlanText.read(in);
-        } catch (PlanFormatException e) {
-            throw new BadSettingException(folder.test() + ": " + name + ": " + e.getMessage());
-        }
-        String stem = "plan-" + name.replaceFirst("\\.plan$", "").replaceAll("[^\\w.-]", "_");
-        replay(plan.seed(), plan, stem, replay.with("sim.plan", folder.pathOf(stem + ".plan")));
-    }
-
-    private void replay(long seed, @Nullable Plan plan, String stem, ReplayLine command) {
-        Warmed<TracedRun> runs =
-                warmed(seed, plan, () -> TracedRun.of(folder, stem, trace -> runner.runTraced(seed, plan, trace)));
-        TracedRun traced = runs.later();
-        RunResult result = traced.result();
-        checkFirstRun(runs.first(), result);
-        result.abortIfSkipped();
-        Sim sim = result.sim();
-        if (sim == null || result.failure() != null) {
-            throw diagnosis.ofReplay(traced, command);
-        }
-        System.out.println(folder.test() + ": seed " + seed + " passed ("
-                + Sentences.count(sim.plan().faults().size(), "fault") + ", "
-                + Sentences.count(sim.world().steps(), "event") + ")");
-        Stream.concat(traced.files().stream(), Warnings.ofRun(sim.warnings()).stream())
-                .forEach(line -> System.out.println("  " + line));
-    }
-
-    private void repeat(long seed) {
-        Warmed<RunResult> runs = warmed(seed, null, () -> runner.run(seed, null));
-        RunResult first = runs.later();
-        first.abortIfSkipped();
-        if (first.sim() == null) {
-            throw diagnosis.ofBatch(first, List.of());
-        }
-        Nondeterminism.check(runner, first, runner.run(seed, null), replay);
-        checkFirstRun(runs.first(), first);
-        System.out.println(folder.test() + ": two runs of seed " + seed + " have the same "
-                + Sentences.count(first.trace().records(), "trace record"));
-    }
-
-    /** @param first null if the test needed no warm-up */
-    private record Warmed<T>(@Nullable RunResult first, T later) {}
-
-    private <T> Warmed<T> warmed(long seed, @Nullable Plan plan, Supplier<T> run) {
-        return runner.isolating(() -> new Warmed<>(runner.warmUp(seed, plan), run.get()));
-    }
-
-    private void checkFirstRun(@Nullable RunResult first, RunResult later) {
-        List<String> warning = FirstRun.check(runner, first, later);
-        if (!warning.isEmpty()) {
-            System.out.println(folder.test() + ": " + String.join(System.lineSeparator(), warning));
-        }
-    }
-
-    /** Returns the seeds that failed in the past. */
-    private List<Long> regressions() {
-        List<Long> seeds = new ArrayList<>();
-        LongStream.of(runner.settings().regressions()).forEach(seeds::add);
-        String file = runner.settings().regressionsFile();
-        if (!file.isEmpty()) {
-            try (InputStream in = open(file)) {
-                seeds.addAll(Seeds.parseLines(
-                        file,
-                        new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                                .lines()
-                                .toList()));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return seeds;
-    }
-
-    private InputStream open(String resource) {
-        InputStream in = testClass.getResourceAsStream(resource);
-        if (in == null) {
-            throw new BadSettingException(
-                    folder.test() + ": there is no resource " + resource + " next to " + testClass.getName());
-        }
-        return in;
+        return Stream.concat(DebuggedTest.entry(context, options).stream(), parts);
     }
 }

@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Reseed;
 import java.util.Collections;
 import java.util.List;
@@ -112,5 +113,14 @@ public record Plan(
 
     private static void checkOrder(String what, long before, long after) {
         checkArgument(before <= after, "%s must be in order of time, but %s comes before %s", what, before, after);
+    }
+
+    /** Returns the plan without the faults and operations after the given simulated time, which cannot contribute to a failure at that time. */
+    @Internal
+    public Plan upTo(long time) {
+        return withFaults(faults.stream().filter(fault -> fault.at() <= time).toList())
+                .withOperations(operations.stream()
+                        .filter(operation -> operation.at() <= time)
+                        .toList());
     }
 }

@@ -31,7 +31,7 @@ public record Branch(Plan given, long generatesFrom, SiteAims aims) {
         this(given, generatesFrom, SiteAims.NONE);
     }
 
-    Branch aimedWith(SiteAims other) {
+    public Branch aimedWith(SiteAims other) {
         return new Branch(given, generatesFrom, other);
     }
 

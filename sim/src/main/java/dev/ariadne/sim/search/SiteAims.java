@@ -48,7 +48,7 @@ public final class SiteAims {
     private final Map<String, Double> tries = new LinkedHashMap<>();
 
     /** Returns a copy that later runs do not change. */
-    SiteAims copy() {
+    public SiteAims copy() {
         SiteAims copy = new SiteAims();
         copy.sites.addAll(sites);
         copy.tries.putAll(tries);
@@ -56,7 +56,7 @@ public final class SiteAims {
     }
 
     /** Learns from a finished run. The run's faults from the given time on were newly generated. */
-    void learn(Plan played, long from, Signals signals) {
+    public void learn(Plan played, long from, Signals signals) {
         signals.ioSites().stream()
                 .filter(site ->
                         !site.isDisk() || !QUERIES.matcher(site.called()).matches())
@@ -73,7 +73,7 @@ public final class SiteAims {
     }
 
     /** Returns the number of different sites. */
-    long count() {
+    public long count() {
         return sites.stream().map(IoSite::name).distinct().count();
     }
 

@@ -1,6 +1,6 @@
 /**
- * Chooses the runs of a guided search, and analyses failures by continuing them with other random choices. This package only plans runs;
- * the caller performs them.
+ * Describes runs that continue an earlier run with other random choices, and the analyses of a failure that use them. This package only
+ * plans runs; the package {@code batch} performs them.
  */
 @Internal
 @NullMarked

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import com.google.common.base.Throwables;
+import dev.ariadne.sim.batch.BuildTool;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Fault;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -53,6 +55,30 @@ class FailureReportTest {
         assertThat(alone).singleElement().asString().contains("11 of 33 failed: 3, 6, ", "467 not run");
         assertThat(messages("fails_often", Map.of("sim.threads", "7"))).isEqualTo(alone);
         assertThat(messages("fails_often", Map.of("sim.keepGoing", "")).get(0)).contains("166 of 500 failed");
+    }
+
+    @Test
+    void batch_stops_after_the_requested_number_of_failures() {
+        assertThat(messages("fails_often", Map.of("sim.failures", "2")).get(0)).contains("2 of 6 failed");
+        assertThat(messages("fails_often", Map.of("sim.failures", "20")).get(0)).contains("20 of 60 failed");
+    }
+
+    @Test
+    void bad_limits_are_reported_in_one_line() {
+        assertThat(messages("fails_often", Map.of("sim.failures", "0")))
+                .containsExactly("-Dsim.failures must be a number from 1 to 999999999, but is '0'");
+        assertThat(messages("fails_often", Map.of("sim.time", "10")))
+                .containsExactly("-Dsim.time must be a duration such as 90s, 10m or 2h, not '10'");
+        assertThat(messages("fails_often", Map.of("sim.time", "0s"))).containsExactly("-Dsim.time must be at least 1s");
+        assertThat(messages("fails_often", Map.of("sim.stopAt", "7")).get(0))
+                .contains("only together with -Dsim.seed or -Dsim.plan");
+    }
+
+    @Test
+    @Tag("live")
+    void time_limit_ends_a_batch_that_passes() {
+        assertThat(messages("passes", Map.of("sim.time", "1s"))).isEmpty();
+        assertThat(RUNS).hasValueBetween(2, 9_999_999);
     }
 
     @Test
@@ -103,7 +129,7 @@ class FailureReportTest {
                 .contains("[0, 1, 2, ... 995 more ..., 998, 999]", "1.txt has the whole message")
                 .doesNotContain("org.junit", "org.assertj", "dev.ariadne.sim.harness", "reflect", "Caused by");
         assertThat(printed.lines()).hasSizeLessThan(25);
-        assertThat(ReplayLine.module().resolve("target/sim/FailureReportTest$Samples.compares_long_lists/1.txt"))
+        assertThat(BuildTool.module().resolve("target/sim/FailureReportTest$Samples.compares_long_lists/1.txt"))
                 .content()
                 .contains("500,");
     }
@@ -163,6 +189,13 @@ class FailureReportTest {
             assertAll(
                     () -> assertThat(sim.seed() % 2).as("the first of two").isNotZero(),
                     () -> assertThat(sim.seed() % 3).as("the second of two").isNotZero());
+        }
+
+        @SimTest(seeds = 10_000_000)
+        void passes(Sim sim) {
+            start(sim);
+            sim.world().schedule(sim.world().now() + 1, () -> {});
+            sim.runFor(Duration.ofMillis(1));
         }
 
         @SimTest

@@ -3,6 +3,7 @@ package dev.ariadne.sim.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import dev.ariadne.sim.batch.BuildTool;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
@@ -286,7 +287,7 @@ class SimTestTest {
     }
 
     private static Path folder(String name) {
-        return ReplayLine.module().resolve("target/sim/SimTestTest$Samples." + name);
+        return BuildTool.module().resolve("target/sim/SimTestTest$Samples." + name);
     }
 
     private static String read(String name) throws IOException {

@@ -2,12 +2,12 @@ package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
-import dev.ariadne.scenarios.cli.support.ProgressLine;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.oracle.Situation;
-import dev.ariadne.scenarios.run.Fleet;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.scenarios.run.ScenarioRun;
+import dev.ariadne.sim.batch.ProgressLine;
 import dev.ariadne.sim.harness.Shard;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -193,7 +193,7 @@ public final class CampaignCommand implements Callable<Integer> {
     private CampaignChunk run(Scenario scenario, long from, long count, ProgressLine progress, PrintWriter out) {
         int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
         int[] failures = new int[1];
-        List<RunReport> reports = Fleet.run(scenario, from, count, threads, () -> true, report -> {
+        List<RunReport> reports = ScenarioRun.ofSeeds(scenario, from, count, threads, report -> {
             if (report.violation() != null) {
                 failures[0]++;
                 progress.clear();
@@ -201,6 +201,7 @@ public final class CampaignCommand implements Callable<Integer> {
                 out.flush();
             }
             progress.done(failures[0]);
+            return true;
         });
         return CampaignChunk.of(scenario, from, reports);
     }

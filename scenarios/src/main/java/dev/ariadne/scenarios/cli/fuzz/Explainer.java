@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
-import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.oracle.Promises;
@@ -9,7 +8,10 @@ import dev.ariadne.scenarios.planted.Checkout;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.scenarios.run.RunReport;
-import dev.ariadne.sim.harness.PlanShrinker;
+import dev.ariadne.scenarios.run.ScenarioRun;
+import dev.ariadne.sim.batch.FailureGroups.Group;
+import dev.ariadne.sim.batch.PlanShrinker;
+import dev.ariadne.sim.batch.ProgressLine;
 import dev.ariadne.sim.harness.TimeLimit;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -30,8 +32,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -85,22 +89,36 @@ final class Explainer {
     Plan shrink(Plan whole, Violation violation) {
         TimeLimit limit = new TimeLimit(Duration.ofSeconds(secondsMax));
         long until = violation.at() + violation.at() / 2 + LATER_NANOS;
-        ShrinkProgress progress = new ShrinkProgress(err, whole, limit);
+        ProgressLine progress = new ProgressLine(0, err);
+        // It is null after shrinking, when obsolete trials may continue for a while.
+        AtomicReference<@Nullable Plan> smallest = new AtomicReference<>(whole);
+        progress.show(progress(whole, limit));
         BooleanSupplier isOver = () -> {
-            progress.show();
+            Plan left = smallest.get();
+            if (left != null && progress.isDue()) {
+                progress.show(progress(left, limit));
+            }
             return limit.isOver();
         };
-        PlanShrinker<Boolean> shrinker = new PlanShrinker<>(
-                (plan, trace) -> FailureKinds.areAlike(Run.violation(plan, until, isOver), violation),
-                (plan, isAlike) -> isAlike,
-                isOver,
-                (plan, isAlike) -> progress.left(plan));
+        PlanShrinker shrinker = new PlanShrinker(
+                plan -> areAlike(Run.violation(plan, until, isOver), violation), isOver, smallest::set);
         try {
             Plan first = firstCut(whole, violation, shrinker::fails);
             return shrinker.shrink(first, Runtime.getRuntime().availableProcessors());
         } finally {
+            smallest.set(null);
             progress.clear();
         }
+    }
+
+    private static String progress(Plan plan, TimeLimit limit) {
+        return "shrinking the plan of seed " + plan.seed() + ": "
+                + plan.faults().size() + " faults, " + plan.operations().size() + " operations left, "
+                + limit.elapsed().toSeconds() + " of at most " + limit.limit().toSeconds() + " s";
+    }
+
+    private static boolean areAlike(@Nullable Violation found, Violation original) {
+        return found != null && original.kind().isAlike(found.kind());
     }
 
     /**
@@ -108,7 +126,7 @@ final class Explainer {
      * fails with them.
      */
     private static Plan firstCut(Plan whole, Violation violation, Predicate<Plan> fails) {
-        Plan early = PlanShrinker.upTo(whole, violation.at());
+        Plan early = whole.upTo(violation.at());
         return Stream.of(tightened(early, TIGHT), tightened(early, TIGHT.subList(0, 1)), early)
                 .distinct()
                 .filter(plan -> plan.equals(whole) || fails.test(plan))
@@ -123,12 +141,13 @@ final class Explainer {
     }
 
     /** Explains the first failure of each kind. */
-    void explainKinds(PlanSource scenario, FailureKinds kinds) throws IOException {
-        List<FailureKinds.Kind> first = kinds.kinds();
-        for (FailureKinds.Kind kind : first.subList(0, Math.min(KINDS_MAX, first.size()))) {
-            explain(kind.plan(scenario), kind.violation());
+    void explainKinds(List<Group<ScenarioRun>> groups) throws IOException {
+        for (Group<ScenarioRun> group : groups.subList(0, Math.min(KINDS_MAX, groups.size()))) {
+            explain(
+                    group.first().plan(),
+                    Objects.requireNonNull(group.first().report().violation()));
         }
-        if (first.size() > KINDS_MAX) {
+        if (groups.size() > KINDS_MAX) {
             out.println();
             out.println("Only " + KINDS_MAX + " kinds are explained; use 'replay --shrink' for the others.");
             out.flush();
@@ -184,7 +203,7 @@ final class Explainer {
             others.remove(fault);
             Plan without = plan.withFaults(others);
             Violation other = Run.violation(without, Long.MAX_VALUE, isOver);
-            if (FailureKinds.areAlike(other, violation)) {
+            if (areAlike(other, violation)) {
                 otherwise.clear();
                 return withNeededFaults(without, violation, otherwise, isOver);
             }

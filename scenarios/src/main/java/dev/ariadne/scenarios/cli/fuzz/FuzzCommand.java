@@ -2,16 +2,18 @@ package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
-import dev.ariadne.scenarios.cli.support.ProgressLine;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
-import dev.ariadne.scenarios.oracle.Violation;
-import dev.ariadne.scenarios.run.Fleet;
-import dev.ariadne.scenarios.run.GuidedFleet;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.scenarios.run.ScenarioRun;
+import dev.ariadne.sim.batch.FailureGroups.Group;
+import dev.ariadne.sim.batch.Options;
+import dev.ariadne.sim.batch.ProgressLine;
+import dev.ariadne.sim.batch.Search;
+import dev.ariadne.sim.batch.Seeds;
+import dev.ariadne.sim.batch.Strategy;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.search.GuidedSearch;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -19,10 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,14 +48,13 @@ import picocli.CommandLine.Spec;
             ""
         })
 public final class FuzzCommand implements Callable<Integer> {
-    private static final Pattern DURATION = Pattern.compile("(\\d+)([smh])");
     private static final int SHOWN_OF_A_KIND = 3;
 
     @Mixin
     private ScenarioChoice choice = new ScenarioChoice();
 
     @Mixin
-    private GuidanceOptions guidance = new GuidanceOptions();
+    private StrategyOptions runs = new StrategyOptions();
 
     @Parameters(
             index = "0",
@@ -142,7 +140,10 @@ public final class FuzzCommand implements Callable<Integer> {
         Arguments.require(threads > 0, "--jobs must be at least 1, not " + threads);
         Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
         Arguments.require(failuresMax == null || failuresMax > 0, "--failures must be at least 1, not " + failuresMax);
-        long deadline = time == null ? Long.MAX_VALUE : System.nanoTime() + nanos(time);
+        Search.Limits limits = new Search.Limits(
+                threads,
+                time == null ? Search.UNLIMITED : Options.duration("--time", time),
+                failuresMax == null ? Long.MAX_VALUE : failuresMax);
         PrintWriter out = spec.commandLine().getOut();
         Shard shard = Arguments.shard(shardAsked);
         long first = from + shard.before(seeds);
@@ -153,29 +154,29 @@ public final class FuzzCommand implements Callable<Integer> {
 
         ProgressLine progress = new ProgressLine(share, spec.commandLine().getErr());
         List<String> failures = new ArrayList<>();
-        FailureKinds kinds = new FailureKinds();
-        BooleanSupplier goOn =
-                () -> System.nanoTime() < deadline && (failuresMax == null || failures.size() < failuresMax);
-        GuidedSearch search = guidance.search(chosen, first, share);
-        BiConsumer<Plan, RunReport> onReport = (plan, report) -> {
-            Violation violation = report.violation();
-            if (violation != null) {
+        List<RunReport> reports = new ArrayList<>();
+        Function<Plan, Path> files = runs.isOrdinary() ? null : plan -> Explainer.saveWhole(plan, results);
+        Strategy strategy = runs.strategy(chosen, Seeds.range(first, share));
+        Search<ScenarioRun> search =
+                new Search<>((branch, trace) -> ScenarioRun.of(runs.plan(chosen, branch), trace), limits);
+        search.run(strategy, (branch, run, group) -> {
+            RunReport report = run.report();
+            reports.add(report);
+            if (group != null) {
                 progress.clear();
-                // No seed reproduces a run of a guided search.
-                Path file = search == null ? null : Explainer.saveWhole(plan, results);
-                String text = file == null ? Reproduction.of(report) : Reproduction.of(report, file);
+                String text =
+                        files == null ? Reproduction.of(report) : Reproduction.of(report, files.apply(run.plan()));
                 failures.add(text);
-                if (kinds.add(plan, violation, file) <= SHOWN_OF_A_KIND || failuresMax != null) {
+                if (group.size() <= SHOWN_OF_A_KIND || failuresMax != null) {
                     out.println(text);
-                    out.println(Reproduction.draw(file == null ? chosen.plan(plan.seed()) : plan, report.effects()));
+                    out.println(Reproduction.draw(run.plan(), report.effects()));
                     out.flush();
                 }
             }
+            progress.expectAtLeast(search.planned());
             progress.done(failures.size());
-        };
-        List<RunReport> reports = search == null
-                ? Fleet.run(chosen, first, share, threads, goOn, report -> onReport.accept(report.plan(), report))
-                : GuidedFleet.run(chosen, search, threads, goOn, onReport);
+            return true;
+        });
         progress.clear();
         if (hashes != null) {
             Files.write(
@@ -189,31 +190,18 @@ public final class FuzzCommand implements Callable<Integer> {
         }
         double seconds = progress.seconds();
         batch.print(out, seconds);
-        if (search != null) {
-            out.println("guided search: " + search.summary());
-            guidance.save(chosen, search);
+        if (!runs.isOrdinary()) {
+            String line = strategy.finish();
+            out.println(Character.toLowerCase(line.charAt(0)) + line.substring(1));
         }
-        kinds.print(out, reports.size());
+        List<Group<ScenarioRun>> groups = search.groups().largestFirst();
+        FailureTable.print(out, groups, reports.size(), files);
         if (results != null) {
             List<String> whole = ShardResult.batchOf(String.join(" ", choice.words(scenario)), from, seeds, shard);
-            ShardResult.of(whole, shard, seconds, reports, batch)
-                    .withFailures(failures)
-                    .write(results);
+            ShardResult.of(whole, shard, seconds, reports, failures, batch).write(results);
         }
         out.flush();
-        new Explainer(out, spec.commandLine().getErr(), shrinkSeconds).explainKinds(chosen, kinds);
+        new Explainer(out, spec.commandLine().getErr(), shrinkSeconds).explainKinds(groups);
         return failures.isEmpty() && batch.missing().isEmpty() ? 0 : 1;
-    }
-
-    private static long nanos(String duration) {
-        Matcher matcher = DURATION.matcher(duration);
-        Arguments.require(
-                matcher.matches(), "--time must be a duration such as 90s, 10m or 2h, not '" + duration + "'");
-        long seconds = switch (matcher.group(2)) {
-            case "s" -> 1;
-            case "m" -> 60;
-            default -> 3600;
-        };
-        return Long.parseLong(matcher.group(1)) * seconds * 1_000_000_000L;
     }
 }

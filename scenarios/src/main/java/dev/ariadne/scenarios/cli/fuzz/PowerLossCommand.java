@@ -1,9 +1,9 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
-import dev.ariadne.scenarios.cli.support.ProgressLine;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.embedded.EmbeddedStore;
 import dev.ariadne.scenarios.embedded.PowerLoss;
+import dev.ariadne.sim.batch.ProgressLine;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.world.Trace;
@@ -93,7 +93,7 @@ public final class PowerLossCommand implements Callable<Integer> {
                     new ProgressLine(last - first + 1, spec.commandLine().getErr());
             String arguments = each.text() + (model == null ? "" : " --filesystem " + model.label());
             LostSeeds lost = new LostSeeds(arguments, number -> loss(runs.play(number, model, new Trace())), progress);
-            isLost |= !(keepGoing ? lost.all(first, last, out) : lost.first(first, last, out));
+            isLost |= !lost.run(first, last, keepGoing, out);
             out.flush();
         }
         return isLost ? 1 : 0;

@@ -8,11 +8,15 @@ import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Promises;
 import dev.ariadne.scenarios.oracle.Violation;
-import dev.ariadne.scenarios.run.Fleet;
+import dev.ariadne.scenarios.planted.Checkout;
+import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.scenarios.run.RunReport;
-import dev.ariadne.sim.harness.ParallelRuns;
+import dev.ariadne.scenarios.run.ScenarioRun;
+import dev.ariadne.sim.batch.DebuggedJvm;
+import dev.ariadne.sim.batch.FaultSelection;
+import dev.ariadne.sim.batch.Search;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.search.Inevitability;
@@ -20,7 +24,6 @@ import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.story.FaultDescription;
 import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.world.Chronicle;
-import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.Trace;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -71,6 +74,12 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Option(names = "--plan", paramLabel = "FILE", description = "Run the plan in this file instead of a seed.")
     private @Nullable Path plan;
+
+    @Option(
+            names = "--faults",
+            paramLabel = "LIST",
+            description = "Keep only these faults, numbered from 1 in order of time, such as 2,5 or none.")
+    private @Nullable String faults;
 
     @Option(
             names = "--shrink",
@@ -158,12 +167,13 @@ public final class ReplayCommand implements Callable<Integer> {
                 inevitableRuns == null || inevitableRuns >= Inevitability.RUNS_MIN,
                 "--inevitable needs at least " + Inevitability.RUNS_MIN + " runs, not " + inevitableRuns);
         if (stopAt != null && !DebuggedJvm.isThisOne()) {
-            return DebuggedJvm.run(spec.commandLine().getParseResult().originalArgs(), debugPort);
+            List<String> arguments = spec.commandLine().getParseResult().originalArgs();
+            return Checkout.exitOf(DebuggedJvm.of(Launcher.MAIN_CLASS, arguments, stopAt, debugPort)
+                    .inheritIO()
+                    .start());
         }
-        if (stopAt != null) {
-            chronicle.onEvent(DebuggedJvm.haltAt(stopAt, event -> announce(out, event)));
-        }
-        Plan chosen = shrink ? shrink(choose()) : choose();
+        DebuggedJvm.watch(chronicle);
+        Plan chosen = shrink ? shrink(select(choose())) : select(choose());
         if (savePlan != null) {
             Files.writeString(savePlan, PlanText.write(chosen));
         }
@@ -193,21 +203,14 @@ public final class ReplayCommand implements Callable<Integer> {
         Plan failing = report.plan();
         PlanSource source = ScenarioChoice.of(failing);
         int threads = Runtime.getRuntime().availableProcessors();
-        Inevitability result =
-                Inevitability.of(failing, violation.at(), runs, branches -> (int) ParallelRuns.all(
-                                branches.size(),
-                                index -> Fleet.runOne(source.plan(branches.get(index)), new Trace()),
-                                threads)
-                        .stream()
-                        .filter(other -> FailureKinds.areAlike(other.violation(), violation))
-                        .count());
+        Inevitability result = Search.inevitability(
+                (branch, hash) -> ScenarioRun.of(source.plan(branch), hash),
+                threads,
+                failing,
+                violation.kind(),
+                violation.at(),
+                runs);
         return new InevitabilityPlot(result, failing.faults(), fault -> FaultDescription.of(fault, chronicle));
-    }
-
-    private void announce(PrintWriter out, Event event) {
-        out.println("halted at event " + event.number() + ": " + event.kind() + " " + event.text());
-        out.println("attach: jdb -attach 127.0.0.1:" + debugPort + ", then 'where'");
-        out.flush();
     }
 
     private RunPage page(RunReport report) throws IOException {
@@ -235,6 +238,10 @@ public final class ReplayCommand implements Callable<Integer> {
             throw new UsageException("replay needs a scenario and --seed, or --plan");
         }
         return choice.find(scenario).plan(seed);
+    }
+
+    private Plan select(Plan whole) {
+        return faults == null ? whole : FaultSelection.apply("--faults", faults, whole);
     }
 
     /** Returns a smaller plan that violates the same oracle. */
@@ -300,6 +307,7 @@ public final class ReplayCommand implements Callable<Integer> {
                     .forEach(out::println);
             out.println();
             Path kept = savePlan == null ? plan : savePlan;
+            kept = faults != null && savePlan == null ? Explainer.saveWhole(report.plan(), null) : kept;
             out.println(kept == null ? Reproduction.of(report) : Reproduction.of(report, kept));
             out.println(Reproduction.draw(report.plan(), report.effects()));
         } else {

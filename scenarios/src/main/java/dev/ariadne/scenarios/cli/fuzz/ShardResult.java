@@ -40,7 +40,12 @@ record ShardResult(
     }
 
     static ShardResult of(
-            List<String> batch, Shard shard, double seconds, List<RunReport> reports, ScenarioStatistics totals) {
+            List<String> batch,
+            Shard shard,
+            double seconds,
+            List<RunReport> reports,
+            List<String> failures,
+            ScenarioStatistics totals) {
         String hashes = String.join("\n", reports.stream().map(RunReport::hash).toList());
         return new ShardResult(
                 batch,
@@ -51,15 +56,8 @@ record ShardResult(
                         .toString()
                         .substring(0, 16),
                 seconds,
-                reports.stream()
-                        .filter(report -> report.violation() != null)
-                        .map(Reproduction::of)
-                        .toList(),
+                failures,
                 totals.toLines());
-    }
-
-    ShardResult withFailures(List<String> printed) {
-        return new ShardResult(batch, shard, runs, hash, seconds, printed, totals);
     }
 
     long from() {

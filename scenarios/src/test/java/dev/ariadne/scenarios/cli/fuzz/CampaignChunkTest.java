@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.oracle.Situation;
-import dev.ariadne.scenarios.run.Fleet;
 import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.scenarios.run.ScenarioRun;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class CampaignChunkTest {
 
     @Test
     void chunk_lists_only_reached_situations_and_effective_faults() {
-        List<RunReport> reports = Fleet.run(Scenario.PARTITIONS, 1, 2, 1, () -> true, report -> {});
+        List<RunReport> reports = ScenarioRun.ofSeeds(Scenario.PARTITIONS, 1, 2, 1, report -> true);
         CampaignChunk chunk = CampaignChunk.of(Scenario.PARTITIONS, 1, reports);
         assertThat(chunk.count()).isEqualTo(2);
         assertThat(chunk.failures()).isEmpty();

@@ -83,6 +83,15 @@ class GuidedFuzzTest {
     }
 
     @Test
+    void replay_keeps_only_the_selected_faults() {
+        assertThat(ariadne("replay", "crashes", "--seed", "1", "--faults", "2")).isZero();
+        assertThat(out.toString()).startsWith("crashes, seed 1: 1 faults");
+        assertThat(ariadne("replay", "crashes", "--seed", "1", "--faults", "999"))
+                .isEqualTo(2);
+        assertThat(out.toString()).contains("--faults selects fault 999, but seed 1 has");
+    }
+
+    @Test
     void bad_input_is_a_usage_error() throws IOException {
         Files.createDirectory(folder.resolve("calm"));
         Files.writeString(folder.resolve("calm/a.plan"), PlanText.write(Scenario.CRASHES.plan(1)));

@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.cli.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.scenarios.cli.support.ProgressLine;
+import dev.ariadne.sim.batch.ProgressLine;
 import dev.ariadne.sim.check.Violation;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -34,7 +34,7 @@ class LostSeedsTest {
 
     @Test
     void the_first_seed_that_loses_something_ends_the_search() {
-        assertThat(seeds.first(1, 9, out)).isFalse();
+        assertThat(seeds.run(1, 9, false, out)).isFalse();
         assertThat(played).containsExactly(1L, 2L, 3L);
         assertThat(lines())
                 .containsExactly(
@@ -44,7 +44,7 @@ class LostSeedsTest {
 
     @Test
     void all_seeds_run_and_each_kind_of_loss_is_reported_once() {
-        assertThat(seeds.all(1, 9, out)).isFalse();
+        assertThat(seeds.run(1, 9, true, out)).isFalse();
         assertThat(played).hasSize(9);
         assertThat(lines())
                 .containsExactly(
@@ -59,8 +59,8 @@ class LostSeedsTest {
 
     @Test
     void both_modes_report_no_loss_in_the_same_words() {
-        assertThat(seeds.first(1, 2, out)).isTrue();
-        assertThat(seeds.all(1, 2, out)).isTrue();
+        assertThat(seeds.run(1, 2, false, out)).isTrue();
+        assertThat(seeds.run(1, 2, true, out)).isTrue();
         assertThat(lines())
                 .containsExactly("  no data was lost in 20 power failures", "  no data was lost in 20 power failures");
     }

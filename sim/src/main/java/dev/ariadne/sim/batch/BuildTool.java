@@ -1,0 +1,120 @@
+package dev.ariadne.sim.batch;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The tool that runs the tests, and its syntax for running one test with options. */
+public enum BuildTool {
+    MAVEN,
+    GRADLE,
+    IDE;
+
+    private static final String POM = "pom.xml";
+
+    /** Guesses which tool started this JVM. */
+    static BuildTool current() {
+        if (System.getProperty("org.gradle.test.worker") != null) {
+            return GRADLE;
+        }
+        boolean isSurefire = System.getProperty("surefire.real.class.path") != null
+                || System.getProperty("surefire.test.class.path") != null
+                || System.getProperty("basedir") != null;
+        boolean isIdea = System.getProperty("idea.test.cyclic.buffer.size") != null;
+        return isSurefire || (!isIdea && Files.exists(module().resolve(POM))) ? MAVEN : IDE;
+    }
+
+    /**
+     * Returns the command that runs one test.
+     *
+     * @param type the name of the class with its package
+     * @param shortType the name of the class without its package
+     * @param options values by the names of their system properties
+     */
+    String line(String type, String shortType, String method, Map<String, String> options) {
+        String properties = properties(options);
+        StringBuilder variables = new StringBuilder();
+        options.forEach((name, value) -> variables.append(Options.variable(name) + "=" + quoted(value) + " "));
+        return switch (this) {
+            case MAVEN -> maven() + quoted("-Dtest=" + shortType + "#" + method) + properties;
+            case GRADLE -> variables + gradle() + " --tests " + quoted(type + "." + method);
+            case IDE ->
+                "run " + shortType + "." + method + (options.isEmpty() ? "" : " with the VM options" + properties);
+        };
+    }
+
+    /** Returns the options as {@code -D} arguments, each after a space. */
+    String properties(Map<String, String> options) {
+        return options.entrySet().stream()
+                .map(option -> "-D" + option.getKey() + "=" + option.getValue())
+                .map(argument -> " " + (this == IDE ? argument : quoted(argument)))
+                .collect(Collectors.joining());
+    }
+
+    private static String quoted(String word) {
+        return word.matches("[\\w.,=#/:@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    private static String maven() {
+        Path path = top(POM).relativize(module());
+        return path.toString().isEmpty()
+                ? "mvn test "
+                : "mvn test -pl " + path + " -am -Dsurefire.failIfNoSpecifiedTests=false ";
+    }
+
+    private static String gradle() {
+        Path top = module();
+        while (top.getParent() != null
+                && !Files.exists(top.resolve("settings.gradle"))
+                && !Files.exists(top.resolve("settings.gradle.kts"))) {
+            top = top.getParent();
+        }
+        boolean isKnown = top.getParent() != null;
+        String project = isKnown ? top.relativize(module()).toString().replace('/', ':') : "";
+        String command = isKnown && Files.exists(top.resolve("gradlew")) ? "./gradlew " : "gradle ";
+        return command + (project.isEmpty() ? "test" : ":" + project + ":test");
+    }
+
+    /** Returns the folder of the module under test. */
+    public static Path module() {
+        return Path.of(System.getProperty("basedir", "")).toAbsolutePath().normalize();
+    }
+
+    /** Returns the folder of the outermost project that contains the module. */
+    static Path top() {
+        return top(POM);
+    }
+
+    private static Path top(String file) {
+        Path top = module();
+        while (top.getParent() != null && Files.exists(top.resolveSibling(file)) && Files.exists(top.resolve(file))) {
+            top = top.getParent();
+        }
+        return top;
+    }
+
+    /** Returns the current commit, marked as dirty if there are changes, or an empty string outside a Git checkout. */
+    public static String commit() {
+        try {
+            Process git = new ProcessBuilder("git", "describe", "--always", "--dirty", "--exclude", "*")
+                    .directory(module().toFile())
+                    .redirectErrorStream(true)
+                    .start();
+            try (BufferedReader out =
+                    new BufferedReader(new InputStreamReader(git.getInputStream(), StandardCharsets.UTF_8))) {
+                String commit = out.readLine();
+                return git.waitFor() == 0 && commit != null ? commit : "";
+            }
+        } catch (IOException e) {
+            return "";
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "";
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.ariadne.sim.batch;
+
+import dev.ariadne.sim.harness.Sim;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Adds up what the runs of a batch exercised: their faults, operations and file systems. */
+final class Coverage {
+    private final Map<String, Long> faults = new TreeMap<>();
+    private final Map<String, Long> operations = new TreeMap<>();
+    private final Set<String> fileSystems = new TreeSet<>();
+    private boolean requiresFaults;
+
+    void add(Sim sim, boolean generatesFaults) {
+        Map<String, Long> generated = generatesFaults ? sim.faultCounts() : Map.of();
+        generated.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+        if (generated.isEmpty()) { // the test may have listed its faults itself
+            sim.nemesis().effects().forEach((kind, effect) -> faults.merge(kind, effect.felt(), Long::sum));
+        }
+        sim.operationCounts().forEach((name, count) -> operations.merge(name, count, Long::sum));
+        requiresFaults |= sim.requiresFaults();
+        if (sim.hasMachines()) {
+            fileSystems.add(sim.diskModel().label());
+        }
+    }
+
+    /** Returns whether the test depends on faults, but none had an effect in any seed. */
+    boolean lacksFaults() {
+        return requiresFaults && faults.values().stream().allMatch(count -> count == 0);
+    }
+
+    /** Returns whether clients attempted operations, and all of them failed. */
+    boolean lacksCompletedOperations() {
+        return operations.containsKey("failed operations") && !operations.containsKey("completed operations");
+    }
+
+    /** Returns the requested kinds of faults that had no effect in any seed. */
+    private List<String> missingFaults() {
+        return faults.entrySet().stream()
+                .filter(kind -> kind.getValue() == 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns a phrase that names the file systems, or an empty string if no run had machines. */
+    String fileSystems() {
+        return fileSystems.isEmpty() ? "" : "file system " + String.join(" or ", fileSystems) + ", ";
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        lines.add("Injected faults: " + counts(faults));
+        if (!operations.isEmpty()) {
+            lines.add("Operations: " + counts(operations));
+        }
+        if (!missingFaults().isEmpty()) {
+            lines.add("Requested but never happened: " + String.join(", ", missingFaults()));
+        }
+        return lines;
+    }
+
+    private static String counts(Map<String, Long> counts) {
+        String text = counts.entrySet().stream()
+                .filter(entry -> entry.getValue() > 0)
+                .map(entry -> String.format(Locale.ROOT, "%,d %s", entry.getValue(), entry.getKey()))
+                .collect(Collectors.joining(", "));
+        return text.isEmpty() ? "none" : text;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.ariadne.sim.batch;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Groups the failed runs of a batch by kind, so that a bug that many seeds find is reported once. */
+public final class FailureGroups<R> {
+    private final List<Group<R>> groups = new ArrayList<>();
+
+    /**
+     * The runs that failed in one way.
+     *
+     * @param seeds the seeds of the ordinary runs in the group
+     * @param derived the seeds of the other runs, which a strategy has derived from earlier runs
+     */
+    public record Group<R>(FailureKind kind, R first, List<Long> seeds, List<Long> derived) {
+        public int size() {
+            return seeds.size() + derived.size();
+        }
+    }
+
+    /** Adds a failed run, and returns its group. */
+    public Group<R> add(FailureKind kind, R run, long seed, boolean isOrdinary) {
+        Group<R> group = groups.stream()
+                .filter(one -> one.kind().isAlike(kind))
+                .findFirst()
+                .orElse(null);
+        if (group == null) {
+            group = new Group<>(kind, run, new ArrayList<>(), new ArrayList<>());
+            groups.add(group);
+        }
+        (isOrdinary ? group.seeds() : group.derived()).add(seed);
+        return group;
+    }
+
+    public List<Group<R>> inOrder() {
+        return List.copyOf(groups);
+    }
+
+    public List<Group<R>> largestFirst() {
+        return groups.stream()
+                .sorted(Comparator.comparingInt(group -> -group.size()))
+                .toList();
+    }
+}

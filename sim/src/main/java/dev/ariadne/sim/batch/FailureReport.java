@@ -1,0 +1,156 @@
+package dev.ariadne.sim.batch;
+
+import com.google.common.base.Throwables;
+import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.story.Cause;
+import dev.ariadne.sim.story.Explanation;
+import dev.ariadne.sim.story.FaultDescription;
+import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.story.SideBySide;
+import dev.ariadne.sim.story.Warnings;
+import dev.ariadne.sim.world.Activity;
+import dev.ariadne.sim.world.Chronicle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Composes the message of a failed test, with the most important facts first. Build tools print the message twice, so it must be short. */
+public final class FailureReport {
+    private static final int FAULTS_SHOWN = 8;
+    private static final int EVENTS_SHOWN = 12;
+    private static final int LOG_LINES_SHOWN = 5;
+    private static final int NOTES_SHOWN = 5;
+    private static final int WIDTH = 200;
+
+    private final SeedFailure failure;
+    private final List<String> sections = new ArrayList<>();
+    private final List<String> fields = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
+
+    public FailureReport(SeedFailure failure) {
+        this.failure = failure;
+    }
+
+    public static String field(String label, String value) {
+        return String.format(Locale.ROOT, "%-8s%s", label + ":", value);
+    }
+
+    /** Adds a paragraph between the failure and the fields. */
+    public FailureReport section(List<String> lines) {
+        sections.add("");
+        sections.addAll(lines);
+        return this;
+    }
+
+    private void section(String heading, Stream<String> lines) {
+        section(Stream.concat(Stream.of(heading), lines.map(line -> "  " + line))
+                .toList());
+    }
+
+    /** Adds lines made by {@link #field}. */
+    public FailureReport fields(List<String> lines) {
+        fields.addAll(lines);
+        return this;
+    }
+
+    /** Lists faults under a heading. If there are many, the last ones are shown. */
+    FailureReport faults(String heading, List<TimedFault> faults, Chronicle chronicle) {
+        int omitted = Math.max(0, faults.size() - FAULTS_SHOWN);
+        Stream<String> shown =
+                faults.stream().skip(omitted).map(fault -> timed(fault.at(), FaultDescription.of(fault, chronicle)));
+        Stream<String> earlier = Stream.of("... " + Sentences.count(omitted, "earlier fault"));
+        section(heading, omitted == 0 ? shown : Stream.concat(earlier, shown));
+        return this;
+    }
+
+    /** Adds the likely cause, or the last events if no cause is known. */
+    public FailureReport cause(TracedRun run) {
+        Chronicle chronicle = run.chronicle();
+        List<Cause> causes = run.causes();
+        if (!causes.isEmpty()) {
+            section("Likely cause:", causes.get(0).lines().stream());
+            causes.stream().skip(1).forEach(this::addOtherCause);
+        } else if (chronicle.activities().isEmpty()) {
+            List<String> events = new Explanation(chronicle).eventLines();
+            if (!events.isEmpty()) {
+                section("Last events that led to the failure (times in ms):", last(events, EVENTS_SHOWN));
+            }
+        } else {
+            addLog(chronicle);
+        }
+        return this;
+    }
+
+    private void addOtherCause(Cause cause) {
+        SideBySide switches = cause.kind() == Cause.Kind.RACE ? cause.table() : null;
+        if (switches == null) {
+            sections.add("Also possible: " + cause.summary());
+        } else {
+            section("Thread switches that led to it:", switches.lines().stream());
+        }
+    }
+
+    private void addLog(Chronicle chronicle) {
+        List<Activity> log = chronicle.activities().stream()
+                .filter(activity -> activity.kind() == Activity.Kind.LOG)
+                .toList();
+        List<String> lines = last(log, LOG_LINES_SHOWN)
+                .filter(line -> !failure.violation().detail().contains(line.text()))
+                .map(line -> timed(line.time(), chronicle.nameOf(line.machine()) + ": " + line.text()))
+                .toList();
+        if (!lines.isEmpty()) {
+            section("Last log lines:", lines.stream());
+        }
+    }
+
+    /** Adds the run's settings, warnings and last notes. */
+    public FailureReport details(Sim sim) {
+        TracedRun.settings(sim).ifPresent(text -> fields.add(field("Setup", text)));
+        remarks.addAll(Warnings.ofRun(sim.warnings()));
+        last(sim.notes(), NOTES_SHOWN).forEach(note -> remarks.add("note: " + Abbreviation.middle(note, WIDTH)));
+        return this;
+    }
+
+    /** Returns the failure to throw. Also writes the report to a file, together with the complete message and stack trace. */
+    public SimFailure save(OutputFolder folder, String stem) {
+        String name = stem + ".txt";
+        String detail = failure.violation().detail();
+        if (Abbreviation.omitsSomething(detail)) {
+            fields.add(field("Values", folder.pathOf(name) + " has the whole message"));
+        }
+        List<String> lines = lines();
+        folder.write(
+                name,
+                String.join("\n", lines) + "\n\nWhole message:\n" + detail + "\n\nWhole stack:\n"
+                        + Throwables.getStackTraceAsString(failure.where()));
+        return new SimFailure(lines, failure.where());
+    }
+
+    public List<String> lines() {
+        Violation violation = failure.violation();
+        String time = failure.hash().isEmpty() ? "" : ", at " + Sentences.seconds(violation.at());
+        List<String> lines = new ArrayList<>();
+        lines.add(FailureKind.headline(failure) + " (seed " + failure.seed() + time + ")");
+        if (!violation.detail().equals("null")) {
+            Abbreviation.of(violation.detail()).forEach(line -> lines.add("  " + line));
+        }
+        lines.addAll(sections);
+        lines.add("");
+        lines.addAll(fields);
+        lines.addAll(remarks);
+        return lines;
+    }
+
+    private static String timed(long nanos, String text) {
+        return String.format(Locale.ROOT, "%8s  %s", Sentences.seconds(nanos), Abbreviation.middle(text, WIDTH));
+    }
+
+    private static <T> Stream<T> last(List<T> all, int count) {
+        return all.stream().skip(Math.max(0, all.size() - count));
+    }
+}

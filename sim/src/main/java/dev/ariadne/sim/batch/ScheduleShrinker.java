@@ -1,0 +1,64 @@
+package dev.ariadne.sim.batch;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.schedule.Scheduling;
+import dev.ariadne.sim.story.Cause;
+import dev.ariadne.sim.story.Causes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the few thread switches that a failure needs. It turns the run's random switches into lines of its plan, and shrinks that plan. */
+final class ScheduleShrinker {
+    /** The kinds of causes that can be a consequence of a race, and therefore do not rule a race out. */
+    private static final Set<Cause.Kind> SYMPTOMS =
+            Set.of(Cause.Kind.DEADLOCK, Cause.Kind.THREAD_DEATH, Cause.Kind.PROCESS_DEATH);
+
+    private ScheduleShrinker() {}
+
+    /**
+     * Shrinks the schedule. Returns an empty result if the failure has another explanation or needs no thread switch.
+     *
+     * @param traced a failing run whose faults have been shrunk
+     */
+    static Optional<FaultShrinker.Shrunk> shrink(SeedRunner runner, TracedRun traced, Duration limit) {
+        RunResult failed = traced.result();
+        Sim sim = failed.sim();
+        if (sim == null
+                || failed.failure() == null
+                || !mayBeRace(sim, Causes.of(traced.chronicle(), failed.given() != null))) {
+            return Optional.empty();
+        }
+        List<Plan> expansions = Switches.expansions(sim.plan(), sim.schedule().switches());
+        if (expansions.isEmpty()
+                || failsAlike(runner.run(sim.seed(), Switches.withOnly(sim.plan(), List.of())), failed)) {
+            return Optional.empty();
+        }
+        for (Plan plan : expansions) {
+            RunResult planned = runner.run(sim.seed(), plan);
+            if (failsAlike(planned, failed)) {
+                return Optional.of(FaultShrinker.shrink(runner, planned, limit));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Any change of the schedule also changes where a fault hits. If a fault explains the failure, its thread switches would therefore appear to be
+     * necessary even though they are irrelevant.
+     */
+    private static boolean mayBeRace(Sim sim, List<Cause> causes) {
+        boolean hasFaults = !sim.plan().faults().isEmpty();
+        return sim.schedule().scheduling() == Scheduling.RANDOM
+                && causes.stream()
+                        .allMatch(cause -> SYMPTOMS.contains(cause.kind()) || (!hasFaults && cause.table() == null));
+    }
+
+    private static boolean failsAlike(RunResult trial, RunResult failed) {
+        return trial.sim() != null && Objects.equals(trial.kind(), failed.kind());
+    }
+}
