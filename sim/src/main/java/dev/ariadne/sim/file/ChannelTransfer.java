@@ -82,7 +82,7 @@ final class ChannelTransfer {
         return ByteBuffer.allocate((int) Math.min(limit - done, STEP_MAX));
     }
 
-    /** Returns the number of transferred bytes. As in the JDK, an error is thrown only if there are none. */
+    /** Returns the number of transferred bytes. As in the JDK, this method throws an error only if no byte was transferred. */
     private long run(Channel other, SimFiles.IoRun steps) throws IOException {
         try {
             steps.run();
