@@ -114,6 +114,25 @@
     </resources>
     <plugins>
       <plugin>
+        <!-- The tests of these two libraries are part of this module. The folders of systems that have a POM are built separately. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>systems/jgroups-raft/src/test/java</source>
+                <source>systems/microraft/src/test/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

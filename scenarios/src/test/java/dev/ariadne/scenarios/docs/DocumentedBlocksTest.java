@@ -232,7 +232,15 @@ class DocumentedBlocksTest {
 
     private static Map<String, Path> sources() {
         Map<String, Path> sources = new HashMap<>();
-        for (String module : List.of("raft", "kvstore", "sim", "checker", "scenarios", "docs/tutorial")) {
+        for (String module : List.of(
+                "raft",
+                "kvstore",
+                "sim",
+                "checker",
+                "scenarios",
+                "scenarios/systems/jgroups-raft",
+                "scenarios/systems/microraft",
+                "docs/tutorial")) {
             Path tests = TOP.resolve(module).resolve("src/test/java");
             try (Stream<Path> files = Files.find(tests, 20, (file, attributes) -> attributes.isRegularFile())) {
                 files.forEach(file -> sources.put(file.getFileName().toString().replace(".java", ""), file));

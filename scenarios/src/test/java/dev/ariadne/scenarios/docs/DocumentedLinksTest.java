@@ -23,11 +23,8 @@ class DocumentedLinksTest {
     @Test
     void every_relative_link_leads_to_an_existing_file_and_heading() throws IOException {
         List<Path> pages = new ArrayList<>(DocumentedBlock.pages());
-        try (Stream<Path> reports = Files.list(DOCS.resolve("reports"))) {
-            reports.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
-        }
-        try (Stream<Path> systems = Files.walk(DOCS.resolve("systems"), 2)) {
-            systems.filter(file -> file.endsWith("README.md")).forEach(pages::add);
+        try (Stream<Path> systems = Files.walk(Path.of("systems"), 3)) {
+            systems.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
         }
         List<String> broken = new ArrayList<>();
         for (Path page : pages) {

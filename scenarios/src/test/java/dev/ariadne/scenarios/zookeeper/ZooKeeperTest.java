@@ -41,7 +41,7 @@ class ZooKeeperTest {
     /** The script {@code .ci/findings} replays these plans. */
     @Test
     void saved_plans_of_found_bugs_can_be_parsed() throws Exception {
-        try (Stream<Path> files = Files.list(Path.of("..", "docs", "found"))) {
+        try (Stream<Path> files = Files.list(Path.of("systems/zookeeper/plans"))) {
             for (Path file : files.toList()) {
                 Plan plan = PlanText.read(Files.readString(file));
                 assertThat(EnsembleSettings.fromText(plan.knobs()).version())
