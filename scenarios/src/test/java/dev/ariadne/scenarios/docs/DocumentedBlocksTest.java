@@ -66,6 +66,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | bash .ci/run | .ci/run
                     CONTRIBUTING.md | .ci/conformance | by hand
                     CONTRIBUTING.md | .ci/findings | .ci/findings
+                    CONTRIBUTING.md | .ci/nightly | by hand
                     CONTRIBUTING.md | .ci | .ci/run
                     architecture.md |  raft | drawing
                     assertions.md | Assert. | AntithesisSamples
