@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.Main;
 import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.scenarios.run.ScenarioRun;
+import dev.ariadne.sim.batch.Search;
+import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.search.Branch;
@@ -19,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class GuidedFuzzTest {
     private static final long MIDDLE = 3_000_000_000L;
@@ -92,11 +97,34 @@ class GuidedFuzzTest {
     }
 
     @Test
+    void crash_at_every_disk_call_follows_a_run_without_faults_with_runs_of_one_crash() {
+        StrategyOptions options = CommandLine.populateCommand(new StrategyOptions(), "--crash-at-every-disk-call");
+        List<RunReport> reports = new ArrayList<>();
+        new Search<ScenarioRun>(
+                        (branch, trace) -> ScenarioRun.of(options.plan(Scenario.CRASHES, branch), trace),
+                        new Search.Limits(1))
+                .run(
+                        options.strategy(Scenario.CRASHES, List.of(1L)),
+                        (branch, run, group) -> reports.add(run.report()) && reports.size() < 3);
+        assertThat(reports).hasSize(3).allMatch(report -> report.violation() == null);
+        assertThat(reports)
+                .extracting(report -> report.effects().values().stream()
+                        .mapToLong(Effect::felt)
+                        .sum())
+                .containsExactly(0L, 1L, 1L);
+    }
+
+    @Test
     void bad_input_is_a_usage_error() throws IOException {
         Files.createDirectory(folder.resolve("calm"));
         Files.writeString(folder.resolve("calm/a.plan"), PlanText.write(Scenario.CRASHES.plan(1)));
         assertThat(ariadne("fuzz", "calm", "--corpus", folder.toString())).isEqualTo(2);
         assertThat(out.toString()).contains("the folder of calm has a plan of crashes");
+        assertThat(ariadne("fuzz", "calm", "--guided", "--crash-at-every-disk-call"))
+                .isEqualTo(2);
+        assertThat(out.toString()).contains("--crash-at-every-disk-call excludes --guided");
+        assertThat(ariadne("fuzz", "calm", "--time", "5")).isEqualTo(2);
+        assertThat(out.toString()).contains("--time must be a duration");
         assertThat(ariadne("replay", "calm", "--seed", "1", "--inevitable", "3"))
                 .isEqualTo(2);
         assertThat(out.toString()).contains("--inevitable needs at least 12 runs");
