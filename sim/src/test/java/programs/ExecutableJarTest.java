@@ -39,7 +39,7 @@ class ExecutableJarTest {
 
     private Path jar;
 
-    /** Prints what the manifest affects. */
+    /** Prints the values that depend on the manifest. */
     public static final class Probe {
         public static void main(String[] arguments) throws Exception {
             System.out.println(System.getProperty("sun.java.command"));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The packages of the JDK that an executable jar requests with {@code Add-Opens} and {@code Add-Exports}. The real launcher grants them to all
- * class loaders. Here only the program's own loaders get them, so that one program cannot change what another may do.
+ * class loaders. Here only the program's own loaders get them, so that one program cannot change the access of another program.
  */
 public record ModuleAccess(List<Grant> grants) {
     public static final ModuleAccess NONE = new ModuleAccess(List.of());
