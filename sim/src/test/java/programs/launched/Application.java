@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 
-/** Prints what a class can observe about its loader. {@link Launcher} loads it from a jar that is not on the class path. */
+/** Prints the observable properties of its loader. {@link Launcher} loads it from a jar that is not on the class path. */
 public final class Application implements Callable<String> {
     public interface Service {
         List<String> NAMES = new ArrayList<>();

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** Loads {@link Application} from the jar {@code lib/application.jar} beside its own jar, and prints what the loaders do. */
+/** Loads {@link Application} from the jar {@code lib/application.jar} next to its own jar, with several loaders. */
 public final class Launcher {
     /** Both jars contain this class. */
     public static final class Common {

@@ -82,7 +82,7 @@ final class DefinedClasses {
     }
 
     /**
-     * Clears what the JDK has cached for the process that has ended.
+     * Clears the JDK's cached data of the process that has ended.
      *
      * @param aliases the internal names of the classes that the process generated in any loader
      */

@@ -114,7 +114,7 @@ public class LauncherLoadersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"plain", "subclass"})
-    void each_process_prints_what_a_real_jvm_prints(String kind) throws Exception {
+    void each_process_has_the_output_of_a_real_jvm(String kind) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Process real = new ProcessBuilder(
                         java, "-jar", folder.resolve("launcher.jar").toString(), kind)
