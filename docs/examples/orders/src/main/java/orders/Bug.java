@@ -1,10 +1,12 @@
 package orders;
 
-/** The mistake that {@code -Dbug=NAME} switches on. Each one changes a single statement of the service. */
+/** The mistake that {@code -Dbug=NAME} switches on. */
 enum Bug {
     NONE,
     LOST_UPDATE,
     DOUBLE_CHARGE,
     DUAL_WRITE,
-    EXPIRED_LOCK
+    EXPIRED_LOCK,
+    PARTIAL_MIGRATION,
+    CHANGED_FORMAT
 }

@@ -47,7 +47,7 @@ class Checkout {
         if (!order.paid) {
             retries.invoke(() -> transactions.execute(status -> pay(id)));
             if (bug == Bug.DUAL_WRITE) {
-                events.publish(id);
+                events.publish(order);
             }
         }
     }
@@ -78,7 +78,7 @@ class Checkout {
         order.paid = true;
         entities.persist(new Charge(order));
         if (bug != Bug.DUAL_WRITE) {
-            events.addToOutbox(id);
+            events.addToOutbox(order);
         }
         return order;
     }

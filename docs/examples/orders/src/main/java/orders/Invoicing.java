@@ -65,7 +65,7 @@ class Invoicing {
         }
     }
 
-    /** Stands in for a PDF library. Computation takes no simulated time, so it sleeps instead. */
+    /** Stands in for a slow PDF library. */
     private static String render(String orderId) throws InterruptedException {
         Thread.sleep(50);
         return "Invoice for order " + orderId;

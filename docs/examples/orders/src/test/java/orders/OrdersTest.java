@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.kafka.Kafka;
+import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.redis.Redis;
@@ -18,21 +19,20 @@ class OrdersTest {
         Redis.on(sim, "redis");
         Kafka kafka = Kafka.on(sim, "kafka").topic("paid-orders");
         sim.awaitReady();
-        var service = sim.cluster("orders", 2, OrdersApplication.class).readyOnPort(8080);
-        sim.clients(3, client -> {
-            for (int i = 0; i < 10; i++) {
-                String id = client.id() + "-" + i;
-                client.retry(() -> Shop.order(id));
-                Thread.sleep(100);
-            }
-        });
+        JavaProgram v1 = JavaProgram.of(OrdersApplication.class);
+        var service = sim.cluster("orders", 2, v1).readyOnPort(8080);
+        Shop shop = new Shop();
+        sim.clients(3, shop::buyBooks);
         Faults faults = Faults.of(CRASH, PAUSE, PARTITION).plus(db.lostCommitResponse());
-        sim.run(faults.on(service.machines()).during(ofSeconds(3)).lasting(ofSeconds(3)));
+        faults = faults.on(service.machines()).during(ofSeconds(3)).lasting(ofSeconds(3));
+        sim.run(faults.duringStartup().rollingUpgrade(service.machines(), v1.withProperty("orders.version", "2")));
         sim.runFor(ofSeconds(10)); // for the outbox and the invoices
 
-        var paid = db.queryColumn("select id from orders where paid").toArray(String[]::new);
-        assertThat(paid).as("paid orders").hasSize(30);
-        assertThat(db.queryLong("select stock from product")).as("stock").isEqualTo(1000 - 30);
+        String[] paid = shop.confirmedOrders();
+        assertThat(db.queryColumn("select id from orders where paid"))
+                .as("paid")
+                .containsExactlyInAnyOrder(paid);
+        assertThat(db.queryLong("select stock from product")).as("stock").isEqualTo(1000 - paid.length);
         assertThat(db.queryColumn("select order_id from charge")).as("charges").containsExactlyInAnyOrder(paid);
         assertThat(db.queryColumn("select order_id from invoice")).as("invoice").containsExactlyInAnyOrder(paid);
         assertThat(kafka.values("paid-orders")).as("events").containsOnly(paid);

@@ -1,16 +1,33 @@
 package orders;
 
+import dev.ariadne.sim.harness.Client;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** An ordinary HTTP client of the service. */
+/** Orders books from the service with an ordinary HTTP client, and records the confirmed orders. */
 final class Shop {
-    private Shop() {}
+    private final List<String> confirmed = new ArrayList<>();
+
+    /** Orders at least ten books, and continues until the faults and the upgrade have ended. */
+    void buyBooks(Client client) throws Exception {
+        for (int i = 0; i < 10 || client.faultsAreActive(); i++) {
+            String id = client.id() + "-" + i;
+            client.retry(() -> order(id));
+            confirmed.add(id);
+            Thread.sleep(300);
+        }
+    }
+
+    String[] confirmedOrders() {
+        return confirmed.toArray(String[]::new);
+    }
 
     /** Orders a book from a random instance, as a load balancer would choose it. */
-    static void order(String id) throws IOException {
+    private static void order(String id) throws IOException {
         String host = "orders" + ThreadLocalRandom.current().nextInt(1, 3);
         URI uri = URI.create("http://" + host + ":8080/orders/" + id + "?product=book");
         HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection();

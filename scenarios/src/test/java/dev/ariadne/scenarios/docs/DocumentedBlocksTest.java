@@ -128,7 +128,6 @@ class DocumentedBlocksTest {
                     orders.md | mvn test | .ci/examples
                     orders.md | @SimTest | TemplateTest
                     orders.md | Assertion failed | example
-                    orders.md | Minimal faults | example
                     orders.md | Likely cause | example
                     orders.md | @Testcontainers | not run
                     postgres.md | @SimTest | .ci/servers
