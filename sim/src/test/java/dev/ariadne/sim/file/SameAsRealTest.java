@@ -163,6 +163,8 @@ class SameAsRealTest {
     void transfer_from_a_failing_source_has_the_same_result(long position, int readable, @TempDir Path home)
             throws IOException {
         assertSameResult(home, side -> {
+            @SuppressWarnings(
+                    "InputStreamSlowMultibyteRead") // the inherited method returns the bytes before the failure
             InputStream failing = new InputStream() {
                 private int left = readable;
 
