@@ -1,6 +1,7 @@
 package conformance;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Writer;
@@ -76,7 +77,7 @@ final class Jvm implements AutoCloseable {
     Optional<String> nextVerdict(Duration cpuLimit, Duration idleLimit) throws InterruptedException, TimeoutException {
         Duration start = cpuTime();
         Duration lastActive = start;
-        for (int idleSeconds = 0; idleSeconds < idleLimit.toSeconds(); idleSeconds++) {
+        for (int idleSeconds = 0; idleSeconds < idleLimit.toSeconds(); ) {
             Optional<String> verdict = verdicts.poll(1, TimeUnit.SECONDS);
             if (verdict != null) {
                 return verdict;
@@ -88,9 +89,27 @@ final class Jvm implements AutoCloseable {
             if (now.minus(lastActive).compareTo(idleLimit.dividedBy(IDLE_DIVISOR)) > 0) {
                 lastActive = now;
                 idleSeconds = 0;
+            } else if (!hasRunnableThread()) {
+                idleSeconds++;
             }
         }
         throw new TimeoutException("idle for " + idleLimit.toSeconds() + " s");
+    }
+
+    /** Returns whether a thread is running or waiting for a processor. On a busy computer, such a JVM can use almost no CPU time. */
+    private boolean hasRunnableThread() {
+        File[] threads = new File("/proc/" + process.pid() + "/task").listFiles();
+        for (File thread : threads == null ? new File[0] : threads) {
+            try {
+                if (Files.readString(thread.toPath().resolve("status"), StandardCharsets.ISO_8859_1)
+                        .contains("\nState:\tR")) {
+                    return true;
+                }
+            } catch (IOException e) {
+                // The thread has ended.
+            }
+        }
+        return false;
     }
 
     Duration cpuTime() {
