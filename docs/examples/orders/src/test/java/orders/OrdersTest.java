@@ -20,18 +20,18 @@ class OrdersTest {
         Kafka kafka = Kafka.on(sim, "kafka").topic("paid-orders");
         sim.awaitReady();
         JavaProgram v1 = JavaProgram.of(OrdersApplication.class);
-        var service = sim.cluster("orders", 2, v1).readyOnPort(8080);
+        var servers = sim.cluster("orders", 2, v1).readyOnPort(8080).machines();
         Shop shop = new Shop();
         sim.clients(3, shop::buyBooks);
         Faults faults = Faults.of(CRASH, PAUSE, PARTITION).plus(db.lostCommitResponse());
-        faults = faults.on(service.machines()).during(ofSeconds(3)).lasting(ofSeconds(3));
-        sim.run(faults.duringStartup().rollingUpgrade(service.machines(), v1.withProperty("orders.version", "2")));
+        faults = faults.on(servers).during(ofSeconds(3)).lasting(ofSeconds(3));
+        sim.run(faults.duringStartup().rollingUpgrade(servers, v1.withProperty("orders.version", "2")));
+        sim.clients(3, shop::buyBooks); // a second phase without restarts, in which both instances are busy
+        sim.run(Faults.of(PAUSE, PARTITION).on(servers).during(ofSeconds(10)).lasting(ofSeconds(3)));
         sim.runFor(ofSeconds(10)); // for the outbox and the invoices
 
         String[] paid = shop.confirmedOrders();
-        assertThat(db.queryColumn("select id from orders where paid"))
-                .as("paid")
-                .containsExactlyInAnyOrder(paid);
+        assertThat(db.queryColumn("select id from orders where paid")).containsExactlyInAnyOrder(paid);
         assertThat(db.queryLong("select stock from product")).as("stock").isEqualTo(1000 - paid.length);
         assertThat(db.queryColumn("select order_id from charge")).as("charges").containsExactlyInAnyOrder(paid);
         assertThat(db.queryColumn("select order_id from invoice")).as("invoice").containsExactlyInAnyOrder(paid);

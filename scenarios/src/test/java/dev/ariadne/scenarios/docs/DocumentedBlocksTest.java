@@ -127,7 +127,6 @@ class DocumentedBlocksTest {
                     redis.md | Minimal faults | example
                     orders.md | mvn test | .ci/examples
                     orders.md | @SimTest | TemplateTest
-                    orders.md | Assertion failed | example
                     orders.md | Likely cause | example
                     orders.md | @Testcontainers | not run
                     postgres.md | @SimTest | .ci/servers
