@@ -371,7 +371,7 @@
               <include>src/*/java/**/*.java</include>
               <!-- These projects have their own builds. The paths match only in the top-level module. -->
               <include>template/src/**/*.java</include>
-              <include>docs/**/src/**/*.java</include>
+              <include>scenarios/examples/*/src/**/*.java</include>
               <include>scenarios/systems/*/src/**/*.java</include>
               <include>sim/compatibility/src/**/*.java</include>
               <include>sim/conformance/src/**/*.java</include>

@@ -36,7 +36,7 @@ class TemplateTest {
     void the_docs_show_its_code() throws IOException {
         String template = unspaced(Files.readString(top.resolve("template/src/main/java/notes/NoteServer.java"))
                 + Files.readString(top.resolve("template/src/test/java/notes/NoteServerTest.java")));
-        for (String page : List.of("README.md", "docs/machines.md")) {
+        for (String page : List.of("README.md", "docs/first-test.md")) {
             List<String> shown = JAVA.matcher(Files.readString(top.resolve(page)))
                     .results()
                     .map(block -> unspaced(block.group(1)))
@@ -49,7 +49,7 @@ class TemplateTest {
 
     @Test
     void the_cluster_guide_shows_the_code_of_the_examples() throws IOException {
-        Path examples = top.resolve("docs/examples/src/test/java/examples");
+        Path examples = top.resolve("scenarios/examples/clusters/src/test/java/examples");
         String code = unspaced(Files.readString(examples.resolve("RatisTest.java"))
                 + Files.readString(examples.resolve("KafkaTest.java")));
         assertThat(JAVA.matcher(Files.readString(top.resolve("docs/clusters.md")))
@@ -60,10 +60,10 @@ class TemplateTest {
 
     @Test
     void the_orders_guide_shows_the_test_which_has_at_most_40_lines() throws IOException {
-        String test = Files.readString(top.resolve("docs/examples/orders/src/test/java/orders/OrdersTest.java"));
+        String test = Files.readString(top.resolve("scenarios/examples/orders/src/test/java/orders/OrdersTest.java"));
         assertThat(test.lines()).hasSizeLessThanOrEqualTo(40);
         assertThat(test).doesNotContainIgnoringCase("bug");
-        String shown = JAVA.matcher(Files.readString(top.resolve("docs/orders.md")))
+        String shown = JAVA.matcher(Files.readString(top.resolve("docs/spring-boot.md")))
                 .results()
                 .findFirst()
                 .orElseThrow()

@@ -32,7 +32,8 @@ class TutorialTest {
     private static final String WRONG = "done(newest); // it is only a read\n";
 
     private final String tutorial = text(Path.of("../docs/tutorial.md"));
-    private final String shown = text(Path.of("../docs/tutorial/src/test/java/tutorial/RegisterTest.java"));
+    private final String shown =
+            text(Path.of("../scenarios/examples/tutorial/src/test/java/tutorial/RegisterTest.java"));
     private final String right = shown.replace(WRONG, RIGHT);
 
     @Test

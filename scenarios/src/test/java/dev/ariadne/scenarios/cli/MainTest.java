@@ -101,8 +101,8 @@ class MainTest {
                 "template/pom.xml",
                 "template/build.gradle.kts",
                 "docs/install.md",
-                "docs/examples/pom.xml",
-                "docs/tutorial/pom.xml"
+                "scenarios/examples/clusters/pom.xml",
+                "scenarios/examples/tutorial/pom.xml"
             })
     void all_version_strings_match_the_program_version(String file) throws IOException {
         Matcher named = VERSION.matcher(Files.readString(Path.of("..", file)));

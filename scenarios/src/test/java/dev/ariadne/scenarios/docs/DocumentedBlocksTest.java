@@ -74,16 +74,16 @@ class DocumentedBlocksTest {
                     benchmarks.md | mvn -P mutation | by hand
                     benchmarks.md | mvn -f scenarios/jetcd.xml | by hand
                     benchmarks.md | .ci/conformance | by hand
-                    bugs.md | git apply | ExplainedBugsTest
-                    bugs.md | summary: | PlantedBugTest
-                    checking.md | @SimTest | RecordedHistoryTest
-                    checking.md | Recorder | RecorderExamplesTest
-                    checking.md | class Tickets | RecorderExamplesTest
-                    checking.md | {:process | ShownExamplesTest
-                    checking.md | $ ./ariadne check | ShownExamplesTest
-                    checking.md | History | ShownExamplesTest
-                    checking.md | (require | ShownExamplesTest
-                    checking.md | mvn test | FuzzTest
+                    planted-bugs.md | git apply | ExplainedBugsTest
+                    planted-bugs.md | summary: | PlantedBugTest
+                    linearizability.md | @SimTest | RecordedHistoryTest
+                    linearizability.md | Recorder | RecorderExamplesTest
+                    linearizability.md | class Tickets | RecorderExamplesTest
+                    linearizability.md | {:process | ShownExamplesTest
+                    linearizability.md | $ ./ariadne check | ShownExamplesTest
+                    linearizability.md | History | ShownExamplesTest
+                    linearizability.md | (require | ShownExamplesTest
+                    linearizability.md | mvn test | FuzzTest
                     clusters.md | .ci/examples | .ci/run
                     clusters.md |  | TemplateTest
                     compatibility.md | .ci/examples | .ci/run
@@ -97,11 +97,11 @@ class DocumentedBlocksTest {
                     failures.md | A read | ExplainedBugsTest
                     failures.md | ./ariadne replay --plan small.plan --stop-at | DebuggedJvmTest
                     failures.md | @SimTest | SimTestTest
-                    farm.md | #!/bin/bash | by hand
-                    farm.md | sbatch | not run
+                    ci.md | #!/bin/bash | by hand
+                    ci.md | sbatch | not run
                     faults.md | ariadne-plan | ShownExamplesTest
-                    found.md | .ci/findings | .ci/findings
-                    found.md | mvn test | MicroRaftStepsTest
+                    bugs-found.md | .ci/findings | .ci/findings
+                    bugs-found.md | mvn test | MicroRaftStepsTest
                     http.md | Map<NodeId | RaftexampleTest
                     install.md | git clone | .ci/template
                     install.md | <dependency> | MainTest
@@ -113,8 +113,8 @@ class DocumentedBlocksTest {
                     junit.md | @OnMachine | not run
                     junit.md | NoteServerTest | example
                     junit.md | warning | example
-                    machines.md | mvn test | .ci/template
-                    machines.md |  | TemplateTest
+                    first-test.md | mvn test | .ci/template
+                    first-test.md |  | TemplateTest
                     operations.md | ./ariadne node --config | OperationsPageTest
                     operations.md | # /etc/systemd | OperationsPageTest
                     operations.md | # Containerfile | not run
@@ -125,10 +125,10 @@ class DocumentedBlocksTest {
                     kafka.md | @SimTest | .ci/run
                     redis.md | @SimTest | .ci/servers
                     redis.md | Minimal faults | example
-                    orders.md | mvn test | .ci/examples
-                    orders.md | @SimTest | TemplateTest
-                    orders.md | Likely cause | example
-                    orders.md | @Testcontainers | not run
+                    spring-boot.md | mvn test | .ci/examples
+                    spring-boot.md | @SimTest | TemplateTest
+                    spring-boot.md | Likely cause | example
+                    spring-boot.md | @Testcontainers | not run
                     postgres.md | @SimTest | .ci/servers
                     postgres.md | Lost update | example
                     postgres.md | .ci/servers | .ci/run
@@ -138,7 +138,7 @@ class DocumentedBlocksTest {
                     security.md | Access access | RaftexampleTest
                     security.md | mvn test -pl | KvFuzzTest
                     security.md | mvn test | .ci/run
-                    simulation.md | mvn test | ScenarioTest
+                    store-simulation.md | mvn test | ScenarioTest
                     transactions.md | Recorder | RecorderExamplesTest
                     transactions.md | $ ./ariadne check | ShownExamplesTest
                     transactions.md | {:process | ShownExamplesTest
@@ -239,7 +239,7 @@ class DocumentedBlocksTest {
                 "scenarios",
                 "scenarios/systems/jgroups-raft",
                 "scenarios/systems/microraft",
-                "docs/tutorial")) {
+                "scenarios/examples/tutorial")) {
             Path tests = TOP.resolve(module).resolve("src/test/java");
             try (Stream<Path> files = Files.find(tests, 20, (file, attributes) -> attributes.isRegularFile())) {
                 files.forEach(file -> sources.put(file.getFileName().toString().replace(".java", ""), file));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples of {@code Recorder} in docs/checking.md and docs/transactions.md. */
+/** Runs the examples of {@code Recorder} in docs/linearizability.md and docs/transactions.md. */
 class RecorderExamplesTest {
     /** The system under test, which the examples assume. */
     private static final String FIXTURE = """
@@ -25,7 +25,7 @@ class RecorderExamplesTest {
             """;
 
     private static List<String> examples(String containing) {
-        return Stream.of("checking.md", "transactions.md")
+        return Stream.of("linearizability.md", "transactions.md")
                 .flatMap(page -> DocumentedBlock.of(Path.of("../docs", page)).stream())
                 .map(DocumentedBlock::text)
                 .filter(text -> text.contains(containing))

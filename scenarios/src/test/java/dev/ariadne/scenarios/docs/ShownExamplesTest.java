@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the Java, Clojure and command-line examples in CONTRIBUTING.md, docs/checking.md, docs/transactions.md and
+ * Runs the Java, Clojure and command-line examples in CONTRIBUTING.md, docs/linearizability.md, docs/transactions.md and
  * docs/faults.md.
  */
 class ShownExamplesTest {
@@ -49,10 +49,10 @@ class ShownExamplesTest {
 
     /** Returns the files that the pages refer to. */
     private Map<String, String> histories() throws IOException {
-        String stale = code("docs/checking.md", "");
+        String stale = code("docs/linearizability.md", "");
         Files.writeString(directory.resolve("stale.edn"), stale);
         Files.writeString(directory.resolve("skew.edn"), WRITE_SKEW);
-        return Map.of("docs/checking.md", stale, "docs/transactions.md", WRITE_SKEW);
+        return Map.of("docs/linearizability.md", stale, "docs/transactions.md", WRITE_SKEW);
     }
 
     @Test
@@ -81,7 +81,7 @@ class ShownExamplesTest {
     @Test
     void the_code_in_Java_runs() throws Exception {
         histories();
-        String code = Stream.of("docs/checking.md", "docs/transactions.md", "CONTRIBUTING.md")
+        String code = Stream.of("docs/linearizability.md", "docs/transactions.md", "CONTRIBUTING.md")
                 .map(page -> "{\n" + code(page, "java") + "\n}\n")
                 .collect(Collectors.joining())
                 .replace("Path.of(\"", "Path.of(\"" + directory + "/");
