@@ -4,7 +4,7 @@ import dev.ariadne.sim.nemesis.RolloutRestart;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -94,7 +94,7 @@ final class MixedVersions {
         Pattern form = Pattern.compile(Stream.of(VARIABLE.split(value, -1))
                 .map(Pattern::quote)
                 .collect(Collectors.joining("\\w*\\d\\w*", "(?<!\\w)", "(?!\\w)")));
-        Set<String> seen = new HashSet<>();
+        Set<String> seen = new LinkedHashSet<>();
         return withData.stream()
                 .allMatch(activity -> form.matcher(data(activity))
                         .results()
