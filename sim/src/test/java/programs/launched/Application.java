@@ -39,6 +39,7 @@ public final class Application implements Callable<String> {
     public String call() throws Exception {
         ClassLoader loader = Application.class.getClassLoader();
         System.out.println("call " + count());
+        System.out.println("assertions " + Application.class.desiredAssertionStatus());
         System.out.println("version " + Application.class.getPackage().getImplementationVersion());
         System.out.println("from "
                 + Application.class.getProtectionDomain().getCodeSource().getLocation());

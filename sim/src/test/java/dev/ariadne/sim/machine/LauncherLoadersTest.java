@@ -117,7 +117,7 @@ public class LauncherLoadersTest {
     void each_process_has_the_output_of_a_real_jvm(String kind) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Process real = new ProcessBuilder(
-                        java, "-jar", folder.resolve("launcher.jar").toString(), kind)
+                        java, "-ea", "-jar", folder.resolve("launcher.jar").toString(), kind)
                 .redirectErrorStream(true)
                 .start();
         String expected = new String(real.getInputStream().readAllBytes(), UTF_8);

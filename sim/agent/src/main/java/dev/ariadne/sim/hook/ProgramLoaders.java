@@ -1,6 +1,7 @@
 package dev.ariadne.sim.hook;
 
 import java.lang.invoke.MethodHandles;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
@@ -105,6 +106,18 @@ public final class ProgramLoaders {
             registration.isSerial = true;
         }
         attachments(loader).put(KEY, registration);
+        if (owner != loader) {
+            enableAssertions(loader);
+        }
+    }
+
+    /** Makes a loader independent of the JVM's option {@code -ea}, which launchers differ in. It does not call any overridable method. */
+    private static void enableAssertions(ClassLoader loader) {
+        Guest.UNSAFE.putBoolean(
+                loader, Guest.UNSAFE.objectFieldOffset(ClassLoader.class, "defaultAssertionStatus"), true);
+        for (String map : new String[] {"packageAssertionStatus", "classAssertionStatus"}) {
+            Guest.UNSAFE.putReference(loader, Guest.UNSAFE.objectFieldOffset(ClassLoader.class, map), new HashMap<>());
+        }
     }
 
     /** Returns a concurrent map that lives as long as a loader. Unlike in a weak hash map, its values may reference the loader. */
