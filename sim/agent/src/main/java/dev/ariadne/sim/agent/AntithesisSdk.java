@@ -12,7 +12,6 @@ import org.objectweb.asm.Type;
  */
 final class AntithesisSdk extends ClassVisitor {
     private static final String PACKAGE = "com/antithesis/sdk/";
-    private static final String HOOKS = Rules.HOOKS + "AntithesisHooks";
     private static final int PUBLIC_STATIC = Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC;
 
     private AntithesisSdk(ClassVisitor next) {
@@ -39,13 +38,12 @@ final class AntithesisSdk extends ClassVisitor {
         }
         body.visitCode();
         if (isRandom) {
-            body.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "random", "()J", false);
+            Rules.hook("AntithesisHooks.random").emitCall(body, "()J");
             body.visitInsn(Opcodes.LRETURN);
         } else {
             body.visitLdcInsn(name);
             loadArgumentArray(body, Type.getArgumentTypes(descriptor));
-            body.visitMethodInsn(
-                    Opcodes.INVOKESTATIC, HOOKS, "call", "(Ljava/lang/String;[Ljava/lang/Object;)V", false);
+            Rules.hook("AntithesisHooks.call").emitCall(body, "(Ljava/lang/String;[Ljava/lang/Object;)V");
             body.visitInsn(Opcodes.RETURN);
         }
         body.visitMaxs(0, Type.getArgumentsAndReturnSizes(descriptor) >> 2);

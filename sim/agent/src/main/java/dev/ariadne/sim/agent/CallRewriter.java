@@ -35,7 +35,7 @@ class CallRewriter extends MethodVisitor {
     }
 
     final void call(Hook hook, String descriptor) {
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, hook.owner(), hook.name(), descriptor, false);
+        hook.emitCall(mv, descriptor);
     }
 
     /** Rewrites only the calls and field accesses of a class. */

@@ -110,12 +110,7 @@ final class CollectionSteps implements ClassFileTransformer {
 
         private void point() {
             super.visitVarInsn(Opcodes.ALOAD, 0);
-            super.visitMethodInsn(
-                    Opcodes.INVOKESTATIC,
-                    Rules.HOOKS + "SiteHooks",
-                    "insideCollection",
-                    "(Ljava/lang/Object;)V",
-                    false);
+            Rules.hook("SiteHooks.insideCollection").emitCall(mv, "(Ljava/lang/Object;)V");
         }
     }
 }

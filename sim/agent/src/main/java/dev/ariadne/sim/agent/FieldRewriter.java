@@ -40,7 +40,7 @@ final class FieldRewriter extends MethodVisitor {
             super.visitFieldInsn(Opcodes.GETSTATIC, type, name, descriptor);
             super.visitInsn(Type.getType(descriptor).getSize() == 2 ? Opcodes.POP2 : Opcodes.POP);
             super.visitLdcInsn(slot);
-            call(Rules.hook("StaticHooks.put"), "(" + erased(descriptor) + "I)V");
+            Rules.hook("StaticHooks.put").emitCall(mv, "(" + erased(descriptor) + "I)V");
         }
     }
 
@@ -49,7 +49,7 @@ final class FieldRewriter extends MethodVisitor {
         if (slot != StaticSlots.SHARED) {
             String erased = erased(descriptor);
             super.visitLdcInsn(slot);
-            call(Rules.hook("StaticHooks.get"), "(" + erased + "I)" + erased);
+            Rules.hook("StaticHooks.get").emitCall(mv, "(" + erased + "I)" + erased);
             if (erased.equals(OBJECT)) {
                 super.visitTypeInsn(Opcodes.CHECKCAST, Type.getType(descriptor).getInternalName());
             }
@@ -57,7 +57,7 @@ final class FieldRewriter extends MethodVisitor {
         Hook hook = rules.reads.get(type + "." + name);
         if (hook != null) {
             rules.matched.add(type + "." + name);
-            call(hook, "(" + descriptor + ")" + descriptor);
+            hook.emitCall(mv, "(" + descriptor + ")" + descriptor);
         }
     }
 
@@ -68,9 +68,5 @@ final class FieldRewriter extends MethodVisitor {
             case 'J', 'F', 'D' -> descriptor;
             default -> "I";
         };
-    }
-
-    private void call(Hook hook, String descriptor) {
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, hook.owner(), hook.name(), descriptor, false);
     }
 }

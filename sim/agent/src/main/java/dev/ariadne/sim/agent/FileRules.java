@@ -67,17 +67,13 @@ final class FileRules {
         rules.callWithin(RANDOM + "implReadLine()Ljava/lang/String;", RANDOM + "read0()I", "StreamHooks.readNext");
         // These methods are native in some releases, so their calls must be replaced.
         for (String method : new String[] {"getFilePointer()J", "length()J", "setLength(J)V"}) {
-            rules.call(RANDOM + method, "StreamHooks." + name(method));
-            rules.callSuper(RANDOM + method, "SuperFileHooks." + name(method));
+            rules.call(RANDOM + method, "StreamHooks." + Rules.nameOf(method));
+            rules.callSuper(RANDOM + method, "SuperFileHooks." + Rules.nameOf(method));
         }
     }
 
     private static void stream(Rules rules, String type, String method) {
-        rules.answer(type + method, "StreamHooks.isOurs", "StreamHooks." + name(method));
-    }
-
-    private static String name(String method) {
-        return method.substring(0, method.indexOf('('));
+        rules.answer(type + method, "StreamHooks.isOurs", "StreamHooks." + Rules.nameOf(method));
     }
 
     private static void file(Rules rules) {
@@ -99,7 +95,7 @@ final class FileRules {
             "getCanonicalPath()Ljava/lang/String;",
             "getAbsolutePath()Ljava/lang/String;"
         }) {
-            String hook = method.startsWith("normalizedList") ? "list" : name(method);
+            String hook = method.startsWith("normalizedList") ? "list" : Rules.nameOf(method);
             rules.answer("java/io/File." + method, "FileHooks.isOurs", "FileHooks." + hook);
         }
         for (String method : new String[] {
@@ -114,7 +110,7 @@ final class FileRules {
             "setReadable(ZZ)Z",
             "setExecutable(ZZ)Z"
         }) {
-            rules.answer("java/io/File." + method, "FileHooks.isOurs", "FileHooks." + name(method));
+            rules.answer("java/io/File." + method, "FileHooks.isOurs", "FileHooks." + Rules.nameOf(method));
         }
         rules.answer(
                 "java/io/File.createTempFile(Ljava/lang/String;Ljava/lang/String;Ljava/io/File;)Ljava/io/File;",

@@ -5,8 +5,6 @@ import org.objectweb.asm.Opcodes;
 
 /** Reports the program actions that can trigger a simulated garbage collection: allocating arrays, creating thread locals and polling references. */
 final class HeapAccesses extends MethodVisitor {
-    private static final String HOOKS = Rules.HOOKS + "GarbageHooks";
-
     private final Hierarchy hierarchy;
 
     HeapAccesses(MethodVisitor next, Hierarchy hierarchy) {
@@ -39,13 +37,13 @@ final class HeapAccesses extends MethodVisitor {
     private void allocates(int elementBytes) {
         super.visitInsn(Opcodes.DUP);
         super.visitIntInsn(Opcodes.BIPUSH, elementBytes);
-        call("allocates", "(II)V");
+        Rules.hook("GarbageHooks.allocates").emitCall(mv, "(II)V");
     }
 
     @Override
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
         if (type.equals("java/lang/ThreadLocal") && (name.equals("<init>") || name.equals("withInitial"))) {
-            call("createsThreadLocal", "()V");
+            Rules.hook("GarbageHooks.createsThreadLocal").emitCall(mv, "()V");
         } else if (type.equals("java/nio/ByteBuffer") && name.equals("allocate")) {
             allocates(1);
         } else if (opcode == Opcodes.INVOKEVIRTUAL && isPoll(type, name, descriptor)) {
@@ -54,7 +52,7 @@ final class HeapAccesses extends MethodVisitor {
             if (hasArgument) {
                 super.visitInsn(Opcodes.POP);
             }
-            call("polls", "(Ljava/lang/Object;)V");
+            Rules.hook("GarbageHooks.polls").emitCall(mv, "(Ljava/lang/Object;)V");
         }
         super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
     }
@@ -68,9 +66,5 @@ final class HeapAccesses extends MethodVisitor {
         };
         String declaring = matches ? hierarchy.inherits(type, name + descriptor) : null;
         return declaring != null && declaring.startsWith("java/lang/ref/");
-    }
-
-    private void call(String hook, String descriptor) {
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, hook, descriptor, false);
     }
 }

@@ -73,8 +73,7 @@ final class InitializationChecks extends MethodVisitor {
 
     private void awaitJvm(String type) {
         super.visitLdcInsn(Type.getObjectType(type));
-        super.visitMethodInsn(
-                Opcodes.INVOKESTATIC, Rules.HOOKS + "JvmInitializers", "await", "(Ljava/lang/Class;)V", false);
+        Rules.hook("JvmInitializers.await").emitCall(mv, "(Ljava/lang/Class;)V");
     }
 
     @Override
@@ -173,12 +172,7 @@ final class InitializationChecks extends MethodVisitor {
         checked = null;
         super.visitLdcInsn(Type.getObjectType(type));
         super.visitLdcInsn(field);
-        super.visitMethodInsn(
-                Opcodes.INVOKESTATIC,
-                Rules.HOOKS + "InitHooks",
-                "accesses",
-                "(Ljava/lang/Class;Ljava/lang/String;)V",
-                false);
+        Rules.hook("InitHooks.accesses").emitCall(mv, "(Ljava/lang/Class;Ljava/lang/String;)V");
     }
 
     private static String packageOf(String type) {

@@ -67,12 +67,7 @@ final class LauncherCalls extends MethodVisitor {
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
         if (!pending.isEmpty() && name.equals("<init>") && LauncherHooks.isKnown(owner) && pending.pop()) {
             String loader = "Ljava/lang/ClassLoader;";
-            super.visitMethodInsn(
-                    Opcodes.INVOKESTATIC,
-                    Rules.HOOKS + "LauncherHooks",
-                    "constructed",
-                    "(" + loader + ")" + loader,
-                    false);
+            Rules.hook("LauncherHooks.constructed").emitCall(mv, "(" + loader + ")" + loader);
             super.visitTypeInsn(Opcodes.CHECKCAST, owner);
         }
     }

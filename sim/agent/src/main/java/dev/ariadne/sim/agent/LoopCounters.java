@@ -83,9 +83,9 @@ final class LoopCounters {
             out.visitJumpInsn(Opcodes.IFNE, head);
             if (detour.isOpen) {
                 out.visitVarInsn(Opcodes.ILOAD, counter);
-                out.visitMethodInsn(Opcodes.INVOKESTATIC, Rules.HOOKS + "LoopHooks", "open", "(I)V", false);
+                Rules.hook("LoopHooks.open").emitCall(out, "(I)V");
             } else {
-                out.visitMethodInsn(Opcodes.INVOKESTATIC, Rules.HOOKS + "ThreadHooks", "turns", "()V", false);
+                Rules.hook("ThreadHooks.turns").emitCall(out, "()V");
             }
             out.visitJumpInsn(Opcodes.GOTO, head);
         });

@@ -145,7 +145,7 @@ final class NetRules {
             "block6(%s[BI[B)I",
             "unblock6(%s[BI[B)V"
         }) {
-            rules.answer(CH + "Net." + method.replace("%s", DESCRIPTOR), "MulticastHooks." + nameOf(method));
+            rules.answer(CH + "Net." + method.replace("%s", DESCRIPTOR), "MulticastHooks." + Rules.nameOf(method));
         }
         for (String version : new String[] {"4", "6"}) {
             rules.call(
@@ -168,15 +168,11 @@ final class NetRules {
             "localAddress(" + DESCRIPTOR + ")" + address,
             "generateTempName()" + address
         }) {
-            rules.answer(CH + "UnixDomainSockets." + method, "UnixSocketHooks." + nameOf(method));
+            rules.answer(CH + "UnixDomainSockets." + method, "UnixSocketHooks." + Rules.nameOf(method));
         }
         rules.answer("java/net/UnixDomainSocketAddress.of(" + path + ")" + address, "UnixSocketHooks.address");
         rules.read(CH + "UnixDomainSockets.UNNAMED", "UnixSocketHooks.unnamed");
         rules.read(CH + "UnixDomainSockets$UnnamedHolder.UNNAMED", "UnixSocketHooks.unnamed");
-    }
-
-    private static String nameOf(String method) {
-        return method.substring(0, method.indexOf('('));
     }
 
     private static void waiting(Rules rules) {
@@ -253,7 +249,7 @@ final class NetRules {
             "getHardwareAddress()[B",
             "getMTU()I"
         }) {
-            rules.answer(type + "." + method, "InterfaceHooks." + nameOf(method));
+            rules.answer(type + "." + method, "InterfaceHooks." + Rules.nameOf(method));
         }
     }
 

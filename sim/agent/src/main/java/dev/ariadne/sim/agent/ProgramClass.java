@@ -205,11 +205,7 @@ final class ProgramClass extends ClassVisitor {
         shape.addedMethods.add(method);
         String descriptor = method.substring(method.indexOf('('));
         MethodVisitor body = super.visitMethod(
-                Opcodes.ACC_PUBLIC | Opcodes.ACC_SYNTHETIC,
-                method.substring(0, method.indexOf('(')),
-                descriptor,
-                null,
-                null);
+                Opcodes.ACC_PUBLIC | Opcodes.ACC_SYNTHETIC, Rules.nameOf(method), descriptor, null, null);
         body.visitCode();
         String hookDescriptor = CallRewriter.withReceiver(declaring, descriptor);
         int slot = 0;
@@ -217,7 +213,7 @@ final class ProgramClass extends ClassVisitor {
             body.visitVarInsn(argument.getOpcode(Opcodes.ILOAD), slot);
             slot += argument.getSize();
         }
-        body.visitMethodInsn(Opcodes.INVOKESTATIC, hook.owner(), hook.name(), hookDescriptor, false);
+        hook.emitCall(body, hookDescriptor);
         body.visitInsn(Type.getReturnType(descriptor).getOpcode(Opcodes.IRETURN));
         end(body);
     }
@@ -248,10 +244,10 @@ final class ProgramClass extends ClassVisitor {
         Label done = new Label();
         body.visitTryCatchBlock(from, to, failed, null);
         body.visitFieldInsn(Opcodes.GETSTATIC, name, ClassShape.STATE, "Ljava/lang/Object;");
-        hook(body, "InitHooks.isReady", "(Ljava/lang/Object;)Z");
+        Rules.hook("InitHooks.isReady").emitCall(body, "(Ljava/lang/Object;)Z");
         body.visitJumpInsn(Opcodes.IFNE, done);
         body.visitLdcInsn(Type.getObjectType(name));
-        hook(body, "MachineHooks.begins", "(Ljava/lang/Class;)Z");
+        Rules.hook("MachineHooks.begins").emitCall(body, "(Ljava/lang/Class;)Z");
         body.visitJumpInsn(Opcodes.IFEQ, done);
         body.visitLabel(from);
         if (parent != null && context.hierarchy.isInitialized(parent)) {
@@ -277,13 +273,8 @@ final class ProgramClass extends ClassVisitor {
     private void reportEnd(MethodVisitor body) {
         body.visitLdcInsn(Type.getObjectType(name));
         body.visitInsn(Opcodes.SWAP);
-        hook(body, "MachineHooks.ended", "(Ljava/lang/Class;Ljava/lang/Throwable;)V");
+        Rules.hook("MachineHooks.ended").emitCall(body, "(Ljava/lang/Class;Ljava/lang/Throwable;)V");
         body.visitInsn(Opcodes.RETURN);
-    }
-
-    private static void hook(MethodVisitor body, String method, String descriptor) {
-        Hook hook = Rules.hook(method);
-        body.visitMethodInsn(Opcodes.INVOKESTATIC, hook.owner(), hook.name(), descriptor, false);
     }
 
     private void frame(MethodVisitor body, int kind, Object... stack) {

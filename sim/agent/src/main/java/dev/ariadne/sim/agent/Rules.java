@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
 
 /**
  * Maps methods and fields of the JDK to hooks. A method is written {@code java/lang/System.nanoTime()J}. A hook is a static method in the
@@ -19,7 +21,11 @@ final class Rules {
     static final String HOOKS = "dev/ariadne/sim/hook/";
 
     /** A static method that is called instead of, before or after the intercepted code. */
-    record Hook(String owner, String name) {}
+    record Hook(String owner, String name) {
+        void emitCall(MethodVisitor out, String descriptor) {
+            out.visitMethodInsn(Opcodes.INVOKESTATIC, owner, name, descriptor, false);
+        }
+    }
 
     /** The arguments that the test of an {@link Answer} receives. */
     enum Tested {
@@ -101,6 +107,11 @@ final class Rules {
     static Hook hook(String classAndMethod) {
         int dot = classAndMethod.indexOf('.');
         return new Hook(HOOKS + classAndMethod.substring(0, dot), classAndMethod.substring(dot + 1));
+    }
+
+    /** Returns the name in a method's name and descriptor. */
+    static String nameOf(String method) {
+        return method.substring(0, method.indexOf('('));
     }
 
     void call(String method, String hook) {

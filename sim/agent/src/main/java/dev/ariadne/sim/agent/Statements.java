@@ -162,7 +162,7 @@ final class Statements extends MethodVisitor {
 
     @Override
     public void visitInsn(int opcode) {
-        add(growth(opcode), to -> to.visitInsn(opcode));
+        add(VerifierRequests.growth(opcode), to -> to.visitInsn(opcode));
     }
 
     @Override
@@ -257,31 +257,5 @@ final class Statements extends MethodVisitor {
     private static int staticCallGrowth(String descriptor) {
         int sizes = Type.getArgumentsAndReturnSizes(descriptor); // the argument size includes a receiver
         return (sizes & 3) - (sizes >> 2) + 1;
-    }
-
-    /** Returns the change in the size of the stack for an instruction that has no operand. */
-    private static int growth(int opcode) {
-        if ((opcode >= Opcodes.IADD && opcode <= Opcodes.DREM) || (opcode >= Opcodes.IAND && opcode <= Opcodes.LXOR)) {
-            return opcode % 2 == 0 ? -1 : -2; // the odd opcodes work on long and double
-        }
-        if (opcode >= Opcodes.ACONST_NULL && opcode <= Opcodes.ICONST_5) {
-            return 1;
-        }
-        return switch (opcode) {
-            case Opcodes.LCONST_0, Opcodes.LCONST_1, Opcodes.DCONST_0, Opcodes.DCONST_1 -> 2;
-            case Opcodes.DUP2, Opcodes.DUP2_X1, Opcodes.DUP2_X2 -> 2;
-            case Opcodes.FCONST_0, Opcodes.FCONST_1, Opcodes.FCONST_2 -> 1;
-            case Opcodes.DUP, Opcodes.DUP_X1, Opcodes.DUP_X2, Opcodes.I2L, Opcodes.I2D, Opcodes.F2L, Opcodes.F2D -> 1;
-            case Opcodes.IALOAD, Opcodes.FALOAD, Opcodes.AALOAD, Opcodes.BALOAD, Opcodes.CALOAD, Opcodes.SALOAD -> -1;
-            case Opcodes.ISHL, Opcodes.LSHL, Opcodes.ISHR, Opcodes.LSHR, Opcodes.IUSHR, Opcodes.LUSHR -> -1;
-            case Opcodes.L2I, Opcodes.L2F, Opcodes.D2I, Opcodes.D2F, Opcodes.FCMPL, Opcodes.FCMPG -> -1;
-            case Opcodes.POP, Opcodes.ATHROW, Opcodes.MONITORENTER, Opcodes.MONITOREXIT -> -1;
-            case Opcodes.IRETURN, Opcodes.FRETURN, Opcodes.ARETURN -> -1;
-            case Opcodes.POP2, Opcodes.LRETURN, Opcodes.DRETURN -> -2;
-            case Opcodes.IASTORE, Opcodes.FASTORE, Opcodes.AASTORE, Opcodes.BASTORE, Opcodes.CASTORE -> -3;
-            case Opcodes.SASTORE, Opcodes.LCMP, Opcodes.DCMPL, Opcodes.DCMPG -> -3;
-            case Opcodes.LASTORE, Opcodes.DASTORE -> -4;
-            default -> 0;
-        };
     }
 }

@@ -19,7 +19,6 @@ import org.objectweb.asm.Type;
  * {@code extraPoint}, which such plans ignore.
  */
 final class SwitchPoints {
-    private static final String HOOKS = Rules.HOOKS + "SiteHooks";
     private static final String CONDITION = "java/util/concurrent/locks/Condition";
 
     private static final Set<String> MAYBE_CONCURRENT =
@@ -290,6 +289,6 @@ final class SwitchPoints {
     }
 
     private void hook(String name, String descriptor) {
-        out.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, name, descriptor, false);
+        Rules.hook("SiteHooks." + name).emitCall(out, descriptor);
     }
 }

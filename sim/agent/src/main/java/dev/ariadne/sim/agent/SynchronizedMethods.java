@@ -49,8 +49,7 @@ final class SynchronizedMethods extends ClassVisitor {
             }
             if (isLoaded) {
                 String hook = opcode == Opcodes.MONITORENTER ? "entered" : "leaveJdk";
-                super.visitMethodInsn(
-                        Opcodes.INVOKESTATIC, Rules.HOOKS + "MonitorHooks", hook, "(Ljava/lang/Object;)V", false);
+                Rules.hook("MonitorHooks." + hook).emitCall(mv, "(Ljava/lang/Object;)V");
             } else {
                 super.visitInsn(opcode);
             }

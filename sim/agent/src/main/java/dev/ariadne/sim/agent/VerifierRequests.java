@@ -22,9 +22,6 @@ final class VerifierRequests extends MethodVisitor {
     private static final String OBJECT = "java/lang/Object";
     private static final String THROWABLE = "java/lang/Throwable";
 
-    /** The change of the stack's height for each conversion and comparison, from {@code I2L} to {@code DCMPG}. */
-    private static final int[] CONVERSIONS = {1, 0, 1, -1, -1, 0, 0, 1, 1, -1, 0, -1, 0, 0, 0, -3, -1, -1, -3, -3};
-
     private record State(List<String> locals, List<String> stack) {}
 
     private record Edge(State from, Label to) {}
@@ -250,21 +247,29 @@ final class VerifierRequests extends MethodVisitor {
         super.visitInsn(opcode);
     }
 
-    /** Returns the change of the stack's height for an instruction without operands that produces no typed reference. */
-    private static int growth(int opcode) {
-        if (opcode >= Opcodes.I2L && opcode <= Opcodes.DCMPG) {
-            return CONVERSIONS[opcode - Opcodes.I2L];
-        }
+    /** Returns the change in the size of the stack for an instruction that has no operand. */
+    static int growth(int opcode) {
         if ((opcode >= Opcodes.IADD && opcode <= Opcodes.DREM) || (opcode >= Opcodes.IAND && opcode <= Opcodes.LXOR)) {
-            return opcode % 2 == 0 ? -1 : -2; // the odd opcodes take long or double values
+            return opcode % 2 == 0 ? -1 : -2; // the odd opcodes work on long and double
+        }
+        if (opcode >= Opcodes.ACONST_NULL && opcode <= Opcodes.ICONST_5) {
+            return 1;
         }
         return switch (opcode) {
-            case Opcodes.NOP, Opcodes.LALOAD, Opcodes.DALOAD, Opcodes.ARRAYLENGTH -> 0;
-            case Opcodes.INEG, Opcodes.LNEG, Opcodes.FNEG, Opcodes.DNEG -> 0;
             case Opcodes.LCONST_0, Opcodes.LCONST_1, Opcodes.DCONST_0, Opcodes.DCONST_1 -> 2;
+            case Opcodes.DUP2, Opcodes.DUP2_X1, Opcodes.DUP2_X2 -> 2;
+            case Opcodes.FCONST_0, Opcodes.FCONST_1, Opcodes.FCONST_2 -> 1;
+            case Opcodes.DUP, Opcodes.DUP_X1, Opcodes.DUP_X2, Opcodes.I2L, Opcodes.I2D, Opcodes.F2L, Opcodes.F2D -> 1;
+            case Opcodes.IALOAD, Opcodes.FALOAD, Opcodes.AALOAD, Opcodes.BALOAD, Opcodes.CALOAD, Opcodes.SALOAD -> -1;
+            case Opcodes.ISHL, Opcodes.LSHL, Opcodes.ISHR, Opcodes.LSHR, Opcodes.IUSHR, Opcodes.LUSHR -> -1;
+            case Opcodes.L2I, Opcodes.L2F, Opcodes.D2I, Opcodes.D2F, Opcodes.FCMPL, Opcodes.FCMPG -> -1;
+            case Opcodes.POP, Opcodes.ATHROW, Opcodes.MONITORENTER, Opcodes.MONITOREXIT -> -1;
+            case Opcodes.IRETURN, Opcodes.FRETURN, Opcodes.ARETURN -> -1;
+            case Opcodes.POP2, Opcodes.LRETURN, Opcodes.DRETURN -> -2;
+            case Opcodes.IASTORE, Opcodes.FASTORE, Opcodes.AASTORE, Opcodes.BASTORE, Opcodes.CASTORE -> -3;
+            case Opcodes.SASTORE, Opcodes.LCMP, Opcodes.DCMPL, Opcodes.DCMPG -> -3;
             case Opcodes.LASTORE, Opcodes.DASTORE -> -4;
-            case Opcodes.POP2 -> -2;
-            default -> opcode < Opcodes.BIPUSH ? 1 : opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE ? -3 : -1;
+            default -> 0;
         };
     }
 

@@ -30,8 +30,8 @@ public final class ClassHashes {
         return object instanceof Class<?> type && isInRun() ? HashHooks.ofClass(type) : hash;
     }
 
-    /** The test's thread counts as part of the run, because it passes objects to its machines. */
-    private static boolean isInRun() {
+    /** Whether the current thread belongs to a run. The test's thread does, because it passes objects to its machines. */
+    static boolean isInRun() {
         Thread thread = Thread.currentThread();
         return Guest.of(thread) != null || thread.getContextClassLoader() instanceof ProgramLoader;
     }

@@ -1,10 +1,6 @@
 package dev.ariadne.sim.hook;
 
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodHandles.Lookup;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.Field;
 import jdk.internal.access.JavaLangAccess;
 
 /** Performs the JVM's lifecycle steps for threads that run as {@linkplain Continuations continuations} and are unknown to the JVM. */
@@ -14,24 +10,11 @@ public final class ContinuationThreads {
 
     private static final int ENDED = 2;
 
-    private static final MethodHandle START;
-    private static final MethodHandle EXIT;
-    private static final long HOLDER;
-    private static final long STATUS;
-
-    static {
-        try {
-            Lookup threads = MethodHandles.privateLookupIn(Thread.class, MethodHandles.lookup());
-            MethodType nothing = MethodType.methodType(void.class);
-            START = threads.findVirtual(Thread.class, "start0", nothing);
-            EXIT = threads.findVirtual(Thread.class, "exit", nothing);
-            Field holder = Thread.class.getDeclaredField("holder");
-            HOLDER = Guest.UNSAFE.objectFieldOffset(holder);
-            STATUS = Guest.UNSAFE.objectFieldOffset(holder.getType().getDeclaredField("threadStatus"));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the internals of java.lang.Thread have changed", e);
-        }
-    }
+    private static final MethodHandle START = Privileged.method(Thread.class, "start0", void.class);
+    private static final MethodHandle EXIT = Privileged.method(Thread.class, "exit", void.class);
+    private static final long HOLDER = Guest.UNSAFE.objectFieldOffset(Thread.class, "holder");
+    private static final long STATUS =
+            Guest.UNSAFE.objectFieldOffset(Reflect.type("java.lang.Thread$FieldHolder"), "threadStatus");
 
     private ContinuationThreads() {}
 
@@ -45,7 +28,7 @@ public final class ContinuationThreads {
         try {
             START.invokeExact(thread);
         } catch (Throwable e) {
-            throw sneak(e);
+            throw Privileged.rethrow(e);
         }
     }
 
@@ -78,10 +61,5 @@ public final class ContinuationThreads {
 
     public static Thread carrier(JavaLangAccess access) {
         return carrier();
-    }
-
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    private static <E extends Throwable> RuntimeException sneak(Throwable thrown) throws E {
-        throw (E) thrown;
     }
 }

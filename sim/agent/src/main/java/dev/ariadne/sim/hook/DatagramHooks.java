@@ -6,7 +6,6 @@ import java.lang.invoke.MethodHandle;
 import java.net.DatagramPacket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import org.jspecify.annotations.Nullable;
 
 /** Replaces the JDK's system calls for datagrams. Addresses have the memory layout of Linux. */
 public final class DatagramHooks {
@@ -31,12 +30,11 @@ public final class DatagramHooks {
 
     public static int receive0(FileDescriptor socket, long address, int length, long from, boolean isConnected)
             throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) RECEIVE.invokeExact(socket, address, length, from, isConnected);
         }
-        try {
-            DatagramPacket packet = guest.net().receive(Descriptors.number(socket));
+        try (SystemCall call = new SystemCall()) {
+            DatagramPacket packet = call.net().receive(Descriptors.number(socket));
             if (packet == null) {
                 return NetCalls.UNAVAILABLE;
             }
@@ -47,8 +45,6 @@ public final class DatagramHooks {
             Guest.UNSAFE.putByte(from + PORT + 1, (byte) packet.getPort());
             Memory.write(from + (sender.length == 4 ? ADDRESS : ADDRESS6), sender, 0, sender.length);
             return put(packet, address, length);
-        } finally {
-            guest.inside = false;
         }
     }
 
@@ -60,11 +56,14 @@ public final class DatagramHooks {
     }
 
     public static int send0(FileDescriptor socket, long address, int length, long to, int toLength) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) SEND.invokeExact(socket, address, length, to, toLength);
         }
-        return send(guest, socket, Memory.read(address, length), toLength == 0 ? null : address(to));
+        try (SystemCall call = new SystemCall()) {
+            call.net()
+                    .send(Descriptors.number(socket), Memory.read(address, length), toLength == 0 ? null : address(to));
+            return length;
+        }
     }
 
     private static InetSocketAddress address(long at) throws IOException {
@@ -74,56 +73,44 @@ public final class DatagramHooks {
         return new InetSocketAddress(InetAddress.getByAddress(host), port);
     }
 
-    private static int send(Guest guest, FileDescriptor socket, byte[] data, @Nullable InetSocketAddress to)
-            throws IOException {
-        try {
-            guest.net().send(Descriptors.number(socket), data, to);
+    private static int send(FileDescriptor socket, byte[] data) throws IOException {
+        try (SystemCall call = new SystemCall()) {
+            call.net().send(Descriptors.number(socket), data, null);
             return data.length;
-        } finally {
-            guest.inside = false;
         }
     }
 
     public static void disconnect0(FileDescriptor socket, boolean isIPv6) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             DISCONNECT.invokeExact(socket, isIPv6);
             return;
         }
-        try {
-            guest.net().disconnect(Descriptors.number(socket));
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().disconnect(Descriptors.number(socket));
         }
     }
 
     // Connected sockets.
 
     public static int read(Object dispatcher, FileDescriptor socket, long address, int length) throws IOException {
-        Guest guest = Descriptors.enter();
-        try {
-            DatagramPacket packet = guest.net().receive(Descriptors.number(socket));
+        try (SystemCall call = new SystemCall()) {
+            DatagramPacket packet = call.net().receive(Descriptors.number(socket));
             return packet == null ? NetCalls.UNAVAILABLE : put(packet, address, length);
-        } finally {
-            guest.inside = false;
         }
     }
 
     public static long readv(Object dispatcher, FileDescriptor socket, long vector, int count) throws IOException {
-        Guest guest = Descriptors.enter();
-        try {
-            DatagramPacket packet = guest.net().receive(Descriptors.number(socket));
+        try (SystemCall call = new SystemCall()) {
+            DatagramPacket packet = call.net().receive(Descriptors.number(socket));
             return packet == null ? NetCalls.UNAVAILABLE : Memory.scatter(vector, count, packet.getData());
-        } finally {
-            guest.inside = false;
         }
     }
 
     public static int write(Object dispatcher, FileDescriptor socket, long address, int length) throws IOException {
-        return send(Descriptors.enter(), socket, Memory.read(address, length), null);
+        return send(socket, Memory.read(address, length));
     }
 
     public static long writev(Object dispatcher, FileDescriptor socket, long vector, int count) throws IOException {
-        return send(Descriptors.enter(), socket, Memory.gather(vector, count), null);
+        return send(socket, Memory.gather(vector, count));
     }
 }

@@ -36,11 +36,7 @@ public final class FileHooks {
     private FileHooks() {}
 
     static FileCalls files() {
-        Guest guest = Guest.current();
-        if (guest == null) {
-            throw new IllegalStateException("no simulated thread");
-        }
-        return guest.files();
+        return Guest.required().files();
     }
 
     /**
@@ -247,6 +243,6 @@ public final class FileHooks {
     }
 
     public static List<FileSystemProvider> installedProviders() {
-        return FileSystemProviders.of(Objects.requireNonNull(Guest.current()));
+        return FileSystemProviders.of(Guest.required());
     }
 }

@@ -3,7 +3,6 @@ package dev.ariadne.sim.hook;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.invoke.MethodType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.zone.ZoneRulesProvider;
@@ -70,14 +69,11 @@ final class FirstValues {
                     Level.FINER,
                     Level.FINEST,
                     Level.ALL)) {
-                TrustedLookup.LOOKUP
-                        .findStatic(knownLevel, "add", MethodType.methodType(void.class, Level.class))
+                Privileged.staticMethod(knownLevel, "add", void.class, Level.class)
                         .invokeExact(level);
             }
-        } catch (RuntimeException | Error e) {
-            throw e;
         } catch (Throwable e) {
-            throw new IllegalStateException("cannot register the standard log levels on JDK " + Runtime.version(), e);
+            throw Privileged.rethrow(e);
         }
     }
 

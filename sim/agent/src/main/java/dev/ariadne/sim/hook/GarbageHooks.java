@@ -21,10 +21,6 @@ public final class GarbageHooks {
 
     private GarbageHooks() {}
 
-    private static Guest guest() {
-        return Objects.requireNonNull(Guest.current(), "no simulated thread");
-    }
-
     /** Releases everything that a process has pinned. */
     public static void processEnded(Map<String, @Nullable Object> statics) {
         Heap.release(statics);
@@ -42,7 +38,7 @@ public final class GarbageHooks {
     }
 
     public static void runFinalization(Runtime runtime) {
-        Heap.of(guest()).finalizers.await();
+        Heap.of(Guest.required()).finalizers.await();
     }
 
     public static long freeMemory(Runtime runtime) {
@@ -121,7 +117,7 @@ public final class GarbageHooks {
     }
 
     public static boolean enqueue(Reference<?> reference) {
-        Guest guest = guest();
+        Guest guest = Guest.required();
         Pins.setReferent(reference, null);
         Pins.unpin(reference);
         boolean wasAdded;
@@ -139,7 +135,7 @@ public final class GarbageHooks {
         if (ReferenceQueues.isEmpty(queue) && !ReferenceQueues.isOfProgram(queue)) {
             return null;
         }
-        Guest guest = guest();
+        Guest guest = Guest.required();
         Heap heap = Heap.of(guest);
         if (ReferenceQueues.isEmpty(queue)) {
             heap.polled(guest);
@@ -152,7 +148,7 @@ public final class GarbageHooks {
     }
 
     public static @Nullable Reference<?> remove(ReferenceQueue<?> queue, long millis) throws InterruptedException {
-        Guest guest = guest();
+        Guest guest = Guest.required();
         return Heap.of(guest).queues.remove(guest, queue, ThreadHooks.nanos(millis, 0));
     }
 

@@ -17,25 +17,16 @@ public final class GlobalLocks {
     private static final Class<?> READ_WRITE = Reflect.type("java.util.concurrent.locks.ReentrantReadWriteLock$Sync");
 
     private static final MethodHandle TRY_ACQUIRE =
-            handle(AbstractQueuedSynchronizer.class, "tryAcquire", MethodType.methodType(boolean.class, int.class));
+            Privileged.method(AbstractQueuedSynchronizer.class, "tryAcquire", boolean.class, int.class);
     private static final MethodHandle TRY_SHARE =
-            handle(AbstractQueuedSynchronizer.class, "tryAcquireShared", MethodType.methodType(int.class, int.class));
-    private static final MethodHandle READERS =
-            handle(READ_WRITE, "getReadLockCount", MethodType.methodType(int.class));
+            Privileged.method(AbstractQueuedSynchronizer.class, "tryAcquireShared", int.class, int.class);
+    private static final MethodHandle READERS = Privileged.method(READ_WRITE, "getReadLockCount", int.class)
+            .asType(MethodType.methodType(int.class, AbstractQueuedSynchronizer.class));
 
     /** After this much real time, an attempt with a timeout assumes that the owner keeps the lock, and lets its timeout expire in simulated time. */
     private static final long PATIENCE_NANOS = 1_000_000_000;
 
     private GlobalLocks() {}
-
-    private static MethodHandle handle(Class<?> type, String name, MethodType signature) {
-        try {
-            MethodHandle found = TrustedLookup.LOOKUP.findVirtual(type, name, signature);
-            return found.asType(found.type().changeParameterType(0, AbstractQueuedSynchronizer.class));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     public static boolean acquire(AbstractQueuedSynchronizer lock, int count) {
         return poll(lock, count, false, Long.MAX_VALUE);
@@ -98,10 +89,8 @@ public final class GlobalLocks {
                 }
             }
             return false;
-        } catch (RuntimeException | Error e) {
-            throw e;
         } catch (Throwable e) {
-            throw new IllegalStateException(e);
+            throw Privileged.rethrow(e);
         }
     }
 }

@@ -84,6 +84,15 @@ public abstract class Guest {
         return UNSAFE.getReference(Thread.currentThread(), LOCK) instanceof Guest guest && !guest.inside ? guest : null;
     }
 
+    /** Like {@link #current}, for hooks that are called only on simulated threads. */
+    static Guest required() {
+        Guest guest = current();
+        if (guest == null) {
+            throw new IllegalStateException("no simulated thread");
+        }
+        return guest;
+    }
+
     /**
      * Disables the hooks for JDK code that is not part of the simulation, such as a static initializer. The results of such code are shared by
      * the whole JVM, so they must not depend on the run that triggers it.

@@ -67,8 +67,8 @@ public final class HashHooks {
             return Object.class;
         }
         try {
-            return TrustedLookup.LOOKUP
-                    .revealDirect(TrustedLookup.LOOKUP.findVirtual(type, "hashCode", MethodType.methodType(int.class)))
+            return Privileged.LOOKUP
+                    .revealDirect(Privileged.LOOKUP.findVirtual(type, "hashCode", MethodType.methodType(int.class)))
                     .getDeclaringClass();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);

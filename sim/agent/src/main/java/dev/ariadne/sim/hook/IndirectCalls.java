@@ -109,16 +109,15 @@ public final class IndirectCalls {
     /** Hooks use method handles to reach the real methods, so their lookups are never redirected. */
     private static boolean isCandidate(Lookup lookup, String name) {
         return NAMES.contains(name)
-                && (ProgramLoaders.isProgram(lookup.lookupClass())
-                        || (Guest.isHere() && lookup != TrustedLookup.LOOKUP));
+                && (ProgramLoaders.isProgram(lookup.lookupClass()) || (Guest.isHere() && lookup != Privileged.LOOKUP));
     }
 
     private static MethodHandle redirect(MethodHandle handle) {
         Guest.beginOutside();
         try {
-            MethodHandleInfo info = TrustedLookup.LOOKUP.revealDirect(handle);
+            MethodHandleInfo info = Privileged.LOOKUP.revealDirect(handle);
             Method hook = hook(info.getDeclaringClass(), info.getName(), info.getMethodType(), info.getModifiers());
-            return hook == null ? handle : TrustedLookup.LOOKUP.unreflect(hook).asType(handle.type());
+            return hook == null ? handle : Privileged.LOOKUP.unreflect(hook).asType(handle.type());
         } catch (IllegalArgumentException notDirect) {
             return handle;
         } catch (IllegalAccessException e) {

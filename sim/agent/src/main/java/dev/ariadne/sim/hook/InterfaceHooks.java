@@ -22,24 +22,21 @@ public final class InterfaceHooks {
 
     private static List<NetworkInterface> all() {
         boolean hasIpv6 = SocketHooks.isIPv6Available();
-        Guest guest = Descriptors.enter();
-        try {
+        try (SystemCall call = new SystemCall()) {
             List<NetworkInterface> all = new ArrayList<>();
             List<InterfaceAddress> local = new ArrayList<>();
-            local.add(binding(guest.net().loopback().getAddress(), 8, false));
+            local.add(binding(call.net().loopback().getAddress(), 8, false));
             if (hasIpv6) {
                 byte[] loopback = new byte[16];
                 loopback[15] = 1;
                 local.add(binding(loopback, 128, false));
             }
             all.add(make(LOOPBACK, NetCalls.LOOPBACK_INDEX, local));
-            InterfaceAddress own = binding(guest.net().localHost().getAddress(), 16, true);
+            InterfaceAddress own = binding(call.net().localHost().getAddress(), 16, true);
             all.add(make("eth0", NetCalls.ETHERNET_INDEX, List.of(own)));
             return all;
         } catch (ReflectiveOperationException | UnknownHostException e) {
             throw new IllegalStateException("cannot make a network interface on JDK " + Runtime.version(), e);
-        } finally {
-            guest.inside = false;
         }
     }
 

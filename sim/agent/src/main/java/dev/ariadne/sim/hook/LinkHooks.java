@@ -32,7 +32,7 @@ public final class LinkHooks {
         Guest.beginOutside();
         try {
             Class<?> declaring =
-                    TrustedLookup.LOOKUP.revealDirect((MethodHandle) bootstrap).getDeclaringClass();
+                    Privileged.LOOKUP.revealDirect((MethodHandle) bootstrap).getDeclaringClass();
             if (!isStateless(declaring)) {
                 program.links(declaring.getName());
             }
@@ -68,7 +68,7 @@ public final class LinkHooks {
     }
 
     public static void definesProxy(Object context, List<Class<?>> interfaces) {
-        boolean isOfProgram = isSimulated();
+        boolean isOfProgram = ClassHashes.isInRun();
         long hash = 0;
         for (Class<?> type : interfaces) {
             isOfProgram |= ProgramLoaders.isProgram(type);
@@ -89,11 +89,6 @@ public final class LinkHooks {
 
     /** Each loader has one module for its proxy classes, so the name need not be unique in the JVM. */
     public static int proxyModule(AtomicInteger counter) {
-        return isSimulated() ? PROXY_MODULE : counter.incrementAndGet();
-    }
-
-    private static boolean isSimulated() {
-        Thread thread = Thread.currentThread();
-        return Guest.of(thread) != null || thread.getContextClassLoader() instanceof ProgramLoader;
+        return ClassHashes.isInRun() ? PROXY_MODULE : counter.incrementAndGet();
     }
 }

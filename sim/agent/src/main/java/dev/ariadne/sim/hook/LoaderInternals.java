@@ -1,7 +1,6 @@
 package dev.ariadne.sim.hook;
 
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.net.URL;
@@ -13,10 +12,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives the simulator access to the protected methods and the fields of any class loader. None of these methods runs a subclass's code. */
 public final class LoaderInternals {
-    private static final MethodHandle FIND_LOADED = method("findLoadedClass", Class.class, String.class);
-    private static final MethodHandle DEFINE_CLASS = method(
-            "defineClass", Class.class, String.class, byte[].class, int.class, int.class, ProtectionDomain.class);
-    private static final MethodHandle DEFINE_PACKAGE = method(
+    private static final MethodHandle FIND_LOADED =
+            Privileged.special(ClassLoader.class, "findLoadedClass", Class.class, String.class);
+    private static final MethodHandle DEFINE_CLASS = Privileged.special(
+            ClassLoader.class,
+            "defineClass",
+            Class.class,
+            String.class,
+            byte[].class,
+            int.class,
+            int.class,
+            ProtectionDomain.class);
+    private static final MethodHandle DEFINE_PACKAGE = Privileged.special(
+            ClassLoader.class,
             "definePackage",
             Package.class,
             String.class,
@@ -29,15 +37,6 @@ public final class LoaderInternals {
             URL.class);
 
     private LoaderInternals() {}
-
-    private static MethodHandle method(String name, Class<?> result, Class<?>... parameters) {
-        try {
-            return Privileged.LOOKUP.findSpecial(
-                    ClassLoader.class, name, MethodType.methodType(result, parameters), ClassLoader.class);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Unsupported JDK " + Runtime.version() + ": no ClassLoader." + name, e);
-        }
-    }
 
     public static @Nullable Class<?> findLoadedClass(ClassLoader loader, String name) {
         try {

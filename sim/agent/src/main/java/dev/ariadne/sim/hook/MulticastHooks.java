@@ -63,11 +63,8 @@ public final class MulticastHooks {
     private static void change(
             FileDescriptor socket, GroupChange change, InetAddress group, int index, @Nullable InetAddress source)
             throws IOException {
-        Guest guest = Descriptors.enter();
-        try {
-            guest.net().changeGroup(Descriptors.number(socket), change, group, index, source);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().changeGroup(Descriptors.number(socket), change, group, index, source);
         }
     }
 
@@ -80,15 +77,12 @@ public final class MulticastHooks {
     }
 
     public static void setInterface6(FileDescriptor socket, int index) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             SET_6.invokeExact(socket, index);
             return;
         }
-        try {
-            guest.net().multicastInterface(Descriptors.number(socket), index);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().multicastInterface(Descriptors.number(socket), index);
         }
     }
 
@@ -106,14 +100,11 @@ public final class MulticastHooks {
     }
 
     public static int getInterface6(FileDescriptor socket) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) GET_6.invokeExact(socket);
         }
-        try {
-            return guest.net().multicastInterface(Descriptors.number(socket));
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().multicastInterface(Descriptors.number(socket));
         }
     }
 

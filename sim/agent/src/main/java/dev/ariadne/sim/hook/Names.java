@@ -1,6 +1,5 @@
 package dev.ariadne.sim.hook;
 
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,9 +7,10 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain AliasHooks aliases}.
  */
 public final class Names {
-    private static final long NAME = offset(Class.class, "name");
-    private static final long METHOD = offset(StackTraceElement.class, "methodName");
-    private static final long DECLARING_CLASS = offset(StackTraceElement.class, "declaringClass");
+    private static final long NAME = Guest.UNSAFE.objectFieldOffset(Class.class, "name");
+    private static final long METHOD = Guest.UNSAFE.objectFieldOffset(StackTraceElement.class, "methodName");
+    private static final long DECLARING_CLASS =
+            Guest.UNSAFE.objectFieldOffset(StackTraceElement.class, "declaringClass");
 
     /** An alias consists of the original name, this text, a number and {@link #ALIAS_END}. */
     private static final String ALIAS = "$ariadne#";
@@ -23,14 +23,6 @@ public final class Names {
     private static final String LAMBDA = "$$Lambda";
 
     private Names() {}
-
-    private static long offset(Class<?> type, String field) {
-        try {
-            return Guest.UNSAFE.objectFieldOffset(type.getDeclaredField(field));
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException(type + " has no " + field + " on JDK " + Runtime.version(), e);
-        }
-    }
 
     /** Renames a generated initializer method to {@code <clinit>} in a new stack trace element, because programs look for that name. */
     public static void settle(StackTraceElement element) {
@@ -118,7 +110,7 @@ public final class Names {
 
     public static String getName(Class<?> type) {
         Object known = Guest.UNSAFE.getReference(type, NAME);
-        Guest guest = Objects.requireNonNull(Guest.current());
+        Guest guest = Guest.required();
         guest.inside = true;
         try {
             String name = known == null ? type.getName() : (String) known;

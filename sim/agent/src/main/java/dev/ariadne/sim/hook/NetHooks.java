@@ -18,11 +18,8 @@ public final class NetHooks {
 
     /** Returns whether a system property of the current machine is "true". */
     static boolean isOn(String property) {
-        Guest guest = Descriptors.enter();
-        try {
-            return Boolean.parseBoolean(guest.properties().getProperty(property));
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return Boolean.parseBoolean(call.guest.properties().getProperty(property));
         }
     }
 
@@ -33,11 +30,8 @@ public final class NetHooks {
     public static boolean isReachable(
             Object implementation, InetAddress address, int millis, @Nullable NetworkInterface over, int ttl) {
         boolean overLoopback = over != null && InterfaceHooks.isLoopback(over);
-        Guest guest = Descriptors.enter();
-        try {
-            return guest.net().isReachable(address, overLoopback, millis);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().isReachable(address, overLoopback, millis);
         }
     }
 
@@ -83,29 +77,20 @@ public final class NetHooks {
     }
 
     private static InetAddress localHost() {
-        Guest guest = Descriptors.enter();
-        try {
-            return guest.net().localHost();
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().localHost();
         }
     }
 
     public static InetAddress getLoopbackAddress() {
-        Guest guest = Descriptors.enter();
-        try {
-            return guest.net().loopback();
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().loopback();
         }
     }
 
     public static InetAddress anyLocalAddress() {
-        Guest guest = Descriptors.enter();
-        try {
-            return guest.net().any();
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().any();
         }
     }
 
@@ -120,11 +105,8 @@ public final class NetHooks {
     }
 
     public static InetAddress[] getAllByName0(String host, boolean usesCache) throws UnknownHostException {
-        Guest guest = Descriptors.enter();
-        try {
-            return guest.net().addresses(host);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().addresses(host);
         }
     }
 
@@ -134,11 +116,8 @@ public final class NetHooks {
     }
 
     public static String getHostFromNameService(InetAddress address) {
-        Guest guest = Descriptors.enter();
-        try {
-            return guest.net().name(address);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().name(address);
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.hook;
 
 import java.io.FileDescriptor;
-import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
 import java.util.Objects;
@@ -51,36 +50,29 @@ public final class PollHooks {
     }
 
     public static int create() throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) CREATE.invokeExact();
         }
-        try {
-            return guest.net().watcher();
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().watcher();
         }
     }
 
     public static int ctl(int watcher, int operation, int descriptor, int bits) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) CTL.invokeExact(watcher, operation, descriptor, bits);
         }
-        try {
-            return guest.net().watch(watcher, operation, descriptor, bits);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().watch(watcher, operation, descriptor, bits);
         }
     }
 
     public static int wait(int watcher, long events, int most, int millis) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) WAIT.invokeExact(watcher, events, most, millis);
         }
-        try {
-            int[] ready = guest.net().await(watcher, most, millis);
+        try (SystemCall call = new SystemCall()) {
+            int[] ready = call.net().await(watcher, most, millis);
             int count = ready.length / 2;
             for (int i = 0; i < count; i++) {
                 long event = events + (long) i * EVENT_BYTES;
@@ -88,116 +80,88 @@ public final class PollHooks {
                 Guest.UNSAFE.putInt(event + BITS, ready[2 * i + 1]);
             }
             return count;
-        } finally {
-            guest.inside = false;
         }
     }
 
     public static int eventfd0() throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) EVENT_FD.invokeExact();
         }
-        try {
-            return guest.net().signal();
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().signal();
         }
     }
 
     public static int set0(int signal) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        return guest == null ? (int) SET.invokeExact(signal) : writeByte(guest, signal, (byte) 1);
+        return Guest.isHere() ? write1(signal, (byte) 1) : (int) SET.invokeExact(signal);
     }
 
     public static int write1(int descriptor, byte value) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        return guest == null ? (int) WRITE_1.invokeExact(descriptor, value) : writeByte(guest, descriptor, value);
-    }
-
-    private static int writeByte(Guest guest, int descriptor, byte value) throws IOException {
-        try {
-            return guest.net().write(descriptor, new byte[] {value});
-        } finally {
-            guest.inside = false;
+        if (!Guest.isHere()) {
+            return (int) WRITE_1.invokeExact(descriptor, value);
+        }
+        try (SystemCall call = new SystemCall()) {
+            return call.net().write(descriptor, new byte[] {value});
         }
     }
 
     public static long makePipe(boolean isBlocking) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (long) MAKE_PIPE.invokeExact(isBlocking);
         }
-        try {
-            long ends = guest.net().pipe();
-            guest.net().configureBlocking((int) ends, isBlocking);
+        try (SystemCall call = new SystemCall()) {
+            long ends = call.net().pipe();
+            call.net().configureBlocking((int) ends, isBlocking);
             return ends;
-        } finally {
-            guest.inside = false;
         }
     }
 
     public static boolean drain(int descriptor) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (boolean) DRAIN.invokeExact(descriptor);
         }
-        return read(guest, descriptor, Integer.MAX_VALUE) != null;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().read(descriptor, Integer.MAX_VALUE) != null;
+        }
     }
 
     public static int drain1(int descriptor) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) DRAIN_1.invokeExact(descriptor);
         }
-        byte[] data = read(guest, descriptor, 1);
-        return data == null ? NetCalls.UNAVAILABLE : data.length;
-    }
-
-    private static byte @Nullable [] read(Guest guest, int descriptor, int most) throws IOException {
-        try {
-            return guest.net().read(descriptor, most);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            byte[] data = call.net().read(descriptor, 1);
+            return data == null ? NetCalls.UNAVAILABLE : data.length;
         }
     }
 
     public static void configureBlocking(int descriptor, boolean isBlocking) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             Objects.requireNonNull(CONFIGURE_NUMBER).invokeExact(descriptor, isBlocking);
             return;
         }
-        try {
-            guest.net().configureBlocking(descriptor, isBlocking);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().configureBlocking(descriptor, isBlocking);
         }
     }
 
     public static void configureBlocking(FileDescriptor descriptor, boolean isBlocking) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             CONFIGURE_BLOCKING.invokeExact(descriptor, isBlocking);
             return;
         }
-        try {
-            guest.net().configureBlocking(Descriptors.number(descriptor), isBlocking);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().configureBlocking(Descriptors.number(descriptor), isBlocking);
         }
     }
 
     public static void closeIntFD(int descriptor) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             CLOSE.invokeExact(descriptor);
             return;
         }
-        try {
-            guest.net().close(descriptor);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().close(descriptor);
         }
     }
 }

@@ -41,25 +41,19 @@ public final class PollerHooks {
     }
 
     private static void park(int descriptor, int bits, long nanos) {
-        Guest guest = Descriptors.enter();
-        try {
-            guest.net().park(descriptor, bits, nanos);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().park(descriptor, bits, nanos);
         }
     }
 
     /** Called before a descriptor that virtual threads are using is closed. */
     public static void stopPoll(int descriptor) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             Objects.requireNonNull(STOP_ALL).invokeExact(descriptor);
             return;
         }
-        try {
-            guest.net().release(descriptor);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().release(descriptor);
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.hook;
 
-import java.lang.invoke.MethodType;
-
 /** Replaces the native calls of {@code java.util.prefs}, which would change files of the host. */
 public final class PreferenceHooks {
     private PreferenceHooks() {}
@@ -19,8 +17,7 @@ public final class PreferenceHooks {
             return 0;
         }
         Class<?> type = Class.forName("java.util.prefs.FileSystemPreferences", false, null);
-        return (int) TrustedLookup.LOOKUP
-                .findStatic(type, "chmod", MethodType.methodType(int.class, String.class, int.class))
+        return (int) Privileged.staticMethod(type, "chmod", int.class, String.class, int.class)
                 .invokeExact(file, permissions);
     }
 }

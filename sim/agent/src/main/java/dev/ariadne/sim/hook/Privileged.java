@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives hooks access to private members of the JDK without opening their packages to programs. */
 final class Privileged {
+    /** The JDK's own lookup, which can reach the members of any class in any module. */
     static final Lookup LOOKUP = trustedLookup();
 
     private Privileged() {}
@@ -38,6 +39,23 @@ final class Privileged {
         }
     }
 
+    static MethodHandle staticMethod(Class<?> type, String name, Class<?> result, Class<?>... parameters) {
+        try {
+            return LOOKUP.findStatic(type, name, MethodType.methodType(result, parameters));
+        } catch (ReflectiveOperationException e) {
+            throw unsupported(e);
+        }
+    }
+
+    /** Finds the class's own implementation of a method, which bypasses the overrides of its subclasses. */
+    static MethodHandle special(Class<?> type, String name, Class<?> result, Class<?>... parameters) {
+        try {
+            return LOOKUP.findSpecial(type, name, MethodType.methodType(result, parameters), type);
+        } catch (ReflectiveOperationException e) {
+            throw unsupported(e);
+        }
+    }
+
     /** Reads a reference field that the given class declares. */
     static @Nullable Object field(Object object, Class<?> type, String name) {
         return Guest.UNSAFE.getReference(object, Guest.UNSAFE.objectFieldOffset(type, name));
@@ -45,7 +63,8 @@ final class Privileged {
 
     private static IllegalStateException unsupported(Exception cause) {
         return new IllegalStateException(
-                "Unsupported JDK " + Runtime.version() + ": its internals have changed", cause);
+                "Unsupported JDK " + Runtime.version() + ": its internals have changed (" + cause.getMessage() + ")",
+                cause);
     }
 
     /** Throws a possibly checked exception unchanged. */

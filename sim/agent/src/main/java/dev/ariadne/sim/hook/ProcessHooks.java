@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +15,6 @@ public final class ProcessHooks {
     private static final long MILLI = 1_000_000;
 
     private ProcessHooks() {}
-
-    private static Guest guest() {
-        return Objects.requireNonNull(Guest.current(), "no simulated thread");
-    }
 
     /** Fails in the same way as when the executable does not exist. */
     public static Process start(ProcessBuilder builder) {
@@ -41,29 +36,30 @@ public final class ProcessHooks {
     }
 
     private static IOException missingProgram(List<String> command) {
-        guest().note("command", "not started, because machines have no other programs: " + String.join(" ", command));
+        Guest.required()
+                .note("command", "not started, because machines have no other programs: " + String.join(" ", command));
         return new IOException("error=2, No such file or directory");
     }
 
     /** Returns the initial environment of a {@link ProcessBuilder}. */
     public static Map<String, String> environment() {
-        return new HashMap<>(guest().environment());
+        return new HashMap<>(Guest.required().environment());
     }
 
     public static void load(Runtime runtime, Class<?> from, String file) {
-        NativeLibraries.load(guest(), from, file);
+        NativeLibraries.load(Guest.required(), from, file);
     }
 
     public static void loadLibrary(Runtime runtime, Class<?> from, String name) {
-        NativeLibraries.loadByName(guest(), from, name);
+        NativeLibraries.loadByName(Guest.required(), from, name);
     }
 
     public static ProcessHandle current() {
-        return new CurrentProcess(guest());
+        return new CurrentProcess(Guest.required());
     }
 
     public static Optional<ProcessHandle> of(long pid) {
-        return pid == guest().processId() ? Optional.of(current()) : Optional.empty();
+        return pid == Guest.required().processId() ? Optional.of(current()) : Optional.empty();
     }
 
     public static Stream<ProcessHandle> allProcesses() {
@@ -71,19 +67,20 @@ public final class ProcessHooks {
     }
 
     public static long pid(Object handle) {
-        return guest().processId();
+        return Guest.required().processId();
     }
 
     /** Returns the name of the JVM for management beans, which consists of the process ID and the host name. */
     public static String getVmId(Object management) {
-        return guest().processId() + "@" + guest().net().localHost().getHostName();
+        return Guest.required().processId() + "@"
+                + Guest.required().net().localHost().getHostName();
     }
 
     public static long getUptime(Object management) {
-        return guest().nanoTime() / MILLI;
+        return Guest.required().nanoTime() / MILLI;
     }
 
     public static long getStartupTime(Object management) {
-        return guest().epochNanos() / MILLI - getUptime(management);
+        return Guest.required().epochNanos() / MILLI - getUptime(management);
     }
 }

@@ -32,6 +32,6 @@ public final class SecurityHooks {
     }
 
     private static Map<String, @Nullable Object> statics() {
-        return Objects.requireNonNull(Guest.current()).statics();
+        return Guest.required().statics();
     }
 }

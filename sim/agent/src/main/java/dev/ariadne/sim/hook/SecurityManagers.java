@@ -7,7 +7,6 @@ import java.security.Permission;
 import java.security.PrivilegedAction;
 import java.security.ProtectionDomain;
 import java.util.Iterator;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ public final class SecurityManagers {
 
     /** Replaces {@code System.setSecurityManager}. */
     public static void install(@Nullable SecurityManager manager) {
-        Guest guest = Objects.requireNonNull(Guest.current());
+        Guest guest = Guest.required();
         String usual = Runtime.version().feature() < 18 ? "allow" : "disallow";
         if (guest.properties().getProperty("java.security.manager", usual).equals("disallow")) {
             if (manager != null) {
@@ -50,7 +49,7 @@ public final class SecurityManagers {
 
     /** Installs the manager that the property {@code java.security.manager} names, as the JVM does before it calls {@code main}. */
     public static void installFromProperty() throws ReflectiveOperationException {
-        Guest guest = Objects.requireNonNull(Guest.current());
+        Guest guest = Guest.required();
         String name = guest.properties().getProperty("java.security.manager", "disallow");
         if (name.equals("disallow")
                 || (name.equals("allow") && Runtime.version().feature() < 24)) {

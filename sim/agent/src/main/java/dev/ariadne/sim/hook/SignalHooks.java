@@ -33,8 +33,7 @@ public final class SignalHooks {
         if (RESERVED.contains(handled.getName())) {
             throw new IllegalArgumentException("Signal already used by VM or OS: " + signal);
         }
-        Map<String, @Nullable Object> statics =
-                Objects.requireNonNull(Guest.current()).statics();
+        Map<String, @Nullable Object> statics = Guest.required().statics();
         Handler previous = handler(statics, handled);
         statics.put(KEY.concat(handled.getName()), Objects.requireNonNull(handler, "handler"));
         return previous;
@@ -42,7 +41,7 @@ public final class SignalHooks {
 
     /** Replaces {@code Signal.raise}. */
     public static void raise(Object signal) {
-        Guest guest = Objects.requireNonNull(Guest.current());
+        Guest guest = Guest.required();
         Handler handler = handler(guest.statics(), (Signal) signal);
         if (isNative(handler)) {
             throw new IllegalArgumentException("Unhandled signal: " + signal);
@@ -71,7 +70,7 @@ public final class SignalHooks {
     private static final class Exit implements Handler {
         @Override
         public void handle(Signal signal) {
-            Objects.requireNonNull(Guest.current()).exit(128 + signal.getNumber(), true);
+            Guest.required().exit(128 + signal.getNumber(), true);
         }
     }
 }

@@ -63,11 +63,8 @@ public final class SocketHooks {
 
     public static FileDescriptor socket(ProtocolFamily family, boolean isStream) {
         boolean isIpv6 = isIpv6(family);
-        Guest guest = Descriptors.enter();
-        try {
-            return Descriptors.of(guest.net().socket(isStream, isIpv6));
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return Descriptors.of(call.net().socket(isStream, isIpv6));
         }
     }
 
@@ -77,119 +74,94 @@ public final class SocketHooks {
 
     public static FileDescriptor serverSocket(ProtocolFamily family) throws IOException {
         boolean isIpv6 = isIpv6(family);
-        Guest guest = Descriptors.enter();
-        try {
-            int socket = guest.net().socket(true, isIpv6);
-            guest.net().option(socket, StandardSocketOptions.SO_REUSEADDR, true);
+        try (SystemCall call = new SystemCall()) {
+            int socket = call.net().socket(true, isIpv6);
+            call.net().option(socket, StandardSocketOptions.SO_REUSEADDR, true);
             return Descriptors.of(socket);
-        } finally {
-            guest.inside = false;
         }
     }
 
     public static void bind(ProtocolFamily family, FileDescriptor socket, InetAddress address, int port)
             throws IOException {
-        Guest guest = Descriptors.enter();
-        try {
-            guest.net().bind(Descriptors.number(socket), address, port);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().bind(Descriptors.number(socket), address, port);
         }
     }
 
     public static void listen(FileDescriptor socket, int backlog) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             LISTEN.invokeExact(socket, backlog);
             return;
         }
-        try {
-            guest.net().listen(Descriptors.number(socket), backlog);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().listen(Descriptors.number(socket), backlog);
         }
     }
 
     public static int connect(ProtocolFamily family, FileDescriptor socket, InetAddress address, int port)
             throws IOException {
-        Guest guest = Descriptors.enter();
-        try {
-            return guest.net().connect(Descriptors.number(socket), address, port) ? 1 : NetCalls.UNAVAILABLE;
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().connect(Descriptors.number(socket), address, port) ? 1 : NetCalls.UNAVAILABLE;
         }
     }
 
     public static boolean pollConnect(FileDescriptor socket, long millis) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (boolean) POLL_CONNECT.invokeExact(socket, millis);
         }
-        try {
-            guest.net().poll(Descriptors.number(socket), NetCalls.OUT, millis);
-            return guest.net().finishConnect(Descriptors.number(socket));
-        } catch (ConnectException e) {
-            // On a real network, a blocking connect fails before it gets here.
-            boolean namesCall =
-                    Runtime.version().feature() >= 27 && !guest.net().isBlocking(Descriptors.number(socket));
-            throw namesCall
-                    ? new ConnectException(String.valueOf(e.getMessage()).concat(" (connect failed)"))
-                    : e;
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().poll(Descriptors.number(socket), NetCalls.OUT, millis);
+            try {
+                return call.net().finishConnect(Descriptors.number(socket));
+            } catch (ConnectException e) {
+                // On a real network, a blocking connect fails before it gets here.
+                boolean namesCall =
+                        Runtime.version().feature() >= 27 && !call.net().isBlocking(Descriptors.number(socket));
+                throw namesCall
+                        ? new ConnectException(String.valueOf(e.getMessage()).concat(" (connect failed)"))
+                        : e;
+            }
         }
     }
 
     /** Completes the connect of an asynchronous channel after it was reported as ready. */
     public static void checkConnect(int socket) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             CHECK_CONNECT.invokeExact(socket);
             return;
         }
-        try {
-            guest.net().finishConnect(socket);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().finishConnect(socket);
         }
     }
 
     public static int accept(FileDescriptor socket, FileDescriptor accepted, InetSocketAddress[] remote)
             throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) ACCEPT.invokeExact(socket, accepted, remote);
         }
-        try {
-            int number = guest.net().accept(Descriptors.number(socket));
+        try (SystemCall call = new SystemCall()) {
+            int number = call.net().accept(Descriptors.number(socket));
             if (number == NetCalls.UNAVAILABLE) {
                 return number;
             }
             Descriptors.set(accepted, number);
-            remote[0] = guest.net().remoteAddress(number);
+            remote[0] = call.net().remoteAddress(number);
             return 1;
-        } finally {
-            guest.inside = false;
         }
     }
 
     // Properties of sockets.
 
     public static @Nullable InetSocketAddress localAddress(FileDescriptor socket) {
-        Guest guest = Descriptors.enter();
-        try {
-            return guest.net().localAddress(Descriptors.number(socket));
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().localAddress(Descriptors.number(socket));
         }
     }
 
     public static @Nullable InetSocketAddress remoteAddress(FileDescriptor socket) {
-        Guest guest = Descriptors.enter();
-        try {
-            return guest.net().remoteAddress(Descriptors.number(socket));
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().remoteAddress(Descriptors.number(socket));
         }
     }
 
@@ -197,23 +169,17 @@ public final class SocketHooks {
         if (name.name().equals("SO_PEERCRED")) {
             return UnixSocketHooks.peerCredentials(name.type());
         }
-        Guest guest = Descriptors.enter();
-        try {
-            return guest.net().option(Descriptors.number(socket), name);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().option(Descriptors.number(socket), name);
         }
     }
 
     public static void setSocketOption(FileDescriptor socket, ProtocolFamily family, SocketOption<?> name, Object value)
             throws IOException {
-        Guest guest = Descriptors.enter();
-        try {
-            guest.net().option(Descriptors.number(socket), name, value);
+        try (SystemCall call = new SystemCall()) {
+            call.net().option(Descriptors.number(socket), name, value);
         } catch (UncheckedIOException e) {
             throw e.getCause();
-        } finally {
-            guest.inside = false;
         }
     }
 
@@ -251,26 +217,20 @@ public final class SocketHooks {
     // Waiting.
 
     public static int poll(FileDescriptor socket, int bits, long millis) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) POLL.invokeExact(socket, bits, millis);
         }
-        try {
-            return guest.net().poll(Descriptors.number(socket), bits, millis);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().poll(Descriptors.number(socket), bits, millis);
         }
     }
 
     public static int available(FileDescriptor socket) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) AVAILABLE.invokeExact(socket);
         }
-        try {
-            return guest.net().available(Descriptors.number(socket));
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().available(Descriptors.number(socket));
         }
     }
 
@@ -278,15 +238,12 @@ public final class SocketHooks {
 
     /** @param how 0 for input, 1 for output, 2 for both */
     public static void shutdown(FileDescriptor socket, int how) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             SHUTDOWN.invokeExact(socket, how);
             return;
         }
-        try {
-            guest.net().shutdown(Descriptors.number(socket), how != 1, how != 0);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().shutdown(Descriptors.number(socket), how != 1, how != 0);
         }
     }
 
@@ -300,51 +257,39 @@ public final class SocketHooks {
 
     /** Called before a socket that threads are using is closed. */
     public static void preClose(Object dispatcher, FileDescriptor socket) {
-        Guest guest = Descriptors.enter();
-        try {
-            guest.net().release(Descriptors.number(socket));
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().release(Descriptors.number(socket));
         }
     }
 
     public static void close(Object dispatcher, FileDescriptor socket) throws IOException {
-        Guest guest = Descriptors.enter();
-        try {
-            guest.net().close(Descriptors.number(socket));
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().close(Descriptors.number(socket));
         }
     }
 
     // Transferring bytes, which the JDK keeps in native memory.
 
     public static int read(Object dispatcher, FileDescriptor socket, long address, int length) throws IOException {
-        Guest guest = Descriptors.enter();
-        try {
-            byte[] data = guest.net().read(Descriptors.number(socket), length);
+        try (SystemCall call = new SystemCall()) {
+            byte[] data = call.net().read(Descriptors.number(socket), length);
             if (data == null) {
                 return NetCalls.UNAVAILABLE;
             }
             Memory.write(address, data, 0, data.length);
             return data.length == 0 && length > 0 ? NetCalls.END : data.length;
-        } finally {
-            guest.inside = false;
         }
     }
 
     public static long readv(Object dispatcher, FileDescriptor socket, long vector, int count) throws IOException {
-        Guest guest = Descriptors.enter();
-        try {
+        try (SystemCall call = new SystemCall()) {
             int length = Memory.length(vector, count);
-            byte[] data = guest.net().read(Descriptors.number(socket), length);
+            byte[] data = call.net().read(Descriptors.number(socket), length);
             if (data == null) {
                 return NetCalls.UNAVAILABLE;
             }
             Memory.scatter(vector, count, data);
             return data.length == 0 && length > 0 ? NetCalls.END : data.length;
-        } finally {
-            guest.inside = false;
         }
     }
 
@@ -357,24 +302,18 @@ public final class SocketHooks {
     }
 
     public static int sendOOB(FileDescriptor socket, byte value) throws Throwable {
-        Guest guest = Descriptors.enterOr();
-        if (guest == null) {
+        if (!Guest.isHere()) {
             return (int) SEND_URGENT.invokeExact(socket, value);
         }
-        try {
-            return guest.net().writeUrgent(Descriptors.number(socket), value) ? 1 : NetCalls.UNAVAILABLE;
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return call.net().writeUrgent(Descriptors.number(socket), value) ? 1 : NetCalls.UNAVAILABLE;
         }
     }
 
     private static int write(FileDescriptor socket, NetCalls.Source data) throws IOException {
-        Guest guest = Descriptors.enter();
-        try {
-            int written = guest.net().write(Descriptors.number(socket), data);
+        try (SystemCall call = new SystemCall()) {
+            int written = call.net().write(Descriptors.number(socket), data);
             return written == 0 && data.length() > 0 ? NetCalls.UNAVAILABLE : written;
-        } finally {
-            guest.inside = false;
         }
     }
 }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Lets programs inspect the state and the stack of a thread. */
 public final class StateHooks {
@@ -23,7 +22,7 @@ public final class StateHooks {
 
     /** Returns the stack of a thread without the simulator's frames. */
     public static StackTraceElement[] stack(Thread thread) {
-        Guest guest = Objects.requireNonNull(Guest.current());
+        Guest guest = Guest.required();
         guest.inside = true;
         try {
             Guest asked = Guest.of(thread);

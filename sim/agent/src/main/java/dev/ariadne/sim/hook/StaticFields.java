@@ -61,10 +61,8 @@ public final class StaticFields {
         }
         try {
             check().invokeExact();
-        } catch (RuntimeException | Error e) {
-            throw e;
         } catch (Throwable e) {
-            throw new IllegalStateException(e);
+            throw Privileged.rethrow(e);
         }
     }
 
@@ -72,7 +70,7 @@ public final class StaticFields {
         if (check == null) {
             Guest.beginOutside();
             try {
-                check = TrustedLookup.LOOKUP.findStatic(type, ClassShape.CHECK, MethodType.methodType(void.class));
+                check = Privileged.LOOKUP.findStatic(type, ClassShape.CHECK, MethodType.methodType(void.class));
             } finally {
                 Guest.endOutside();
             }

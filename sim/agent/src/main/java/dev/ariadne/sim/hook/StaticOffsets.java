@@ -42,22 +42,15 @@ final class StaticOffsets {
         static final int TRUSTED = -1;
 
         private static final Class<?> MEMBER = Reflect.type("java.lang.invoke.MemberName");
+        private static final Class<?> NATIVES = Reflect.type("java.lang.invoke.MethodHandleNatives");
 
         static final long TYPE = Guest.UNSAFE.objectFieldOffset(MEMBER, "type");
         static final MethodHandle CREATE =
                 untyped(Privileged.constructor(MEMBER, Class.class, String.class, Class.class, byte.class));
-        static final MethodHandle RESOLVE =
-                find("resolve", MethodType.methodType(MEMBER, MEMBER, Class.class, int.class, boolean.class));
-        static final MethodHandle OFFSET = find("staticFieldOffset", MethodType.methodType(long.class, MEMBER));
-
-        private static MethodHandle find(String name, MethodType type) {
-            Class<?> natives = Reflect.type("java.lang.invoke.MethodHandleNatives");
-            try {
-                return untyped(TrustedLookup.LOOKUP.findStatic(natives, name, type));
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(natives.getName() + " has no method " + name, e);
-            }
-        }
+        static final MethodHandle RESOLVE = untyped(
+                Privileged.staticMethod(NATIVES, "resolve", MEMBER, MEMBER, Class.class, int.class, boolean.class));
+        static final MethodHandle OFFSET =
+                untyped(Privileged.staticMethod(NATIVES, "staticFieldOffset", long.class, MEMBER));
 
         /** Replaces {@code MemberName}, which this package cannot name, with {@code Object} in the type of a handle. */
         private static MethodHandle untyped(MethodHandle handle) {

@@ -7,28 +7,18 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.SyncFailedException;
-import java.lang.reflect.Field;
 import java.nio.channels.FileChannel;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates file streams. A stream is simulated if its descriptor has a simulated number. */
 public final class StreamHooks {
-    private static final long INPUT = descriptorOffset(FileInputStream.class);
-    private static final long OUTPUT = descriptorOffset(FileOutputStream.class);
-    private static final long RANDOM = descriptorOffset(RandomAccessFile.class);
+    private static final long INPUT = Guest.UNSAFE.objectFieldOffset(FileInputStream.class, "fd");
+    private static final long OUTPUT = Guest.UNSAFE.objectFieldOffset(FileOutputStream.class, "fd");
+    private static final long RANDOM = Guest.UNSAFE.objectFieldOffset(RandomAccessFile.class, "fd");
     private static final String[] MODES = {"r", "rw", "rws", "rwd"};
 
     private StreamHooks() {}
-
-    private static long descriptorOffset(Class<?> type) {
-        for (Field field : type.getDeclaredFields()) {
-            if (field.getType() == FileDescriptor.class) {
-                return Guest.UNSAFE.objectFieldOffset(field);
-            }
-        }
-        throw new IllegalStateException(type + " has no descriptor on JDK " + Runtime.version());
-    }
 
     private static FileDescriptor descriptor(Object stream) {
         long offset = stream instanceof FileInputStream ? INPUT : stream instanceof FileOutputStream ? OUTPUT : RANDOM;
@@ -186,19 +176,16 @@ public final class StreamHooks {
 
     /** Returns the simulated channel of a stream on a real file. It replaces the JDK's channel, so the stream closes it. */
     private static FileChannel adopt(Object stream, Class<?> type) {
-        Guest guest = Descriptors.enter();
-        try {
+        try (SystemCall call = new SystemCall()) {
             FileChannel channel = stream instanceof FileInputStream input
                     ? input.getChannel()
                     : ((RandomAccessFile) stream).getChannel();
             if (channel.isOpen() && channel.getClass().getClassLoader() == null) {
                 Object path = Guest.UNSAFE.getReference(stream, Guest.UNSAFE.objectFieldOffset(type, "path"));
-                channel = guest.files().adopt(channel, String.valueOf(path));
+                channel = call.guest.files().adopt(channel, String.valueOf(path));
                 Guest.UNSAFE.putReferenceVolatile(stream, Guest.UNSAFE.objectFieldOffset(type, "channel"), channel);
             }
             return channel;
-        } finally {
-            guest.inside = false;
         }
     }
 

@@ -36,13 +36,7 @@ public final class ThreadBean extends PlatformBean implements ThreadMXBean {
 
     /** Returns the live threads. As in the JDK, the bean does not show virtual threads. */
     private List<Thread> threads() {
-        List<Thread> platform = new ArrayList<>();
-        for (Thread thread : owner.threads()) {
-            if (!ThreadHooks.isVirtual(thread)) {
-                platform.add(thread);
-            }
-        }
-        return platform;
+        return ThreadGroupHooks.platformThreads(owner);
     }
 
     private @Nullable Thread find(long id) {

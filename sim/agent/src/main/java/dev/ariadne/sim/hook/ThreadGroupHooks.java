@@ -51,12 +51,16 @@ public final class ThreadGroupHooks {
 
     /** Returns the live platform threads of the current process. */
     public static Thread[] platformThreads() {
+        return platformThreads(Guest.required()).toArray(new Thread[0]);
+    }
+
+    static List<Thread> platformThreads(Guest guest) {
         List<Thread> found = new ArrayList<>();
-        for (Thread thread : Objects.requireNonNull(Guest.current()).threads()) {
+        for (Thread thread : guest.threads()) {
             if (!ThreadHooks.isVirtual(thread)) {
                 found.add(thread);
             }
         }
-        return found.toArray(new Thread[0]);
+        return found;
     }
 }

@@ -29,14 +29,6 @@ public final class ThreadHooks {
 
     private ThreadHooks() {}
 
-    private static long idOffset() {
-        try {
-            return Guest.UNSAFE.objectFieldOffset(Thread.class.getDeclaredField("tid"));
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException("java.lang.Thread has no tid on JDK " + Runtime.version(), e);
-        }
-    }
-
     private static Field blocker() {
         for (Field field : Thread.class.getDeclaredFields()) {
             if (field.getName().equals("nioBlocker") || field.getName().equals("blocker")) {
@@ -137,7 +129,7 @@ public final class ThreadHooks {
         return Guest.UNSAFE.getLong(thread, ID);
     }
 
-    private static final long ID = idOffset();
+    private static final long ID = Guest.UNSAFE.objectFieldOffset(Thread.class, "tid");
     private static final long NUMBER = (1L << 22) - 1;
     private static long unique;
 

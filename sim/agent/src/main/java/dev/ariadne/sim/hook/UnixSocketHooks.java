@@ -4,8 +4,6 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.net.BindException;
 import java.net.SocketException;
 import java.net.UnixDomainSocketAddress;
@@ -24,18 +22,9 @@ import java.nio.file.attribute.UserPrincipalLookupService;
 /** Unix domain sockets. A socket file is an empty file on the machine's disk, and stays there after the socket is closed. */
 public final class UnixSocketHooks {
     private static final int PATH_BYTES_MAX = 106;
-    private static final MethodHandle NEW_ADDRESS = addressConstructor();
+    private static final MethodHandle NEW_ADDRESS = Privileged.constructor(UnixDomainSocketAddress.class, Path.class);
 
     private UnixSocketHooks() {}
-
-    private static MethodHandle addressConstructor() {
-        try {
-            return MethodHandles.privateLookupIn(UnixDomainSocketAddress.class, MethodHandles.lookup())
-                    .findConstructor(UnixDomainSocketAddress.class, MethodType.methodType(void.class, Path.class));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot create Unix domain addresses on JDK " + Runtime.version(), e);
-        }
-    }
 
     /**
      * Creates an address for a path on the machine's file system. The JDK would reject such a path, because it is not on the JDK's default file
@@ -54,22 +43,16 @@ public final class UnixSocketHooks {
 
     public static UnixDomainSocketAddress generateTempName() {
         long number;
-        Guest guest = Descriptors.enter();
-        try {
-            number = guest.draw() >>> 33;
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            number = call.guest.draw() >>> 33;
         }
         return UnixDomainSocketAddress.of(
                 Path.of(System.getProperty("jdk.net.unixdomain.tmpdir", "/tmp"), "socket_" + number));
     }
 
     public static FileDescriptor socket() {
-        Guest guest = Descriptors.enter();
-        try {
-            return Descriptors.of(guest.net().unixSocket());
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            return Descriptors.of(call.net().unixSocket());
         }
     }
 
@@ -84,48 +67,36 @@ public final class UnixSocketHooks {
             throw socketError(e);
         }
         String file = identity(path);
-        Guest guest = Descriptors.enter();
-        try {
-            guest.net().bindUnix(Descriptors.number(socket), path.toString(), file);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            call.net().bindUnix(Descriptors.number(socket), path.toString(), file);
         }
     }
 
     public static int connect(FileDescriptor socket, Path path) throws IOException {
         checkLength(path);
         String file = identity(path);
-        Guest guest = Descriptors.enter();
-        try {
-            guest.net().connectUnix(Descriptors.number(socket), file);
+        try (SystemCall call = new SystemCall()) {
+            call.net().connectUnix(Descriptors.number(socket), file);
             return 1;
-        } finally {
-            guest.inside = false;
         }
     }
 
     public static int accept(FileDescriptor socket, FileDescriptor accepted, String[] peerPath) throws IOException {
-        Guest guest = Descriptors.enter();
-        try {
-            int number = guest.net().accept(Descriptors.number(socket));
+        try (SystemCall call = new SystemCall()) {
+            int number = call.net().accept(Descriptors.number(socket));
             if (number == NetCalls.UNAVAILABLE) {
                 return number;
             }
             Descriptors.set(accepted, number);
-            peerPath[0] = guest.net().unixPath(number, true);
+            peerPath[0] = call.net().unixPath(number, true);
             return 1;
-        } finally {
-            guest.inside = false;
         }
     }
 
     public static UnixDomainSocketAddress localAddress(FileDescriptor socket) {
         String path;
-        Guest guest = Descriptors.enter();
-        try {
-            path = guest.net().unixPath(Descriptors.number(socket), false);
-        } finally {
-            guest.inside = false;
+        try (SystemCall call = new SystemCall()) {
+            path = call.net().unixPath(Descriptors.number(socket), false);
         }
         return UnixDomainSocketAddress.of(path);
     }
