@@ -67,11 +67,11 @@ public final class Worker {
         Trace trace = request.writesTrace() ? new Trace(lines::add) : new Trace();
         Sim ended = Sim.play(
                 sim -> {
-                    Machine machine = sim.machine("box", programs).onPrint(this::printed);
+                    Machine machine = sim.lowLevel().machine("box", programs).onPrint(this::printed);
                     test.properties().forEach(machine::property);
                     machine.main(
                             "conformance.Launcher", test.launcherArguments().toArray(String[]::new));
-                    sim.runUntil(() -> !verdict.isEmpty() || !machine.isUp(), SIMULATED_LIMIT);
+                    sim.lowLevel().runUntil(() -> !verdict.isEmpty() || !machine.isUp(), SIMULATED_LIMIT);
                 },
                 1,
                 Budget.USUAL,

@@ -66,7 +66,7 @@ class RecordedHistoryTest {
     }
 
     private static Machine startServer(Sim sim) {
-        Machine server = sim.machine("server");
+        Machine server = sim.lowLevel().machine("server");
         server.main(RegisterServer.class.getName());
         sim.runFor(ofSeconds(1));
         return server;
@@ -97,7 +97,7 @@ class RecordedHistoryTest {
         Recorder history = new Recorder(sim.world()::now);
         for (int i = 0; i < 3; i++) {
             int id = i;
-            Machine client = sim.machine("client" + id);
+            Machine client = sim.lowLevel().machine("client" + id);
             client.run(() -> {
                 for (int n = 0; n < 20; n++) {
                     String value = id + "." + n;
@@ -125,12 +125,12 @@ class RecordedHistoryTest {
     void restart_of_an_in_memory_server_is_reported_as_a_lost_write(Sim sim) {
         Machine server = startServer(sim);
         Recorder history = new Recorder();
-        sim.machine("writer").run(() -> history.write("writer", "a", () -> send("a")));
+        sim.lowLevel().machine("writer").run(() -> history.write("writer", "a", () -> send("a")));
         sim.runFor(ofSeconds(1));
         server.kill();
         server.start();
         sim.runFor(ofSeconds(1));
-        sim.machine("reader").run(() -> history.read("reader", () -> send("?")));
+        sim.lowLevel().machine("reader").run(() -> history.read("reader", () -> send("?")));
         sim.runFor(ofSeconds(1));
 
         assertThatThrownBy(() -> Linearizability.assertHolds(Models.register(), history))

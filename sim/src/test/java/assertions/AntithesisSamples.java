@@ -34,19 +34,19 @@ class AntithesisSamples {
 
     @SimTest(seeds = 1)
     void overdraft(Sim sim) {
-        sim.machine("bank").main(Bank.class.getName(), "-20");
+        sim.lowLevel().machine("bank").main(Bank.class.getName(), "-20");
         sim.runFor(Duration.ofSeconds(10));
     }
 
     @SimTest(seeds = 2, reachAll = true)
     void no_rich_account(Sim sim) {
-        sim.machine("bank").main(Bank.class.getName(), "0");
+        sim.lowLevel().machine("bank").main(Bank.class.getName(), "0");
         sim.runFor(Duration.ofSeconds(10));
     }
 
     @SimTest(seeds = 1)
     void assertion_in_the_test_method(Sim sim) {
-        sim.machine("bank").main(Bank.class.getName(), "0");
+        sim.lowLevel().machine("bank").main(Bank.class.getName(), "0");
         sim.runFor(Duration.ofSeconds(1));
         Assert.always(false, "the books balance", null); // cause: test method
     }

@@ -142,7 +142,7 @@ class AntithesisTest {
     private Sim run(long seed, String method, String values) {
         return Sim.play(
                 sim -> {
-                    machine = sim.machine("app").environment("ANTITHESIS_SDK_LOCAL_OUTPUT", "/tmp/sdk.json");
+                    machine = sim.lowLevel().machine("app").environment("ANTITHESIS_SDK_LOCAL_OUTPUT", "/tmp/sdk.json");
                     machine.main(Program.class.getName(), method, values);
                     sim.runFor(Duration.ofSeconds(10));
                 },

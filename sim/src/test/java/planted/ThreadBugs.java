@@ -20,7 +20,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 @SuppressWarnings("LockNotBeforeTry") // the locks are never released
 class ThreadBugs {
     void locks_on_an_executor(Sim sim) {
-        sim.machine("app").run(() -> {
+        sim.lowLevel().machine("app").run(() -> {
             Lock cache = new ReentrantLock();
             Lock index = new ReentrantReadWriteLock().writeLock();
             Callable<Void> one = () -> {
@@ -41,7 +41,7 @@ class ThreadBugs {
     }
 
     void lock_of_an_ended_thread(Sim sim) {
-        sim.machine("app").run(() -> {
+        sim.lowLevel().machine("app").run(() -> {
             Lock lock = new ReentrantLock();
             Thread loader = new Thread(() -> lock.lock(), "loader"); // cause: leaked
             loader.start();
@@ -52,7 +52,7 @@ class ThreadBugs {
     }
 
     void task_waits_for_its_own_executor(Sim sim) {
-        sim.machine("app").run(() -> {
+        sim.lowLevel().machine("app").run(() -> {
             ExecutorService pool = Executors.newSingleThreadExecutor();
             Callable<Integer> outer = () -> pool.submit(() -> 1).get(); // cause: nested
             pool.submit(outer).get();
@@ -61,7 +61,7 @@ class ThreadBugs {
     }
 
     void exit_after_a_logged_error(Sim sim) {
-        Machine app = sim.machine("app");
+        Machine app = sim.lowLevel().machine("app");
         app.main(Exits.class.getName());
         sim.runFor(ofSeconds(1));
         assertThat(app.isUp()).isTrue();
@@ -83,7 +83,7 @@ class ThreadBugs {
     }
 
     void background_thread_dies(Sim sim) {
-        Machine app = sim.machine("app");
+        Machine app = sim.lowLevel().machine("app");
         app.main(Indexer.class.getName());
         sim.runFor(ofSeconds(1));
         assertThat(app.list("/")).contains("index");

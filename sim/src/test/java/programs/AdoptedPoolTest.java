@@ -30,7 +30,8 @@ class AdoptedPoolTest {
 
     @SimTest(seeds = 5)
     void task_runs_on_the_machine_in_simulated_time(Sim sim) {
-        sim.machine("app")
+        sim.lowLevel()
+                .machine("app")
                 .run(() -> user = pool.schedule(() -> System.getProperty("user.name"), 20, TimeUnit.MINUTES)
                         .get());
         sim.runFor(Duration.ofMinutes(30));

@@ -36,7 +36,7 @@ class ClassLoadingTest {
     private static Sim twice(ClassLoader loader, String program, List<String> printed) {
         Sim result = Sim.play(
                 sim -> {
-                    Machine machine = sim.machine("one", loader).onPrint(line -> printed.add("1 " + line));
+                    Machine machine = sim.lowLevel().machine("one", loader).onPrint(line -> printed.add("1 " + line));
                     machine.main(program);
                     sim.runFor(Duration.ofSeconds(5));
                     machine.start();
@@ -187,7 +187,8 @@ class ClassLoadingTest {
     void each_process_of_a_test_has_its_own_static_state(Sim sim) {
         List<String> seen = new ArrayList<>();
         List<Mode> modes = new ArrayList<>();
-        List<Machine> machines = List.of(sim.machine("a"), sim.machine("b"));
+        List<Machine> machines =
+                List.of(sim.lowLevel().machine("a"), sim.lowLevel().machine("b"));
         for (Machine machine : machines) {
             machine.run(() -> {
                 for (int i = 0; i < 3; i++) {

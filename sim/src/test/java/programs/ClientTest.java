@@ -13,14 +13,14 @@ class ClientTest {
 
     @SimTest(seeds = 20)
     void code_of_the_test_waits_on_virtual_time_and_shares_objects_with_it(Sim sim) {
-        sim.machine("one").run(() -> {
+        sim.lowLevel().machine("one").run(() -> {
             started++;
             Thread.sleep(1_000);
             synchronized (seen) {
                 seen.add("one at " + System.currentTimeMillis() % 100_000);
             }
         });
-        sim.machine("two").run(() -> {
+        sim.lowLevel().machine("two").run(() -> {
             started++;
             Thread.sleep(500);
             synchronized (seen) {

@@ -28,7 +28,7 @@ class DataSyncTest {
     }
 
     private static boolean savesMarker(Sim sim, String name, Task overwrite) {
-        Machine machine = sim.machine(name);
+        Machine machine = sim.lowLevel().machine(name);
         machine.write("data", "old");
         machine.run(() -> {
             Files.createFile(Path.of("marker"));

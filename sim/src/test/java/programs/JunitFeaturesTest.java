@@ -126,7 +126,7 @@ class JunitFeaturesTest {
                 .isSameAs(getClass().getClassLoader());
         List<Integer> started = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            sim.machine("node" + i).run(() -> started.add(0));
+            sim.lowLevel().machine("node" + i).run(() -> started.add(0));
         }
         sim.runFor(Duration.ofSeconds(1));
         assertThat(started).hasSize(count);

@@ -231,7 +231,7 @@ class JunitResultsTest {
         @SimTest(seeds = 4)
         void assumes_an_even_seed(Sim sim) {
             boolean isEven = sim.seed() % 2 == 0;
-            sim.machine("app").run(() -> assumeTrue(isEven));
+            sim.lowLevel().machine("app").run(() -> assumeTrue(isEven));
             sim.runFor(Duration.ofSeconds(1));
         }
 
@@ -272,12 +272,12 @@ class JunitResultsTest {
 
         @SimTest(seeds = 1)
         void never_starts(Sim sim) {
-            sim.machine("app").run(() -> Thread.sleep(10));
+            sim.lowLevel().machine("app").run(() -> Thread.sleep(10));
         }
 
         @SimTest(seeds = 1)
         void would_throw(Sim sim) {
-            sim.machine("app").run(() -> {
+            sim.lowLevel().machine("app").run(() -> {
                 throw new AssertionError("planted");
             });
         }
@@ -333,7 +333,7 @@ class JunitResultsTest {
         @SimTest(seeds = 2)
         void fails_earlier_in_the_batch(Sim sim) {
             long seconds = sim.seed() == 2 && isFirstTime("earlier") ? 1 : 2;
-            sim.machine("app").run(() -> Thread.sleep(seconds));
+            sim.lowLevel().machine("app").run(() -> Thread.sleep(seconds));
             sim.runFor(Duration.ofSeconds(seconds));
             assertThat(sim.seed()).isOdd();
         }
@@ -371,12 +371,12 @@ class JunitResultsTest {
 
         @SimTest(seeds = 2)
         void ends_early(Sim sim) {
-            sim.machine("server").run(() -> {
+            sim.lowLevel().machine("server").run(() -> {
                 try (ServerSocket server = new ServerSocket(7000)) {
                     server.accept().close();
                 }
             });
-            sim.machine("client").run(() -> Thread.sleep(5_000));
+            sim.lowLevel().machine("client").run(() -> Thread.sleep(5_000));
             sim.runFor(Duration.ofSeconds(1));
         }
     }
@@ -397,7 +397,7 @@ class JunitResultsTest {
         private Helper() {}
 
         public static void start(Sim sim) {
-            sim.machine("app").run(() -> {});
+            sim.lowLevel().machine("app").run(() -> {});
         }
     }
 }

@@ -131,7 +131,7 @@ class LinkOrderTest {
         List<String> printed = new ArrayList<>();
         Sim result = Sim.play(
                 sim -> {
-                    sim.machine("one").onPrint(printed::add).main(Loader.class.getName(), definition);
+                    sim.lowLevel().machine("one").onPrint(printed::add).main(Loader.class.getName(), definition);
                     sim.runFor(Duration.ofSeconds(1));
                 },
                 1,

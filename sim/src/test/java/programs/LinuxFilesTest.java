@@ -55,7 +55,7 @@ class LinuxFilesTest {
 
     @SimTest(seeds = 2)
     void another_thread_can_find_the_target_of_a_replacing_copy_missing(Sim sim) {
-        run(sim, sim.machine("one"), () -> {
+        run(sim, sim.lowLevel().machine("one"), () -> {
             Path source = Files.writeString(Path.of("source"), "new");
             Path target = Files.writeString(Path.of("target"), "old");
             FutureTask<Path> copies = new FutureTask<>(() -> {
@@ -76,7 +76,7 @@ class LinuxFilesTest {
 
     @SimTest(seeds = 2)
     void files_of_the_jdk_are_readable_and_have_fixed_attributes(Sim sim) {
-        run(sim, sim.machine("one"), () -> {
+        run(sim, sim.lowLevel().machine("one"), () -> {
             Path release = Path.of(System.getProperty("java.home"), "release");
             assertThat(Files.readString(release)).contains("JAVA_VERSION");
             try (FileInputStream in = new FileInputStream(release.toFile())) {
@@ -101,8 +101,8 @@ class LinuxFilesTest {
 
     @SimTest(seeds = 1)
     void virtual_files_describe_the_machine_and_stay_off_its_disk(Sim sim) {
-        Machine machine = sim.machine("one");
-        sim.machine("two");
+        Machine machine = sim.lowLevel().machine("one");
+        sim.lowLevel().machine("two");
         machine.onPrint(seen::add);
         run(sim, machine, () -> {
             assertThat(Files.readString(Path.of("/etc/hosts"))).contains("localhost", "10.0.0.2\ttwo");
@@ -125,7 +125,7 @@ class LinuxFilesTest {
 
     @SimTest(seeds = 1)
     void a_file_written_by_the_test_hides_the_virtual_file(Sim sim) {
-        Machine machine = sim.machine("one");
+        Machine machine = sim.lowLevel().machine("one");
         machine.write("/etc/hosts", "mine");
         run(sim, machine, () -> {
             assertThat(Files.readString(Path.of("/etc/hosts"))).isEqualTo("mine");
@@ -135,7 +135,7 @@ class LinuxFilesTest {
 
     @SimTest(seeds = 1)
     void permissions_bind_the_owner(Sim sim) {
-        run(sim, sim.machine("one"), () -> {
+        run(sim, sim.lowLevel().machine("one"), () -> {
             Path directory = Files.createDirectories(Path.of("/etc/app"));
             Path file = Files.writeString(directory.resolve("a"), "x");
             assertThat(directory.toFile().setReadOnly()).isTrue();
@@ -149,7 +149,7 @@ class LinuxFilesTest {
 
     @SimTest(seeds = 3)
     void a_watch_service_reports_changes_made_by_the_test(Sim sim) {
-        Machine machine = sim.machine("one");
+        Machine machine = sim.lowLevel().machine("one");
         sim.after(Duration.ofSeconds(1), () -> machine.write("/tmp/a", "x"));
         sim.after(Duration.ofSeconds(2), () -> machine.delete("/tmp/a"));
         run(sim, machine, () -> {
@@ -167,7 +167,7 @@ class LinuxFilesTest {
 
     @SimTest(seeds = 3)
     void an_asynchronous_channel_reads_back_its_writes(Sim sim) {
-        run(sim, sim.machine("one"), () -> {
+        run(sim, sim.lowLevel().machine("one"), () -> {
             try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(Path.of("a"), CREATE, READ, WRITE)) {
                 assertThat(channel.write(ByteBuffer.wrap(new byte[] {7}), 3).get())
                         .isEqualTo(1);
@@ -178,7 +178,7 @@ class LinuxFilesTest {
 
     @SimTest(seeds = 8)
     void forced_pages_of_a_large_sparse_file_survive_a_power_failure(Sim sim) {
-        Machine machine = sim.machine("one");
+        Machine machine = sim.lowLevel().machine("one");
         machine.run(this::storeOrCheck);
         sim.runFor(Duration.ofSeconds(1));
         machine.powerOff();
@@ -189,7 +189,7 @@ class LinuxFilesTest {
 
     @SimTest(seeds = 1)
     void a_directory_stream_deletes_its_entries(Sim sim) {
-        Machine machine = sim.machine("one");
+        Machine machine = sim.lowLevel().machine("one");
         machine.write("/data/a", "x");
         run(sim, machine, () -> {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(Path.of("/data"))) {
@@ -201,7 +201,7 @@ class LinuxFilesTest {
 
     @SimTest(seeds = 1)
     void a_directory_stream_follows_its_directory_through_a_rename(Sim sim) {
-        Machine machine = sim.machine("one");
+        Machine machine = sim.lowLevel().machine("one");
         machine.write("/data/a", "x");
         run(sim, machine, () -> {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(Path.of("/data"))) {
@@ -217,13 +217,13 @@ class LinuxFilesTest {
     void renaming_to_null_throws_instead_of_crashing_the_jvm(Sim sim) {
         run(
                 sim,
-                sim.machine("one"),
+                sim.lowLevel().machine("one"),
                 () -> assertThatThrownBy(() -> new File("a").renameTo(null)).isInstanceOf(NullPointerException.class));
     }
 
     @SimTest(seeds = 1)
     void closing_a_standard_stream_affects_only_the_process(Sim sim) {
-        run(sim, sim.machine("one"), () -> {
+        run(sim, sim.lowLevel().machine("one"), () -> {
             new FileInputStream(FileDescriptor.in).close();
             assertThat(FileDescriptor.in.valid()).isFalse();
         });

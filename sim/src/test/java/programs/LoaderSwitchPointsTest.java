@@ -89,7 +89,10 @@ class LoaderSwitchPointsTest {
         List<String> printed = new ArrayList<>();
         Sim result = Sim.play(
                 sim -> {
-                    sim.machine("one").onPrint(printed::add).main(Program.class.getName(), loader, "" + points);
+                    sim.lowLevel()
+                            .machine("one")
+                            .onPrint(printed::add)
+                            .main(Program.class.getName(), loader, "" + points);
                     sim.runFor(Duration.ofSeconds(100));
                 },
                 1,

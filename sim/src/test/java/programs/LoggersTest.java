@@ -25,8 +25,8 @@ class LoggersTest {
         List<String> lines = new ArrayList<>();
         Sim sim = Sim.play(
                 played -> {
-                    played.machine("other");
-                    played.machine("server").main(LoggerCases.class.getName(), library);
+                    played.lowLevel().machine("other");
+                    played.lowLevel().machine("server").main(LoggerCases.class.getName(), library);
                     played.runFor(Duration.ofSeconds(10));
                 },
                 7,

@@ -14,7 +14,7 @@ class MappedFileTest {
     /** The stores are in the page cache, which outlives the process. */
     @SimTest(seeds = 1)
     void stores_to_a_mapping_survive_a_kill(Sim sim) {
-        Machine machine = sim.machine("one");
+        Machine machine = sim.lowLevel().machine("one");
         machine.write("/data", "old");
         machine.run(MappedFileTest::put);
         sim.runFor(Duration.ofSeconds(1));

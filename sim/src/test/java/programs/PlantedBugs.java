@@ -13,7 +13,7 @@ final class PlantedBugs {
     private String roll = "";
 
     private static void play(Sim sim, Task program) {
-        sim.machine("one").run(program);
+        sim.lowLevel().machine("one").run(program);
         sim.runFor(Duration.ofSeconds(5));
     }
 
@@ -74,7 +74,7 @@ final class PlantedBugs {
 
     @SimTest(seeds = 1)
     void queues(Sim sim) {
-        sim.machine("one").main(Standstill.class.getName(), "queues");
+        sim.lowLevel().machine("one").main(Standstill.class.getName(), "queues");
         sim.runFor(Duration.ofSeconds(5));
     }
 
@@ -85,7 +85,7 @@ final class PlantedBugs {
 
     @SimTest(seeds = 1, hangSeconds = 2, simulatedSecondsMax = 1_000_000)
     void loop(Sim sim) {
-        sim.machine("one").run(() -> Standstill.main("loop"));
+        sim.lowLevel().machine("one").run(() -> Standstill.main("loop"));
         sim.runFor(Duration.ofDays(10));
     }
 
@@ -105,8 +105,8 @@ final class PlantedBugs {
     }
 
     private void call(Sim sim, Task server) {
-        sim.machine("server").run(server);
-        sim.machine("client").run(() -> {
+        sim.lowLevel().machine("server").run(server);
+        sim.lowLevel().machine("client").run(() -> {
             Thread.sleep(100);
             roll = Roll.ask("server");
         });
@@ -125,9 +125,9 @@ final class PlantedBugs {
     }
 
     private void losePower(Sim sim, String... arguments) {
-        Machine server = sim.machine("server");
+        Machine server = sim.lowLevel().machine("server");
         server.main(Ledger.class.getName(), arguments);
-        sim.machine("client").run(() -> {
+        sim.lowLevel().machine("client").run(() -> {
             for (int number = 1; number <= 100; number++) {
                 if (Ledger.send("server", number) == number) {
                     acknowledged++;

@@ -26,9 +26,9 @@ class ProgramPageTest {
     static void run() {
         Sim.play(
                 sim -> {
-                    Machine server = sim.machine("server");
+                    Machine server = sim.lowLevel().machine("server");
                     server.main(Server.class.getName());
-                    sim.machine("client").main(Client.class.getName());
+                    sim.lowLevel().machine("client").main(Client.class.getName());
                     sim.runFor(Duration.ofSeconds(2));
                     server.kill();
                     sim.runFor(Duration.ofSeconds(1));

@@ -38,7 +38,7 @@ class ThreadsTest {
     @Test
     void machine_can_be_killed_inside_jdk_monitors() {
         List<String> printed = play(sim -> {
-            Machine machine = sim.machine("one");
+            Machine machine = sim.lowLevel().machine("one");
             machine.main(MonitorCases.class.getName());
             for (int i = 1; i <= 40; i++) {
                 sim.after(Duration.ofMillis(7L * i), () -> {
@@ -57,8 +57,8 @@ class ThreadsTest {
     @Test
     void every_machine_has_loggers_of_its_own() {
         List<String> printed = play(sim -> {
-            sim.machine("one").main(LogCases.class.getName(), "INFO");
-            sim.machine("two").main(LogCases.class.getName(), "WARNING");
+            sim.lowLevel().machine("one").main(LogCases.class.getName(), "INFO");
+            sim.lowLevel().machine("two").main(LogCases.class.getName(), "WARNING");
             sim.runFor(Duration.ofSeconds(10));
         });
         assertThat(printed)
@@ -69,7 +69,7 @@ class ThreadsTest {
 
     private static List<String> simulated(Class<?> program) {
         return play(sim -> {
-            sim.machine("one").main(program.getName());
+            sim.lowLevel().machine("one").main(program.getName());
             sim.runFor(Duration.ofSeconds(30));
         });
     }

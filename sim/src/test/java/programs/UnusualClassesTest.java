@@ -32,7 +32,7 @@ class UnusualClassesTest {
         List<String> printed = new ArrayList<>();
         Sim result = Sim.play(
                 sim -> {
-                    Machine machine = sim.machine("one", loader).onPrint(printed::add);
+                    Machine machine = sim.lowLevel().machine("one", loader).onPrint(printed::add);
                     machine.main(program);
                     sim.runFor(Duration.ofSeconds(5));
                     machine.start();

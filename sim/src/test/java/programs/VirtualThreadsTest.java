@@ -138,7 +138,8 @@ class VirtualThreadsTest {
 
     private Sim run(long seed, Class<?> program, String... arguments) {
         return play(seed, sim -> {
-            sim.machine("one")
+            sim.lowLevel()
+                    .machine("one")
                     .onPrint(line -> printed.add("1 " + line.stripTrailing()))
                     .main(program.getName(), arguments);
             sim.runFor(Duration.ofSeconds(30));
@@ -201,7 +202,7 @@ class VirtualThreadsTest {
     @Test
     void kill_ends_virtual_threads_in_scopes_and_sockets_without_running_their_code() {
         Sim ended = play(1, sim -> {
-            Machine machine = sim.machine("one").onPrint(printed::add);
+            Machine machine = sim.lowLevel().machine("one").onPrint(printed::add);
             machine.main(Program.class.getName(), "blocked");
             for (int i = 0; i < 3; i++) {
                 sim.runFor(Duration.ofSeconds(1));

@@ -68,7 +68,7 @@ class LateStepsTest {
     @ValueSource(strings = {"start", "bind", "connect"})
     void seeds_delay_the_step_and_its_plan_replays_the_delay(String step) throws IOException {
         Simulation simulation = sim -> {
-            sim.machine("app").main(Impatient.class.getName(), step);
+            sim.lowLevel().machine("app").main(Impatient.class.getName(), step);
             sim.runFor(Duration.ofSeconds(1));
         };
         List<Sim> failed = LongStream.rangeClosed(1, 60)

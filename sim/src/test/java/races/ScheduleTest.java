@@ -88,7 +88,7 @@ class ScheduleTest {
     }
 
     private static final Simulation COUNTING = sim -> {
-        sim.machine("app").main(Counting.class.getName());
+        sim.lowLevel().machine("app").main(Counting.class.getName());
         sim.runFor(Duration.ofSeconds(1));
     };
 
@@ -167,7 +167,7 @@ class ScheduleTest {
     private static long holdsInGuava(Simulation setup) {
         Simulation caching = sim -> {
             setup.run(sim);
-            sim.machine("app").main(Caching.class.getName());
+            sim.lowLevel().machine("app").main(Caching.class.getName());
             sim.runFor(Duration.ofSeconds(1));
             assertThat(sim.warnings()).isEmpty();
         };
@@ -208,7 +208,7 @@ class ScheduleTest {
 
     @SimTest(seeds = 6)
     void holds_end_when_faults_end(Sim sim) throws Exception {
-        sim.heal();
+        sim.lowLevel().heal();
 
         COUNTING.run(sim);
 
@@ -263,7 +263,7 @@ class ScheduleTest {
     }
 
     private static Machine append(Sim sim, List<TimedFault> faults) {
-        Machine machine = sim.machine("app");
+        Machine machine = sim.lowLevel().machine("app");
         sim.faults(faults);
         machine.main(Appender.class.getName());
         sim.runFor(Duration.ofSeconds(1));

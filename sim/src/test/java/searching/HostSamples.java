@@ -41,11 +41,12 @@ class HostSamples {
             scheduleCompaction(host);
             return (from, message) -> {};
         });
-        sim.faults(FaultLimits.upTo(Duration.ofSeconds(10))
-                .only(FaultKind.CRASH)
-                .every(Duration.ofSeconds(1), Duration.ofSeconds(1))
-                .lasting(Duration.ofMillis(100))
-                .allAtOnce());
+        sim.lowLevel()
+                .faults(FaultLimits.upTo(Duration.ofSeconds(10))
+                        .only(FaultKind.CRASH)
+                        .every(Duration.ofSeconds(1), Duration.ofSeconds(1))
+                        .lasting(Duration.ofMillis(100))
+                        .allAtOnce());
         sim.runFor(Duration.ofSeconds(11));
         sim.always("data survives", interrupted < tolerated, () -> interrupted + " interrupted compactions");
     }

@@ -121,7 +121,7 @@ class MachineSamples {
 
     @SimTest(seeds = 400, guided = true)
     void logs_its_progress(Sim sim) {
-        Machine server = sim.machine("server");
+        Machine server = sim.lowLevel().machine("server");
         server.main(Climber.class.getName());
         sim.runFor(Duration.ofSeconds(1));
         assertThat(server.log()).doesNotContain("corrupt");

@@ -83,7 +83,7 @@ class StopAtTest {
     static class Samples {
         @SimTest(seeds = 1)
         void logs(Sim sim) {
-            sim.machine("shop").main(Steps.class.getName());
+            sim.lowLevel().machine("shop").main(Steps.class.getName());
             sim.runFor(Duration.ofMillis(30));
         }
     }

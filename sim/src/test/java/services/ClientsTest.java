@@ -48,6 +48,7 @@ class ClientsTest {
     }
 
     @SimTest(seeds = 1)
+    @SuppressWarnings("deprecation") // tests eventually
     void waits_return_as_soon_as_their_condition_holds(Sim sim) {
         Machine echo = sim.server("echo", Echo.class);
         sim.await("the server starts", ofSeconds(1), () -> echo.log().contains("starting"));
@@ -149,6 +150,7 @@ class ClientsTest {
         sim.await("a leader is elected", ofSeconds(5), () -> false);
     }
 
+    @SuppressWarnings("deprecation") // tests eventually
     static void assertsInVain(Sim sim) {
         Machine echo = sim.server("echo", Echo.class);
         sim.eventually(ofSeconds(5), () -> assertThat(echo.log()).contains("elected"));

@@ -33,14 +33,14 @@ class FaultEffectsTest {
     }
 
     private static Machine idle(Sim sim, String name) {
-        Machine machine = sim.machine(name);
+        Machine machine = sim.lowLevel().machine(name);
         machine.run(() -> Thread.sleep(1_000_000));
         return machine;
     }
 
     @SimTest(seeds = 1)
     void a_reset_counts_if_it_breaks_an_idle_connection(Sim sim) {
-        Machine server = sim.machine("server");
+        Machine server = sim.lowLevel().machine("server");
         server.run(() -> {
             try (ServerSocket listener = new ServerSocket(PORT);
                     Socket accepted = listener.accept()) {
@@ -48,7 +48,7 @@ class FaultEffectsTest {
                 accepted.getOutputStream().write(1);
             }
         });
-        Machine client = sim.machine("client");
+        Machine client = sim.lowLevel().machine("client");
         client.run(() -> {
             Thread.sleep(2_000);
             try (Socket socket = new Socket("server", PORT)) {
@@ -98,9 +98,9 @@ class FaultEffectsTest {
     @SimTest(seeds = 1)
     void a_hang_counts_if_it_holds_only_outgoing_messages(Sim sim) {
         // A hang spares the links to machines that run test code, so both machines run main classes.
-        Machine silent = sim.machine("silent");
+        Machine silent = sim.lowLevel().machine("silent");
         silent.main(Silent.class.getName());
-        Machine sender = sim.machine("sender");
+        Machine sender = sim.lowLevel().machine("sender");
         sender.main(Sender.class.getName());
         sim.nemesis().resolveWith(role -> OptionalInt.of(sender.id()));
         inject(sim, new Fault.Hang("sender", 1, 1, SECOND / 2));

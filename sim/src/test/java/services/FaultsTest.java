@@ -125,9 +125,9 @@ class FaultsTest {
     @SimTest(seeds = 1)
     void a_kind_that_fault_limits_skip_is_a_warning(Sim sim) {
         sim.server("echo", Echo.class);
-        sim.faults(FaultLimits.upTo(ofSeconds(1)));
+        sim.lowLevel().faults(FaultLimits.upTo(ofSeconds(1)));
         assertThat(sim.warnings()).isEmpty();
-        sim.faults(FaultLimits.upTo(ofSeconds(1)).only(CRASH, RESET));
+        sim.lowLevel().faults(FaultLimits.upTo(ofSeconds(1)).only(CRASH, RESET));
         assertThat(sim.warnings()).singleElement().asString().contains("RESET never occurs");
         assertThat(sim.faultCounts()).containsEntry("RESET", 0L);
         sim.runFor(ofSeconds(1));

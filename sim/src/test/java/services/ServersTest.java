@@ -9,6 +9,8 @@ import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -173,5 +175,26 @@ class ServersTest {
         assertThat(runs.failure("badSetup"))
                 .contains("TestServers$Format of echo exited with status 2.")
                 .endsWith("format ends with 2");
+    }
+
+    @SimTest(seeds = 2)
+    void test_code_can_be_a_server_that_faults_crash_and_restart(Sim sim) {
+        Machine echo = sim.server("echo", () -> Echo.main(new String[0])).readyOnPort(PORT);
+        sim.run(Faults.of(FaultKind.CRASH).during(ofSeconds(10)));
+        sim.client("client", () -> ping("echo"));
+        sim.run();
+        assertThat(echo.log().lines()).filteredOn("starting with "::equals).hasSizeGreaterThan(1);
+    }
+
+    static void endlessStub(Sim sim) {
+        sim.server("stub", () -> Thread.sleep(Long.MAX_VALUE));
+        sim.run();
+    }
+
+    @Test
+    void test_code_that_is_a_server_need_not_finish() {
+        Sim run = runs.seed("endlessStub", 1);
+        assertThat(run.violation()).isNull();
+        assertThat(run.warnings()).isEmpty();
     }
 }

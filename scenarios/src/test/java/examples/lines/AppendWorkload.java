@@ -52,7 +52,7 @@ public final class AppendWorkload {
         for (int id = 1; id <= clients; id++) {
             String name = "client" + id;
             acknowledged.put(name, new ArrayList<>());
-            sim.machine(name).run(() -> addWhile(name, () -> !isOver));
+            sim.lowLevel().machine(name).run(() -> addWhile(name, () -> !isOver));
         }
     }
 
@@ -80,18 +80,18 @@ public final class AppendWorkload {
 
     /** Heals all faults, stops the clients, and checks each server's list after it has had time to catch up. */
     public void check() {
-        sim.heal();
+        sim.lowLevel().heal();
         isOver = true;
-        sim.always(
-                "all clients finish", sim.runUntil(() -> done.size() == acknowledged.size(), PATIENCE), done::toString);
+        boolean haveFinished = sim.lowLevel().runUntil(() -> done.size() == acknowledged.size(), PATIENCE);
+        sim.always("all clients finish", haveFinished, done::toString);
         checkLists();
     }
 
     /** Checks each server's list after it has had time to catch up. The faults must have ended, and the clients finished. */
     public void checkLists() {
-        Machine reader = sim.machine("reader");
+        Machine reader = sim.lowLevel().machine("reader");
         reader.run(this::read);
-        sim.runUntil(() -> problem().isEmpty(), PATIENCE);
+        sim.lowLevel().runUntil(() -> problem().isEmpty(), PATIENCE);
         reader.kill();
         sim.always("acknowledged texts survive", problem().isEmpty(), this::problem);
         sim.sometimes("more than 50 texts are added", lists.get(0).size() > 50);

@@ -12,11 +12,11 @@ final class Runs {
     /** Runs a task on a new machine, and fails the run unless the task finishes. */
     static void complete(Sim sim, String machine, Task task) {
         AtomicBoolean finished = new AtomicBoolean();
-        sim.machine(machine).run(() -> {
+        sim.lowLevel().machine(machine).run(() -> {
             task.run();
             finished.set(true);
         });
-        if (!sim.runUntil(finished::get, Duration.ofMinutes(2))) {
+        if (!sim.lowLevel().runUntil(finished::get, Duration.ofMinutes(2))) {
             throw sim.fail("The task on " + machine + " did not finish");
         }
     }

@@ -20,7 +20,7 @@ class SpringBootTest {
 
     @SimTest(seeds = 1, hangSeconds = 300)
     void service_keeps_its_data_across_a_kill_and_a_restart(Sim sim) {
-        Machine service = sim.machine("stock");
+        Machine service = sim.lowLevel().machine("stock");
         service.main("frameworks.StockService", DATABASE);
         restartBetweenRequests(sim, service);
         Runs.printHash(sim, "Spring Boot");

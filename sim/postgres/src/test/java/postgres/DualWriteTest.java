@@ -60,7 +60,7 @@ class DualWriteTest {
         sim.server("broker", Broker.class).readyOnPort(7000);
         sim.awaitReady();
         Machine service = sim.server("service", Service.class);
-        sim.runUntil(() -> service.log().contains(line), Duration.ofSeconds(5));
+        sim.lowLevel().runUntil(() -> service.log().contains(line), Duration.ofSeconds(5));
         sim.runFor(Duration.ofMillis(2));
         service.kill();
         sim.runFor(Duration.ofMillis(100));

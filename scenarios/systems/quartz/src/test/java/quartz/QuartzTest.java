@@ -156,16 +156,25 @@ class QuartzTest {
 
     /** Waits until no trigger is overdue. If some remain, the failure says whether restarting all nodes helps. */
     private void checkProgress(Sim sim, String guarantee, Supplier<List<String>> overdue) {
-        if (sim.runUntil(() -> overdue.get().isEmpty(), RECOVERY)) {
+        if (recovers(sim, overdue)) {
             return;
         }
         String before = describe(overdue.get());
         // The states are part of the check's name, so that a batch reports each kind of stuck trigger separately.
         String check = guarantee + " from the states " + states(overdue.get());
         restartAllNodes();
-        boolean restartHelps = sim.runUntil(() -> overdue.get().isEmpty(), RECOVERY);
+        boolean restartHelps = recovers(sim, overdue);
         sim.always(check + " after a restart of all nodes", restartHelps, () -> describe(overdue.get()));
         sim.always(check + " without a restart", false, () -> before);
+    }
+
+    private static boolean recovers(Sim sim, Supplier<List<String>> overdue) {
+        try {
+            sim.await("no trigger is overdue", RECOVERY, () -> overdue.get().isEmpty());
+            return true;
+        } catch (AssertionError timeout) {
+            return false;
+        }
     }
 
     private List<String> states(List<String> triggers) {

@@ -71,7 +71,15 @@ class ShedLockTest {
                 .lasting(ofSeconds(15)));
 
         holders.startedJobs().clear();
-        boolean allRun = sim.runUntil(() -> holders.startedJobs().size() == jobs, Duration.ofMinutes(5));
+        try {
+            sim.await(
+                    "every job runs",
+                    Duration.ofMinutes(5),
+                    () -> holders.startedJobs().size() == jobs);
+        } catch (AssertionError timeout) {
+            // The checks below report the timeout with the state of the lock table.
+        }
+        boolean allRun = holders.startedJobs().size() == jobs;
         // Two checks, so that a batch reports a missing row and a stuck lock as different kinds of failure.
         List<String> rows = db.queryColumn("select name from shedlock order by 1");
         Supplier<String> state = () -> "%s have run, and %s have a row".formatted(holders.startedJobs(), rows);

@@ -79,7 +79,7 @@ final class BenchSearchCommand implements Callable<Integer> {
         Sim sim = Sim.play(
                 playing -> {
                     playing.schedule().use(scheduling);
-                    Machine machine = playing.machine("race");
+                    Machine machine = playing.lowLevel().machine("race");
                     machine.main(RaceProgram.class.getName(), program);
                     playing.runFor(Duration.ofSeconds(10));
                     machine.exitStatus().ifPresent(status::set);

@@ -81,7 +81,7 @@ final class MachineBench {
         double from = SYSTEM.getProcessCpuTime();
         Sim sim = Sim.play(
                 playing -> {
-                    Machine machine = playing.machine("turns");
+                    Machine machine = playing.lowLevel().machine("turns");
                     machine.main(TakingTurns.class.getName(), Integer.toString(TURNS));
                     playing.runFor(Duration.ofMinutes(10));
                     playing.always("Over", !machine.isUp(), () -> "the program did not finish");

@@ -113,7 +113,10 @@ public final class PowerLoss {
 
         Run(Sim sim) {
             this.sim = sim;
-            machine = sim.machine("host", programs).property("promised", "0").onPrint(this::heard);
+            machine = sim.lowLevel()
+                    .machine("host", programs)
+                    .property("promised", "0")
+                    .onPrint(this::heard);
         }
 
         void play() {
@@ -139,7 +142,7 @@ public final class PowerLoss {
         private void opens() {
             sim.always(
                     "Opens",
-                    sim.runUntil(() -> isOpen, PATIENCE),
+                    sim.lowLevel().runUntil(() -> isOpen, PATIENCE),
                     () -> title + " does not open; its last output was: " + said);
         }
 

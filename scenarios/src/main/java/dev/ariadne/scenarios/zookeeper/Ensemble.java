@@ -53,7 +53,7 @@ final class Ensemble {
         Arrays.fill(said, "nothing");
         for (int server = 1; server <= settings.servers(); server++) {
             int id = server;
-            machines.add(sim.machine("zk" + id, programs).onPrint(line -> heard(id, line)));
+            machines.add(sim.lowLevel().machine("zk" + id, programs).onPrint(line -> heard(id, line)));
         }
     }
 

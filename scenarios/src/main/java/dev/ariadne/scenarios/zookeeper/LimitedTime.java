@@ -28,7 +28,7 @@ record LimitedTime(Sim sim, @Nullable LongPredicate givesUp) {
 
     /** Lets time pass until a condition holds or the time is up. Returns whether it holds. */
     boolean await(BooleanSupplier condition, Duration atMost) {
-        boolean holds = sim.runUntil(() -> isOver() || condition.getAsBoolean(), atMost);
+        boolean holds = sim.lowLevel().runUntil(() -> isOver() || condition.getAsBoolean(), atMost);
         stopIfOver();
         return holds;
     }

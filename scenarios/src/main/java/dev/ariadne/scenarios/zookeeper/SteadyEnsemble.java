@@ -74,7 +74,8 @@ public final class SteadyEnsemble {
             Class<?> type = release.programs().loadClass("zookeeper.Clients");
             TestClasses classes = TestClasses.of(type);
             sim.atEnd(classes::close);
-            sim.machine("clients", release.programs())
+            sim.lowLevel()
+                    .machine("clients", release.programs())
                     .property("org.slf4j.simpleLogger.defaultLogLevel", "warn")
                     .run(ZooKeeperRun.clients(
                             classes.find(type),

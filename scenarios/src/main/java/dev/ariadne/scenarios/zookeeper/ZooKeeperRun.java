@@ -185,7 +185,8 @@ public final class ZooKeeperRun {
         playing.nemesis().resolveWith(word -> word.equals(ZooKeeper.LEADER) ? ensemble.leader() : OptionalInt.empty());
         playing.faults(plan.faults());
         ensemble.start();
-        playing.machine("clients", programs)
+        playing.lowLevel()
+                .machine("clients", programs)
                 .property("org.slf4j.simpleLogger.defaultLogLevel", "warn")
                 .run(clients(
                         classes.find(type),
@@ -194,7 +195,7 @@ public final class ZooKeeperRun {
                         callers));
         time(playing).pass(Duration.ofNanos(settings.end()));
         counts.add(Count.DONE_UNDER_FAULTS, done());
-        playing.heal();
+        playing.lowLevel().heal();
         playing.runFor(Duration.ofSeconds(1)); // a server may still stop because of an earlier fault
         healed = true;
         demand(playing, ensemble, classes.find(type));
@@ -241,7 +242,8 @@ public final class ZooKeeperRun {
             addresses.add(Ensemble.address(server));
             readers.add(new TreeReader());
         }
-        playing.machine("readers", ensemble.programs())
+        playing.lowLevel()
+                .machine("readers", ensemble.programs())
                 .property("org.slf4j.simpleLogger.defaultLogLevel", "warn")
                 .run(clients(type, addresses, settings.sessionMillis(), readers));
         String before = agree(playing, ensemble);

@@ -50,10 +50,16 @@ class EarlierClusterTest {
             sim.after(comes.plusSeconds(sim.pick("others", 1, 5)), () -> nodes.forEach(Machine::start));
         }
         sim.after(comes, old::start);
-        sim.faults(FaultLimits.upTo(sim.world().now() + FAULTS.toNanos())
-                .only(FaultKind.CRASH, FaultKind.POWER_LOSS, FaultKind.PARTITION, FaultKind.PAUSE, FaultKind.RESET));
+        sim.lowLevel()
+                .faults(FaultLimits.upTo(sim.world().now() + FAULTS.toNanos())
+                        .only(
+                                FaultKind.CRASH,
+                                FaultKind.POWER_LOSS,
+                                FaultKind.PARTITION,
+                                FaultKind.PAUSE,
+                                FaultKind.RESET));
         sim.runFor(FAULTS);
-        sim.heal();
+        sim.lowLevel().heal();
 
         await(sim, () -> put(present, "last"));
         for (Machine node : nodes) {
@@ -64,11 +70,14 @@ class EarlierClusterTest {
 
     private void await(Sim sim, Task task) {
         isDone = false;
-        sim.machine("client" + clients++).run(() -> {
+        sim.lowLevel().machine("client" + clients++).run(() -> {
             task.run();
             isDone = true;
         });
-        sim.always("answers", sim.runUntil(() -> isDone, PATIENCE), () -> "clients wait for longer than " + PATIENCE);
+        sim.always(
+                "answers",
+                sim.lowLevel().runUntil(() -> isDone, PATIENCE),
+                () -> "clients wait for longer than " + PATIENCE);
     }
 
     /**

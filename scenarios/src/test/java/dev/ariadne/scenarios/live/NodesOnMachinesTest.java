@@ -30,12 +30,18 @@ class NodesOnMachinesTest {
         StoreMachines.start(sim, NODES);
         for (int client = 1; client <= CLIENTS; client++) {
             int process = client;
-            sim.machine("client" + client).run(() -> work(process));
+            sim.lowLevel().machine("client" + client).run(() -> work(process));
         }
-        sim.faults(FaultLimits.upTo(12_000_000_000L)
-                .only(FaultKind.CRASH, FaultKind.POWER_LOSS, FaultKind.PARTITION, FaultKind.PAUSE, FaultKind.RESET));
+        sim.lowLevel()
+                .faults(FaultLimits.upTo(12_000_000_000L)
+                        .only(
+                                FaultKind.CRASH,
+                                FaultKind.POWER_LOSS,
+                                FaultKind.PARTITION,
+                                FaultKind.PAUSE,
+                                FaultKind.RESET));
         sim.runFor(Duration.ofSeconds(12));
-        sim.heal();
+        sim.lowLevel().heal();
         sim.runFor(Duration.ofSeconds(10));
         Verdict verdict = LinearizabilityChecker.check(
                 Models.named("register", null), recorder.history(), Limits.steps(2_000_000));

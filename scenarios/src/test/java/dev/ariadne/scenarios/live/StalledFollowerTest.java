@@ -32,8 +32,9 @@ class StalledFollowerTest {
     void puts_continue_when_either_follower_stalls(Sim sim) {
         List<Machine> nodes = StoreMachines.start(sim, 3);
         sim.runFor(Duration.ofSeconds(8));
-        sim.machine("client").run(this::work);
-        assertThat(sim.runUntil(() -> puts.get() > 50, Duration.ofSeconds(10))).isTrue();
+        sim.lowLevel().machine("client").run(this::work);
+        assertThat(sim.lowLevel().runUntil(() -> puts.get() > 50, Duration.ofSeconds(10)))
+                .isTrue();
         longest.set(0);
         for (int turn = 0; turn < ROUNDS * nodes.size(); turn++) {
             int id = 1 + turn % nodes.size();

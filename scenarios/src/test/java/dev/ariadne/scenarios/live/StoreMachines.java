@@ -27,7 +27,7 @@ final class StoreMachines {
                 .collect(Collectors.joining(","));
         List<Machine> machines = new ArrayList<>();
         for (int id = 1; id <= nodes; id++) {
-            Machine machine = sim.machine("n" + id);
+            Machine machine = sim.lowLevel().machine("n" + id);
             machine.main(
                     Main.class.getName(), "node", "--id", "" + id, "--cluster", cluster, "--data", DATA, "--insecure");
             machines.add(machine);

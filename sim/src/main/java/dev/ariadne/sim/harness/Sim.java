@@ -70,6 +70,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The seed and the code determine everything that happens. The run ends at its first violation: a failed assertion or {@link #always}, an
  * uncaught exception, or an exhausted {@link Budget}. The test is then unwound by an {@code Error}, which it must not catch.
  */
+@SuppressWarnings("InlineMeSuggester") // a tool must not replace a deprecated call with an internal one
 public final class Sim {
     private final World world;
     private final Budget budget;
@@ -204,7 +205,12 @@ public final class Sim {
 
     /** Adds a {@linkplain #server(String, Class, String...) server} that runs a jar or another program with its own class path. */
     public Machine server(String name, JavaProgram program, String... arguments) {
-        return workload.server(machine(name), program, List.of(arguments));
+        return workload.server(lowLevel().machine(name), program, List.of(arguments));
+    }
+
+    /** Adds a {@linkplain #server(String, Class, String...) server} that runs test code, such as a stub. An uncaught exception fails the run. */
+    public Machine server(String name, Task code) {
+        return workload.server(lowLevel().machine(name), code);
     }
 
     /** Adds {@linkplain #server servers} with the same arguments. Their host names are {@code name} followed by 1, 2 and so on. */
@@ -335,34 +341,11 @@ public final class Sim {
         plan = plan.withKnobs(knobs);
     }
 
-    /** Adds a process with an empty disk, and starts it. */
+    /** Adds and starts an event-driven program, which is written against {@code Host}. For an ordinary program, use {@link #server}. */
     public SimProcess start(int id, Program program) {
         SimProcess process = supervisor.add(id, program, DiskTiming.SSD);
         supervisor.start(id);
         return process;
-    }
-
-    /** Adds a machine for an unmodified program, with an empty disk. */
-    public Machine machine(String name) {
-        return machine(name, TestClasses.defaultOrigin());
-    }
-
-    /**
-     * Adds a machine for a program that is not on the class path.
-     *
-     * @param programs finds the classes, such as {@link ProgramFiles}. Pass the same loader in all runs, because its classes are cached.
-     */
-    public Machine machine(String name, ClassLoader programs) {
-        Machine machine = machines().add(name, TestClasses.origin(programs));
-        supervisor.process(machine.id()).disk().use(diskModel);
-        if (diskModel != DiskModel.STRICT) {
-            saveKnob(DiskModel.KNOB, diskModel.label());
-        }
-        if (schedule.scheduling() != Scheduling.LEGACY) {
-            saveKnob(Scheduling.KNOB, schedule.scheduling().label());
-        }
-        added.add(machine);
-        return machine;
     }
 
     /**
@@ -377,11 +360,13 @@ public final class Sim {
     }
 
     /** Returns the file system of this run's machines. */
+    @Internal
     public DiskModel diskModel() {
         return diskModel;
     }
 
     /** Returns whether the run has a machine. */
+    @Internal
     public boolean hasMachines() {
         return !added.isEmpty();
     }
@@ -451,19 +436,8 @@ public final class Sim {
 
     // Faults.
 
-    /**
-     * Schedules random faults from now on for all processes, except machines that run test code. A requested kind that cannot occur causes a
-     * warning. Kinds that corrupt disks can destroy every copy of the data, unless the {@link #nemesis} has an atlas.
-     */
-    public void faults(FaultLimits limits) {
-        if (limits.inOrder()) {
-            nemesis.usual(LinkQuality.GOOD.withOrder());
-        }
-        workload.startServers();
-        faults(nemesis.generate(branch.faultSeed(), limits, machines != null, this::warn));
-    }
-
     /** Schedules faults, none of which may lie in the past. */
+    @Internal
     public void faults(List<TimedFault> faults) {
         nemesis.diskCalls().open(world.now(), supervisor.exposed());
         if (!begun) {
@@ -538,11 +512,6 @@ public final class Sim {
         endFaults(window::close);
     }
 
-    /** Ends all faults, as {@link Nemesis#heal} does, and disables all buggify points. From now on, any process that is down is restarted. */
-    public void heal() {
-        endFaults(nemesis::heal);
-    }
-
     private void endFaults(Runnable end) {
         healed = true;
         schedule.calm();
@@ -579,26 +548,20 @@ public final class Sim {
     }
 
     /**
-     * Ignores violations whose name or detail contains the text, so that a known bug does not hide others. An ignored {@link #fail} still ends
-     * the run.
+     * Ignores violations whose name or detail contains the text, so that a known bug does not hide others. An ignored failure of the test method
+     * still ends the run.
      */
     public void ignoreViolation(String text) {
         checks.passOver(text);
     }
 
-    /** @deprecated Use {@link #ignoreViolation}. */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void passOver(String text) {
-        ignoreViolation(text);
-    }
-
-    /** Runs a check after every event from now on. */
-    public void afterEveryEvent(Runnable check) {
-        world.afterEveryEvent(check);
+    /** Runs an action after every event from now on. It runs outside the machines and must not block. */
+    public void afterEveryEvent(Runnable action) {
+        world.afterEveryEvent(action);
     }
 
     /** Ends the run with a violation. It never returns; the return type lets callers write {@code throw sim.fail(...)}. */
+    @Internal
     public Error fail(String why) {
         checks.violated("fail", why, new AssertionError(why));
         throw new Stopped(why);
@@ -622,28 +585,13 @@ public final class Sim {
     }
 
     /**
-     * Advances simulated time until a condition holds or the time is up, and returns whether the condition holds. The condition is checked after
-     * every event.
-     */
-    public boolean runUntil(BooleanSupplier condition, Duration atMost) {
-        return advance(condition, atMost);
-    }
-
-    /**
-     * Advances simulated time until a condition holds. After the timeout, the run fails with a message that shows the state of each machine.
+     * Advances simulated time until a condition holds. The condition is checked after every event, and must not block.
      *
      * @param description completes the phrase "waiting until"
+     * @throws AssertionError after the timeout, with a message that shows the state of each machine
      */
     public void await(String description, Duration timeout, BooleanSupplier condition) {
         Waits.await(this, description, timeout, condition);
-    }
-
-    /**
-     * Advances simulated time until ordinary assertions pass, trying every 10 ms. After the timeout, the run fails with the message of the last
-     * failed assertion.
-     */
-    public void eventually(Duration timeout, Runnable assertions) {
-        Waits.eventually(this, timeout, assertions);
     }
 
     /** @param condition null for none */
@@ -698,6 +646,7 @@ public final class Sim {
     }
 
     /** Registers an action for the end of the run, whether it passes or fails. Actions run in reverse order of registration. */
+    @Internal
     public void atEnd(Runnable action) {
         atEnd.push(action);
     }
@@ -729,10 +678,12 @@ public final class Sim {
     }
 
     /** Returns the checks of this run, with the number of times that each was reached. */
+    @Internal
     public Checks checks() {
         return checks;
     }
 
+    @Internal
     public Buggify buggify() {
         return buggify;
     }
@@ -743,30 +694,36 @@ public final class Sim {
     }
 
     /** Replaces the reported plan, for a simulation that generates and injects its own faults. */
+    @Internal
     public void planned(Plan drawn) {
         plan = drawn;
     }
 
     /** Returns the plan of this run: its picks as knobs, and its faults. */
+    @Internal
     public Plan plan() {
         return plan;
     }
 
     /** Returns how many generated faults had an effect, for each requested kind. All counts are zero in the replay of a plan. */
+    @Internal
     public SortedMap<String, Long> faultCounts() {
         return nemesis.countsByKind();
     }
 
     /** Returns whether the test has called {@link #run(Faults)}. Such a test is meaningless if no fault ever happens. */
+    @Internal
     public boolean requiresFaults() {
         return workload.requiresFaults();
     }
 
     /** Returns how many requests the clients have sent, and how many of their {@linkplain Client#attempt attempts} completed or failed. */
+    @Internal
     public SortedMap<String, Long> operationCounts() {
         return workload.operationCounts();
     }
 
+    @Internal
     public List<String> notes() {
         return Collections.unmodifiableList(notes);
     }
@@ -782,7 +739,112 @@ public final class Sim {
         warnings.add(warning);
     }
 
+    @Internal
     public Map<String, Supplier<String>> attachments() {
         return Collections.unmodifiableMap(attachments);
+    }
+
+    @Internal
+    public LowLevel lowLevel() {
+        return new LowLevel();
+    }
+
+    /** The operations on which servers, clients and waits are built. They leave readiness, restarts and timing to the caller. */
+    @Internal
+    public final class LowLevel {
+        private LowLevel() {}
+
+        /** Adds a machine for an unmodified program, with an empty disk. */
+        public Machine machine(String name) {
+            return machine(name, TestClasses.defaultOrigin());
+        }
+
+        /**
+         * Adds a machine for a program that is not on the class path.
+         *
+         * @param programs finds the classes, such as {@link ProgramFiles}. Pass the same loader in all runs, because its classes are cached.
+         */
+        public Machine machine(String name, ClassLoader programs) {
+            Machine machine = machines().add(name, TestClasses.origin(programs));
+            supervisor.process(machine.id()).disk().use(diskModel);
+            if (diskModel != DiskModel.STRICT) {
+                saveKnob(DiskModel.KNOB, diskModel.label());
+            }
+            if (schedule.scheduling() != Scheduling.LEGACY) {
+                saveKnob(Scheduling.KNOB, schedule.scheduling().label());
+            }
+            added.add(machine);
+            return machine;
+        }
+
+        /**
+         * Schedules random faults from now on for all processes, except machines that run test code. A requested kind that cannot occur causes a
+         * warning. Kinds that corrupt disks can destroy every copy of the data, unless the {@link #nemesis} has an atlas.
+         */
+        public void faults(FaultLimits limits) {
+            if (limits.inOrder()) {
+                nemesis.usual(LinkQuality.GOOD.withOrder());
+            }
+            workload.startServers();
+            Sim.this.faults(nemesis.generate(branch.faultSeed(), limits, machines != null, Sim.this::warn));
+        }
+
+        /** Ends all faults, as {@link Nemesis#heal} does, and disables all buggify points. From now on, any process that is down is restarted. */
+        public void heal() {
+            endFaults(nemesis::heal);
+        }
+
+        /**
+         * Advances simulated time until a condition holds or the time is up, and returns whether the condition holds. The condition is checked after
+         * every event.
+         */
+        public boolean runUntil(BooleanSupplier condition, Duration atMost) {
+            return advance(condition, atMost);
+        }
+    }
+
+    // Deprecated methods.
+
+    /** @deprecated Use {@link #server} for code that keeps running, and {@link #client} for code that finishes. */
+    @Deprecated
+    public Machine machine(String name) {
+        return lowLevel().machine(name);
+    }
+
+    /** @deprecated Use {@link #server} with {@link JavaProgram#of(String, ClassLoader)}. */
+    @Deprecated
+    public Machine machine(String name, ClassLoader programs) {
+        return lowLevel().machine(name, programs);
+    }
+
+    /** @deprecated Use {@link #run(Faults)}. */
+    @Deprecated
+    @Internal
+    public void faults(FaultLimits limits) {
+        lowLevel().faults(limits);
+    }
+
+    /** @deprecated Use {@link #run(Faults)}, which ends all faults before it returns. */
+    @Deprecated
+    public void heal() {
+        lowLevel().heal();
+    }
+
+    /** @deprecated Use {@link #await}, which explains a timeout instead of returning false. */
+    @Deprecated
+    public boolean runUntil(BooleanSupplier condition, Duration atMost) {
+        return lowLevel().runUntil(condition, atMost);
+    }
+
+    /** @deprecated Use {@link #await} with a condition, and make the assertions after it. */
+    @Deprecated
+    public void eventually(Duration timeout, Runnable assertions) {
+        Waits.eventually(this, timeout, assertions);
+    }
+
+    /** @deprecated Use {@link #ignoreViolation}. */
+    @Deprecated
+    public void passOver(String text) {
+        ignoreViolation(text);
     }
 }

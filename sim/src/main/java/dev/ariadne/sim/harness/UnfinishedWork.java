@@ -15,7 +15,7 @@ public final class UnfinishedWork {
     private static final Duration GRACE = Duration.ofMillis(1);
 
     private static final String REMEDY =
-            "Machines run only while the test calls sim.runFor or sim.runUntil; waiting in real time does not advance them.";
+            "Machines run only while the test calls sim.run, sim.await or sim.runFor; waiting in real time does not advance them.";
 
     private UnfinishedWork() {}
 
@@ -57,7 +57,7 @@ public final class UnfinishedWork {
         }
         for (String name : TestClasses.activeRealThreads()) {
             sim.warn("The thread " + name + " runs in real time, because the test started it outside a machine."
-                    + " Start it inside Machine.run to simulate it.");
+                    + " Start it inside a client to simulate it.");
         }
     }
 
@@ -69,7 +69,7 @@ public final class UnfinishedWork {
         }
         List<Machine> pending = pending(sim);
         if (!pending.isEmpty() && sim.violation() == null) {
-            if (!sim.runUntil(() -> pending.stream().noneMatch(CodeProgress::isUnfinished), GRACE)) {
+            if (!sim.lowLevel().runUntil(() -> pending.stream().noneMatch(CodeProgress::isUnfinished), GRACE)) {
                 sim.violated("NeverStarted", neverStarted(pending));
                 return;
             }
@@ -79,7 +79,7 @@ public final class UnfinishedWork {
             String place = CodeProgress.interruptedAt(machine);
             if (place != null) {
                 sim.warn("The code on " + machine.name() + " was still running when the test ended, so its remaining"
-                        + " assertions were not checked. Wait for it with sim.runUntil, or call kill() on the machine if"
+                        + " assertions were not checked. Wait for it with sim.await, or call kill() on the machine if"
                         + " it is meant to run forever.\nat " + place);
             }
         }

@@ -30,7 +30,7 @@ final class Waits {
     }
 
     static void await(Sim sim, String description, Duration timeout, BooleanSupplier condition) {
-        if (!sim.runUntil(condition, timeout)) {
+        if (!sim.lowLevel().runUntil(condition, timeout)) {
             throw timedOut(sim, "Timed out after " + seconds(timeout) + " waiting until " + description + ".", null);
         }
     }

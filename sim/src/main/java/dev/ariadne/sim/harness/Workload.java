@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.nemesis.FaultWindow;
 import dev.ariadne.sim.nemesis.Faults;
 import java.time.Duration;
@@ -48,11 +49,17 @@ final class Workload {
         return machine;
     }
 
+    Machine server(Machine machine, Task code) {
+        Services.installServer(machine, code);
+        unstartedServers.add(machine);
+        return machine;
+    }
+
     Cluster cluster(String name, int size, JavaProgram program, Function<Cluster.Node, List<String>> arguments) {
         checkArgument(size >= 1, "The cluster %s needs at least one node, but its size is %s.", name, size);
         List<Machine> machines = new ArrayList<>();
         for (int index = 1; index <= size; index++) {
-            machines.add(sim.machine(name + index));
+            machines.add(sim.lowLevel().machine(name + index));
         }
         return new Cluster(machines).forEach(node -> server(node.machine(), program, arguments.apply(node)));
     }
@@ -65,7 +72,7 @@ final class Workload {
      */
     Machine client(@Nullable String name, Client.Code code, Object testCode) {
         int id = clients.size() + 1;
-        Machine machine = sim.machine(name == null ? "client" + id : name);
+        Machine machine = sim.lowLevel().machine(name == null ? "client" + id : name);
         Client client = new Client(id, machine, () -> window != null);
         Services.installClient(machine, () -> client.run(code), testCode);
         clients.add(client);

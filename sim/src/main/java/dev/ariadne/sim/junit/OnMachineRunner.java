@@ -139,11 +139,11 @@ final class OnMachineRunner {
         Thread.currentThread().setContextClassLoader(classes.loader()); // the batch created this thread
         NestedJupiter jupiter = new NestedJupiter(context, Map.of(), true);
         AtomicBoolean isOver = new AtomicBoolean();
-        classes.run(sim.machine("localhost"), () -> {
+        classes.run(sim.lowLevel().machine("localhost"), () -> {
             jupiter.execute(results);
             results.rethrow();
             isOver.set(true);
         });
-        sim.always("the test ends", sim.runUntil(isOver::get, atMost), () -> "not within " + atMost);
+        sim.always("the test ends", sim.lowLevel().runUntil(isOver::get, atMost), () -> "not within " + atMost);
     }
 }

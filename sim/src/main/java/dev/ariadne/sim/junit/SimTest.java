@@ -15,13 +15,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <pre>{@code
  * @SimTest(seeds = 500)
  * void writes_survive(Sim sim) {
- *     for (int node = 1; node <= 3; node++) {
- *         sim.start(node, new Store());
- *     }
- *     sim.faults(FaultLimits.upTo(Duration.ofSeconds(5)).only(FaultKind.CRASH, FaultKind.PARTITION));
- *     sim.runFor(Duration.ofSeconds(5));
- *     sim.heal();
- *     assertTrue(sim.runUntil(this::allAgree, Duration.ofSeconds(5)));
+ *     sim.cluster("store", 3, Store.class).readyOnPort(7000);
+ *     sim.client("writer", this::write);
+ *     sim.run(Faults.of(CRASH, PARTITION));
+ *     assertEquals(acknowledged, sim.call(this::readAll));
  * }
  * }</pre>
  *

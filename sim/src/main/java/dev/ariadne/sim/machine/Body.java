@@ -119,7 +119,8 @@ interface Body {
                 return new Code(task, space);
             }
             throw new IllegalStateException("only the code of a @SimTest can run on a machine, and "
-                    + testCode.getClass().getName() + " was loaded outside of one; start a program with main instead");
+                    + testCode.getClass().getName()
+                    + " was loaded outside of one; add a server with a main class instead");
         }
 
         @Override

@@ -41,7 +41,8 @@ public final class CodeProgress {
     }
 
     private static boolean runsCode(Machine machine) {
-        return machine.isUp() && machine.body() instanceof Body.Code;
+        Server server = machine.server(); // a server's setup must finish, but its own code runs forever
+        return machine.isUp() && machine.body() instanceof Body.Code && (server == null || !server.setup.isEmpty());
     }
 
     private static boolean hasStarted(SimThread main) {

@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.base.Splitter;
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.stack.NetworkStack;
@@ -127,18 +128,20 @@ public final class Machine {
         return this;
     }
 
-    /** Starts a program by the name of its main class, now and after every restart. */
+    /** Starts a program on an idle machine, now and after every restart. Tests use {@code Sim.server} instead. */
+    @Internal
     public void main(String className, String... arguments) {
         install(new Body.Main(className, List.of(arguments)));
         start();
     }
 
     /**
-     * Runs test code, now and after every restart. An uncaught exception in any of its threads fails the run. The faults of {@code Sim.faults}
-     * never target this machine.
+     * Runs test code on an idle machine, now and after every restart. An uncaught exception in any of its threads fails the run, and random
+     * faults never target this machine. Tests use {@code Sim.client} instead.
      *
      * @throws IllegalStateException outside a {@code @SimTest}, which loads the test's classes so that machines can run them
      */
+    @Internal
     public void run(Task task) {
         run(Body.Code.of(task));
     }

@@ -23,6 +23,12 @@ public final class Services {
         machine.asServer();
     }
 
+    /** Makes a machine a server for the given test code, without starting it. */
+    public static void installServer(Machine machine, Task code) {
+        machine.install(Body.Code.of(code));
+        machine.asServer();
+    }
+
     /** Receives the file changes and the requests of a server that starts a program for the first time. */
     public interface StepListener {
         /** @param nanos the time at which the step ends */

@@ -33,7 +33,7 @@ class CompilationTest {
     public static void main(String[] arguments) {
         Sim sim = Sim.play(
                 run -> {
-                    run.machine("one").main("programs.Synchronizing");
+                    run.lowLevel().machine("one").main("programs.Synchronizing");
                     run.runFor(Duration.ofMillis(5));
                 },
                 1,

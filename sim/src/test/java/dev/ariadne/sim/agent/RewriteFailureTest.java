@@ -31,7 +31,7 @@ class RewriteFailureTest {
         for (boolean loads : new boolean[] {false, true, false}) {
             Sim sim = Sim.play(
                     run -> {
-                        run.machine("one").main(Churn.class.getName());
+                        run.lowLevel().machine("one").main(Churn.class.getName());
                         run.runFor(Duration.ofMillis(5));
                         if (loads) {
                             new Loader().defineHuge();

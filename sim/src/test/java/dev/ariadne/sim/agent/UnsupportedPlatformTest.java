@@ -64,7 +64,7 @@ class UnsupportedPlatformTest {
     public static void main(String[] arguments) {
         for (int seed = 1; seed <= 2; seed++) {
             try {
-                Sim.play(sim -> sim.machine("one"), seed, Budget.USUAL, new Trace());
+                Sim.play(sim -> sim.lowLevel().machine("one"), seed, Budget.USUAL, new Trace());
             } catch (IllegalStateException e) {
                 System.out.println(RESULT + e.getMessage());
             }
@@ -96,7 +96,7 @@ class UnsupportedPlatformTest {
     static class Mixed {
         @SimTest(seeds = 3)
         void adds_a_machine(Sim sim) {
-            sim.machine("one").run(() -> {});
+            sim.lowLevel().machine("one").run(() -> {});
         }
 
         @SimTest(seeds = 3)

@@ -45,7 +45,7 @@ class DiagnosisTest {
                 return List.of();
             };
             sim.world().trace().attach(finder);
-            sim.machine("shop").main("programs.Ticker");
+            sim.lowLevel().machine("shop").main("programs.Ticker");
             Fault crash = new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000);
             sim.faults(List.of(new TimedFault(10_000_000, crash), new TimedFault(20_000_000, crash)));
             sim.runFor(Duration.ofMillis(30));

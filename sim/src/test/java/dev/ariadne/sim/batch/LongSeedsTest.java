@@ -19,7 +19,8 @@ class LongSeedsTest {
         LongSeeds seeds = new LongSeeds("ShopTest.sells", () -> realNanos, lines::add);
         Sim result = Sim.play(
                 seeds.watching(sim -> {
-                    sim.machine("shop")
+                    sim.lowLevel()
+                            .machine("shop")
                             .onPrint(line -> {
                                 realNanos += 1_000_000_000;
                                 seeds.sample();

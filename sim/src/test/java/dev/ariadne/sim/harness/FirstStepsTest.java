@@ -22,7 +22,8 @@ class FirstStepsTest {
             Sim sim = play(seed, run -> {
                 run.start(1, host -> (from, message) -> {});
                 run.runFor(Duration.ofSeconds(5));
-                run.faults(FaultLimits.upTo(Duration.ofSeconds(10)).only(FaultKind.PAUSE, FaultKind.CLOCK_JUMP));
+                run.lowLevel()
+                        .faults(FaultLimits.upTo(Duration.ofSeconds(10)).only(FaultKind.PAUSE, FaultKind.CLOCK_JUMP));
                 run.runFor(Duration.ofSeconds(10));
             });
             assertThat(sim.violation()).as("seed %s", seed).isNull();
@@ -36,7 +37,7 @@ class FirstStepsTest {
         Violation violation = play(1, run -> {
                     run.start(1, host -> (from, message) -> {});
                     run.runFor(Duration.ofSeconds(5));
-                    run.faults(FaultLimits.upTo(Duration.ofSeconds(2)));
+                    run.lowLevel().faults(FaultLimits.upTo(Duration.ofSeconds(2)));
                 })
                 .violation();
         assertThat(violation).isNotNull();

@@ -226,7 +226,7 @@ class FailureReportTest {
             sim.faults(List.of(
                     new TimedFault(100_000_000, new Fault.Pause(1, 900_000_000)),
                     new TimedFault(500_000_000, new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000))));
-            sim.runUntil(() -> finished.get() > 0, Duration.ofSeconds(5));
+            sim.lowLevel().runUntil(() -> finished.get() > 0, Duration.ofSeconds(5));
             assertThat(sim.supervisor().process(1).incarnations()).isEqualTo(1);
         }
 

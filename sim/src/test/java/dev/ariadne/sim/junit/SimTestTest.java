@@ -416,9 +416,10 @@ class SimTestTest {
         @SimTest(seeds = 8)
         void breaks_by_a_crash(Sim sim) {
             tick(sim);
-            sim.faults(FaultLimits.upTo(Duration.ofSeconds(5))
-                    .only(FaultKind.POWER_LOSS, FaultKind.PAUSE, FaultKind.CLOCK_JUMP)
-                    .allAtOnce());
+            sim.lowLevel()
+                    .faults(FaultLimits.upTo(Duration.ofSeconds(5))
+                            .only(FaultKind.POWER_LOSS, FaultKind.PAUSE, FaultKind.CLOCK_JUMP)
+                            .allAtOnce());
             sim.runFor(Duration.ofSeconds(6));
             int lives = sim.supervisor().process(1).incarnations();
             sim.always("never down", lives == 1, () -> lives + " lives");

@@ -19,7 +19,8 @@ class BusyWaitTest {
     void a_long_busy_wait_takes_few_events_and_a_later_short_one_is_precise() {
         Sim sim = Sim.play(
                 run -> {
-                    run.machine("host")
+                    run.lowLevel()
+                            .machine("host")
                             .onPrint(line -> numbers.add(Long.parseLong(line)))
                             .main("programs.BusyWait");
                     run.runFor(Duration.ofSeconds(2));
@@ -63,7 +64,8 @@ class BusyWaitTest {
     private void runSpinner(String loop) {
         Sim sim = Sim.play(
                 run -> {
-                    run.machine("host")
+                    run.lowLevel()
+                            .machine("host")
                             .onPrint(line -> numbers.add(Long.parseLong(line)))
                             .main("programs.Spinners", loop);
                     run.runFor(Duration.ofSeconds(2));
@@ -80,7 +82,7 @@ class BusyWaitTest {
         List<String> printed = new ArrayList<>();
         Sim sim = Sim.play(
                 run -> {
-                    run.machine("host").onPrint(printed::add).main("programs.DistantDeadline");
+                    run.lowLevel().machine("host").onPrint(printed::add).main("programs.DistantDeadline");
                     run.runFor(Duration.ofSeconds(1));
                 },
                 1,

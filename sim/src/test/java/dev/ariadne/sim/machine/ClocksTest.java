@@ -35,7 +35,7 @@ class ClocksTest {
     private static List<Shown> play(long seed, Script script) {
         List<Shown> shown = new ArrayList<>();
         Simulation simulation = sim -> {
-            Machine machine = sim.machine("one").onPrint(line -> shown.add(Shown.parse(line)));
+            Machine machine = sim.lowLevel().machine("one").onPrint(line -> shown.add(Shown.parse(line)));
             machine.main(programs.Clocks.class.getName());
             script.run(sim, machine);
         };
@@ -50,7 +50,7 @@ class ClocksTest {
             sim.after(Duration.ofMillis(1_500), () -> machine.setClock(Duration.ofSeconds(-10)));
             sim.after(Duration.ofMillis(2_500), () -> machine.setClock(Duration.ofSeconds(60)));
             sim.runFor(Duration.ofMillis(3_500));
-            sim.heal();
+            sim.lowLevel().heal();
             sim.runFor(Duration.ofSeconds(1));
         });
         assertThat(shown).containsExactly(new Shown(1, 1), new Shown(-8, 2), new Shown(53, 3), new Shown(4, 4));
@@ -71,7 +71,7 @@ class ClocksTest {
         int wrong = 0;
         for (long seed = 1; seed <= 10; seed++) {
             List<Shown> shown = play(seed, (sim, machine) -> {
-                sim.faults(limits);
+                sim.lowLevel().faults(limits);
                 sim.runFor(Duration.ofMillis(20_500));
             });
             assertThat(shown.stream().map(Shown::monotonic))

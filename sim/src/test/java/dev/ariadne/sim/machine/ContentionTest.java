@@ -26,7 +26,7 @@ class ContentionTest {
         Contention.selected = contention;
         Sim sim = Sim.play(
                 run -> {
-                    run.machine("host").onPrint(result::add).main(Contender.class.getName());
+                    run.lowLevel().machine("host").onPrint(result::add).main(Contender.class.getName());
                     run.runFor(Duration.ofSeconds(2));
                 },
                 1,

@@ -40,7 +40,7 @@ class EscapeTest {
     private Sim play(String way) {
         return Sim.play(
                 sim -> {
-                    sim.machine("host").main("programs.Escape", way);
+                    sim.lowLevel().machine("host").main("programs.Escape", way);
                     sim.runFor(Duration.ofSeconds(1));
                 },
                 1,

@@ -86,10 +86,10 @@ class FreshProcessTest {
     private static Sim play(String cases, Map<String, String> properties, List<String> lines) {
         return Sim.play(
                 sim -> {
-                    Machine machine = sim.machine("box").onPrint(lines::add);
+                    Machine machine = sim.lowLevel().machine("box").onPrint(lines::add);
                     properties.forEach(machine::property);
                     machine.main(StaticStateCases.class.getName(), cases);
-                    sim.runUntil(() -> lines.contains("done"), Duration.ofSeconds(30));
+                    sim.lowLevel().runUntil(() -> lines.contains("done"), Duration.ofSeconds(30));
                 },
                 1,
                 Budget.USUAL,

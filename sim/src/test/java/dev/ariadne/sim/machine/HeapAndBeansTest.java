@@ -53,7 +53,7 @@ class HeapAndBeansTest {
         List<String> lines = new ArrayList<>();
         Sim played = Sim.play(
                 sim -> {
-                    sim.machine("box").onPrint(lines::add).main(program.getName());
+                    sim.lowLevel().machine("box").onPrint(lines::add).main(program.getName());
                     if (collectsForReal) {
                         sim.after(Duration.ofMillis(50), System::gc);
                     }

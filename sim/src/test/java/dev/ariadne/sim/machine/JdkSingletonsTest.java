@@ -42,7 +42,10 @@ class JdkSingletonsTest {
                 Trace trace = new Trace();
                 Sim.play(
                         sim -> {
-                            sim.machine("box", files).onPrint(lines::add).main(SingletonCases.class.getName());
+                            sim.lowLevel()
+                                    .machine("box", files)
+                                    .onPrint(lines::add)
+                                    .main(SingletonCases.class.getName());
                             sim.runFor(Duration.ofSeconds(1));
                         },
                         1,

@@ -97,7 +97,7 @@ public class LauncherLoadersTest {
     private Sim twice(List<String> printed, String... arguments) {
         Sim result = Sim.play(
                 sim -> {
-                    Machine machine = sim.machine("one").onPrint(printed::add);
+                    Machine machine = sim.lowLevel().machine("one").onPrint(printed::add);
                     machine.restartWith(
                             JavaProgram.jar(folder.resolve("launcher.jar")).withArguments(arguments));
                     sim.runFor(Duration.ofSeconds(5));

@@ -54,7 +54,7 @@ class LeftoversTest {
     }
 
     private static void crashInTheMiddle(Sim sim) {
-        Machine machine = sim.machine("one");
+        Machine machine = sim.lowLevel().machine("one");
         machine.main(Churn.class.getName());
         sim.runFor(Duration.ofMillis(15));
         switch ((int) sim.seed() % 4) {

@@ -66,7 +66,7 @@ public class LoaderCollectionTest {
     private static WeakReference<Object> runWithMapping() {
         Sim sim = Sim.play(
                 run -> {
-                    Machine machine = run.machine("one");
+                    Machine machine = run.lowLevel().machine("one");
                     machine.write("/data", "x");
                     machine.main(MappingHolder.class.getName());
                     run.runFor(Duration.ofSeconds(1));
@@ -94,7 +94,7 @@ public class LoaderCollectionTest {
         OBJECTS.clear();
         Sim sim = Sim.play(
                 run -> {
-                    Machine machine = run.machine("one", programs);
+                    Machine machine = run.lowLevel().machine("one", programs);
                     machine.main(LoaderUser.class.getName(), arguments);
                     run.runFor(Duration.ofSeconds(1));
                     machine.kill();

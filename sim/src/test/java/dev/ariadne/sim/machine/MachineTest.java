@@ -24,7 +24,7 @@ class MachineTest {
     void test_can_write_and_read_the_files_of_a_machine() {
         Sim sim = Sim.play(
                 s -> {
-                    Machine machine = s.machine("one");
+                    Machine machine = s.lowLevel().machine("one");
                     machine.write("/data/a/b", "text");
                     assertThat(machine.read("/data/a/b")).isEqualTo("text");
                     assertThat(machine.readBytes("/data/a/b")).hasSize(4);
@@ -82,7 +82,7 @@ class MachineTest {
         List<String> lines = new ArrayList<>();
         Sim sim = Sim.play(
                 s -> {
-                    s.machine("one").main(program.getName());
+                    s.lowLevel().machine("one").main(program.getName());
                     s.runFor(Duration.ofSeconds(10));
                 },
                 seed,

@@ -97,7 +97,8 @@ class ProcessTest {
     private Sim run(UnaryOperator<Machine> setUp, String mainClass, String argument) {
         return Sim.play(
                 sim -> {
-                    setUp.apply(sim.machine("host").onPrint(printed::add)).main(mainClass, argument);
+                    setUp.apply(sim.lowLevel().machine("host").onPrint(printed::add))
+                            .main(mainClass, argument);
                     sim.runFor(Duration.ofSeconds(1));
                 },
                 1,

@@ -13,7 +13,7 @@ class ReflectionTest {
     @SimTest(seeds = 1)
     void reflection_order_does_not_depend_on_the_jvm(Sim sim) {
         List<String> lines = new ArrayList<>();
-        Machine machine = sim.machine("members");
+        Machine machine = sim.lowLevel().machine("members");
         machine.onPrint(lines::add);
         machine.main(Members.class.getName());
         sim.runFor(Duration.ofSeconds(1));

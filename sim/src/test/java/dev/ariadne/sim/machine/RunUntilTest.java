@@ -24,7 +24,7 @@ class RunUntilTest {
     private Sim play(BiConsumer<Sim, Machine> test) {
         return Sim.play(
                 sim -> {
-                    Machine machine = sim.machine("host").onPrint(printed::add);
+                    Machine machine = sim.lowLevel().machine("host").onPrint(printed::add);
                     machine.main("programs.Ticker");
                     test.accept(sim, machine);
                 },
@@ -39,16 +39,17 @@ class RunUntilTest {
         local.set("test");
         Sim result = play((sim, machine) -> {
             ClassLoader loader = test.getContextClassLoader();
-            assertThat(sim.runUntil(
-                            () -> {
-                                evaluations++;
-                                evaluationsElsewhere += Thread.currentThread() == test ? 0 : 1;
-                                assertThat(local.get()).isEqualTo("test");
-                                assertThat(Thread.currentThread().getContextClassLoader())
-                                        .isSameAs(loader);
-                                return printed.size() == 50;
-                            },
-                            LIMIT))
+            assertThat(sim.lowLevel()
+                            .runUntil(
+                                    () -> {
+                                        evaluations++;
+                                        evaluationsElsewhere += Thread.currentThread() == test ? 0 : 1;
+                                        assertThat(local.get()).isEqualTo("test");
+                                        assertThat(Thread.currentThread().getContextClassLoader())
+                                                .isSameAs(loader);
+                                        return printed.size() == 50;
+                                    },
+                                    LIMIT))
                     .isTrue();
             assertThat(evaluations).isEqualTo(sim.world().steps() + 1);
         });
@@ -67,14 +68,15 @@ class RunUntilTest {
                 if (staysOnTestThread) {
                     sim.afterEveryEvent(() -> {});
                 }
-                sim.runUntil(
-                        () -> {
-                            if (printed.size() == 5) {
-                                machine.kill();
-                            }
-                            return false;
-                        },
-                        LIMIT);
+                sim.lowLevel()
+                        .runUntil(
+                                () -> {
+                                    if (printed.size() == 5) {
+                                        machine.kill();
+                                    }
+                                    return false;
+                                },
+                                LIMIT);
             });
             assertThat(result.violation()).isNull();
             assertThat(printed).hasSize(5);
@@ -85,9 +87,9 @@ class RunUntilTest {
 
     @Test
     void an_exception_from_the_condition_reaches_the_test() {
-        Sim result =
-                play((sim, machine) -> assertThatThrownBy(() -> sim.runUntil(() -> 1 / (5 - printed.size()) > 1, LIMIT))
-                        .isInstanceOf(ArithmeticException.class));
+        Sim result = play((sim, machine) -> assertThatThrownBy(() ->
+                        sim.lowLevel().runUntil(() -> 1 / (5 - printed.size()) > 1, LIMIT))
+                .isInstanceOf(ArithmeticException.class));
 
         assertThat(result.violation()).isNull();
         assertThat(printed).hasSize(5);

@@ -47,10 +47,10 @@ class SecurityManagerTest {
         List<String> lines = new ArrayList<>();
         Sim played = Sim.play(
                 sim -> {
-                    Machine machine = sim.machine("box").onPrint(lines::add);
+                    Machine machine = sim.lowLevel().machine("box").onPrint(lines::add);
                     machine.property("java.security.manager", property);
                     machine.main(SecurityManagerCases.class.getName(), action);
-                    sim.runUntil(() -> !machine.isUp(), Duration.ofSeconds(30));
+                    sim.lowLevel().runUntil(() -> !machine.isUp(), Duration.ofSeconds(30));
                 },
                 1,
                 Budget.USUAL,

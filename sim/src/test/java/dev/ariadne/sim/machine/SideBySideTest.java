@@ -36,7 +36,7 @@ class SideBySideTest {
     private static String play(long seed) {
         Sim sim = Sim.play(
                 played -> {
-                    played.machine("one").main(MethodTypes.class.getName());
+                    played.lowLevel().machine("one").main(MethodTypes.class.getName());
                     played.runFor(Duration.ofSeconds(1));
                 },
                 seed,

@@ -22,7 +22,7 @@ class StackTraceTest {
         });
         Sim.play(
                 sim -> {
-                    sim.machine("one").main(programs.Traces.class.getName());
+                    sim.lowLevel().machine("one").main(programs.Traces.class.getName());
                     sim.runFor(Duration.ofSeconds(1));
                 },
                 7,

@@ -101,11 +101,11 @@ class SurroundingsTest {
     private static Sim play() {
         return Sim.play(
                 played -> {
-                    played.machine("cases").main(SocketCases.class.getName());
-                    played.machine("threads").main(ThreadCases.class.getName());
-                    played.machine("order").main(OrderAndHash.class.getName());
-                    played.machine("server").main(EchoServer.class.getName(), "7");
-                    played.machine("client").main(EchoClient.class.getName(), "server", "7", "20");
+                    played.lowLevel().machine("cases").main(SocketCases.class.getName());
+                    played.lowLevel().machine("threads").main(ThreadCases.class.getName());
+                    played.lowLevel().machine("order").main(OrderAndHash.class.getName());
+                    played.lowLevel().machine("server").main(EchoServer.class.getName(), "7");
+                    played.lowLevel().machine("client").main(EchoClient.class.getName(), "server", "7", "20");
                     played.runFor(Duration.ofSeconds(30));
                 },
                 7,

@@ -61,11 +61,12 @@ class BranchTest {
                         .lasting(Duration.ofMillis(300))
                         .every(Duration.ofMillis(300)));
             } else {
-                sim.faults(FaultLimits.upTo(Duration.ofSeconds(4))
-                        .only(CRASH, PAUSE, PARTITION)
-                        .every(Duration.ofMillis(200), Duration.ofMillis(400))
-                        .lasting(Duration.ofMillis(300))
-                        .allAtOnce());
+                sim.lowLevel()
+                        .faults(FaultLimits.upTo(Duration.ofSeconds(4))
+                                .only(CRASH, PAUSE, PARTITION)
+                                .every(Duration.ofMillis(200), Duration.ofMillis(400))
+                                .lasting(Duration.ofMillis(300))
+                                .allAtOnce());
                 sim.runFor(Duration.ofSeconds(4));
             }
             sim.note("size " + sim.pick("size", 1, 1_000_000));

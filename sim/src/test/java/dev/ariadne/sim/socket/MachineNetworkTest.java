@@ -83,7 +83,7 @@ class MachineNetworkTest {
     }
 
     private static Machine start(Sim sim, String name, String... arguments) {
-        Machine machine = sim.machine(name);
+        Machine machine = sim.lowLevel().machine(name);
         machine.main(NetworkRoles.class.getName(), arguments);
         return machine;
     }

@@ -18,9 +18,9 @@ class RequestListenerTest {
         return Sim.play(
                 sim -> {
                     setUp.accept(sim);
-                    sim.machine("server").main("programs.EchoServer", "7000");
+                    sim.lowLevel().machine("server").main("programs.EchoServer", "7000");
                     sim.runFor(Duration.ofMillis(100));
-                    sim.machine("client").main("programs.EchoClient", "server", "7000", "5");
+                    sim.lowLevel().machine("client").main("programs.EchoClient", "server", "7000", "5");
                     sim.runFor(Duration.ofSeconds(1));
                 },
                 1,

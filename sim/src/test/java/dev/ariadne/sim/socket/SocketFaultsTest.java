@@ -25,8 +25,8 @@ class SocketFaultsTest {
                     FaultKind.CRASH);
 
     private static void start(Sim sim, String server, String client, int count) {
-        sim.machine("server").main("programs." + server, "7");
-        sim.machine("client").main("programs." + client, "server", "7", "" + count);
+        sim.lowLevel().machine("server").main("programs." + server, "7");
+        sim.lowLevel().machine("client").main("programs." + client, "server", "7", "" + count);
     }
 
     /** The clients compare every byte, and stop at the first mismatch. */
@@ -52,10 +52,10 @@ class SocketFaultsTest {
     private static Played play(String server, String client, int count, long seed) {
         return Played.of(seed, (sim, printed) -> {
             start(sim, server, client, count);
-            sim.faults(FAULTS);
-            sim.runUntil(() -> printed.contains("2 all " + count), Duration.ofSeconds(1));
-            sim.heal();
-            sim.runUntil(() -> printed.contains("2 all " + count), Duration.ofSeconds(60));
+            sim.lowLevel().faults(FAULTS);
+            sim.lowLevel().runUntil(() -> printed.contains("2 all " + count), Duration.ofSeconds(1));
+            sim.lowLevel().heal();
+            sim.lowLevel().runUntil(() -> printed.contains("2 all " + count), Duration.ofSeconds(60));
         });
     }
 
@@ -74,12 +74,12 @@ class SocketFaultsTest {
 
     private static Played browse(String client, long seed) {
         return Played.of(seed, (sim, printed) -> {
-            sim.machine("web").main("programs.WebServer", "80");
-            sim.machine("client").main("programs." + client, "http://web", "30");
-            sim.faults(FAULTS);
-            sim.runUntil(() -> printed.contains("2 all 30"), Duration.ofSeconds(1));
-            sim.heal();
-            sim.runUntil(() -> printed.contains("2 all 30"), Duration.ofSeconds(60));
+            sim.lowLevel().machine("web").main("programs.WebServer", "80");
+            sim.lowLevel().machine("client").main("programs." + client, "http://web", "30");
+            sim.lowLevel().faults(FAULTS);
+            sim.lowLevel().runUntil(() -> printed.contains("2 all 30"), Duration.ofSeconds(1));
+            sim.lowLevel().heal();
+            sim.lowLevel().runUntil(() -> printed.contains("2 all 30"), Duration.ofSeconds(60));
         });
     }
 
@@ -117,8 +117,8 @@ class SocketFaultsTest {
     @Test
     void data_written_before_exit_is_delivered() {
         Played played = Played.of(3, sim -> {
-            sim.machine("server").main("programs.SumServer", "7");
-            sim.machine("client").main("programs.LastWords", "server", "7");
+            sim.lowLevel().machine("server").main("programs.SumServer", "7");
+            sim.lowLevel().machine("client").main("programs.LastWords", "server", "7");
             sim.runFor(Duration.ofSeconds(1));
         });
         assertThat(played.printed()).containsExactly("1 read 60000 bytes");

@@ -34,7 +34,7 @@ class SocketsTest {
             })
     void program_behaves_as_on_a_real_network(Class<?> program) throws Exception {
         Played played = Played.of(7, sim -> {
-            sim.machine("one").main(program.getName());
+            sim.lowLevel().machine("one").main(program.getName());
             sim.runFor(Duration.ofSeconds(30));
         });
         assertThat(played.violation()).isNull();
@@ -73,8 +73,8 @@ class SocketsTest {
 
     private static Played talk(Class<?> server, long seed) {
         return Played.of(seed, sim -> {
-            sim.machine("server").main(server.getName(), "7");
-            sim.machine("client").main(EchoClient.class.getName(), "server", "7", "20");
+            sim.lowLevel().machine("server").main(server.getName(), "7");
+            sim.lowLevel().machine("client").main(EchoClient.class.getName(), "server", "7", "20");
             sim.runFor(Duration.ofSeconds(10));
         });
     }
@@ -83,7 +83,7 @@ class SocketsTest {
     @CsvSource("inherited, java.lang.System.inheritedChannel")
     void call_that_would_escape_the_simulated_network_ends_the_run(String way, String call) {
         Played played = Played.of(7, sim -> {
-            sim.machine("one").main(WaysOut.class.getName(), way);
+            sim.lowLevel().machine("one").main(WaysOut.class.getName(), way);
             sim.runFor(Duration.ofSeconds(1));
         });
         assertThat(played.printed()).isEmpty();

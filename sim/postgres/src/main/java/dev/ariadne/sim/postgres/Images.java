@@ -116,9 +116,9 @@ final class Images {
     private static Cluster migrate(Sim sim, Cluster empty, Schema.Migration migration) {
         Bridge<PostgresServer> database = PostgresServer.add(sim, "db", empty);
         sim.awaitReady();
-        Machine program = sim.machine("migration");
+        Machine program = sim.lowLevel().machine("migration");
         program.main(migration.mainClass(), migration.arguments().toArray(String[]::new));
-        sim.runUntil(() -> program.exitStatus().isPresent(), MIGRATION_TIME_MAX);
+        sim.lowLevel().runUntil(() -> program.exitStatus().isPresent(), MIGRATION_TIME_MAX);
         if (program.exitStatus().orElse(-1) != 0) {
             String outcome = program.isUp()
                     ? " did not exit within " + MIGRATION_TIME_MAX.toMinutes() + " simulated minutes."
