@@ -142,6 +142,11 @@ class CausesTest {
     }
 
     @Test
+    void deadlock_in_a_library_names_the_calls_that_took_its_monitors() {
+        explain(ThreadBugs.class, "monitors_of_a_library", Kind.DEADLOCK, "first held", "second held", "queue wanted");
+    }
+
+    @Test
     void deadlocks_without_a_cycle_of_locks_are_explained() {
         assertThat(explain(ThreadBugs.class, "lock_of_an_ended_thread", Kind.DEADLOCK, "leaked", "blocked"))
                 .contains("did not release");

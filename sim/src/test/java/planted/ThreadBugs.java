@@ -3,12 +3,16 @@ package planted;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Queues;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,6 +42,22 @@ class ThreadBugs {
             Executors.newFixedThreadPool(2).invokeAll(List.of(one, other));
         });
         sim.runFor(ofSeconds(1));
+    }
+
+    void monitors_of_a_library(Sim sim) {
+        sim.machine("app").run(() -> {
+            Queue<String> first = Queues.synchronizedQueue(new ArrayDeque<>(List.of("a")));
+            Queue<String> second = Queues.synchronizedQueue(new ArrayDeque<>(List.of("b")));
+            Callable<Boolean> one = () -> first.removeIf(each -> isInLater(second, each)); // cause: first held
+            Callable<Boolean> other = () -> second.removeIf(each -> isInLater(first, each)); // cause: second held
+            Executors.newFixedThreadPool(2).invokeAll(List.of(one, other));
+        });
+        sim.runFor(ofSeconds(1));
+    }
+
+    private static boolean isInLater(Queue<String> queue, String element) {
+        Uninterruptibles.sleepUninterruptibly(ofSeconds(1).dividedBy(10));
+        return queue.contains(element); // cause: queue wanted
     }
 
     void lock_of_an_ended_thread(Sim sim) {

@@ -151,9 +151,8 @@ public final class ActivityRecorder implements ActivityLog {
                     continue;
                 }
                 SimThread owner = holding.owner();
-                Throwable acquisition = holding.acquisition();
-                StackTraceElement[] taken =
-                        acquisition == null ? new StackTraceElement[0] : acquisition.getStackTrace();
+                Acquisition acquisition = holding.acquisition();
+                StackTraceElement[] taken = acquisition == null ? new StackTraceElement[0] : acquisition.stack(owner);
                 add(waiting, Kind.LOCK_WAIT, holding.name(), 0, owner.name());
                 add(origins.of(owner, taken), Kind.LOCK_HELD, holding.name(), 0, owner.isAlive() ? "" : "ended");
             }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.HashHooks;
 import dev.ariadne.sim.hook.Names;
@@ -48,9 +49,9 @@ public final class Monitors {
         /** Orders the monitors of one owner by the time of their acquisition. */
         long acquisition;
 
-        /** Captures the owner's stack at the time it entered the monitor. It is null unless the run is traced. */
+        /** The place where the owner entered the monitor. It is null unless the run is traced. */
         @Nullable
-        Throwable stack;
+        Acquisition place;
 
         /** The threads that wait to enter, in order. */
         final ArrayDeque<SimThread> entering = new ArrayDeque<>(0);
@@ -88,15 +89,20 @@ public final class Monitors {
     }
 
     void enter(SimThread thread, Object object) {
+        enter(thread, object, CodeSite.UNKNOWN);
+    }
+
+    /** @param site the site of the program's {@code synchronized} block or method */
+    void enter(SimThread thread, Object object, CodeSite site) {
         Monitor monitor = monitor(object);
         if (monitor.owner == thread) {
             monitor.entered++;
         } else {
-            acquire(thread, monitor, 1);
+            acquire(thread, monitor, 1, site);
         }
     }
 
-    private void acquire(SimThread thread, Monitor wanted, int times) {
+    private void acquire(SimThread thread, Monitor wanted, int times, CodeSite site) {
         Monitor monitor = wanted;
         Object object = wanted.object();
         while (monitor.owner != null) {
@@ -110,7 +116,7 @@ public final class Monitors {
         monitor.entered = times;
         monitor.acquisition = ++acquisitions;
         if (thread.observer != null) {
-            monitor.stack = SimThread.simulate(() -> new Throwable());
+            monitor.place = SimThread.simulate(() -> Acquisition.at(site));
         }
     }
 
@@ -240,7 +246,7 @@ public final class Monitors {
         release(monitor);
         waitFor(thread, nanos, true);
         boolean wasNotified = !monitor.waiting.remove(thread);
-        acquire(thread, monitor(object), entered);
+        acquire(thread, monitor(object), entered, CodeSite.UNKNOWN);
         if (!wasNotified) {
             thread.checkInterrupt();
         }
@@ -260,7 +266,7 @@ public final class Monitors {
     /** Enters a monitor again and restores its hold count. */
     void enterAgain(SimThread thread, Object object, int times) {
         if (times > 0) {
-            acquire(thread, monitor(object), times);
+            acquire(thread, monitor(object), times, CodeSite.UNKNOWN);
         }
     }
 
@@ -329,24 +335,24 @@ public final class Monitors {
      * A monitor or lock that a thread waits for, and its holder.
      *
      * @param name describes the monitor or lock, without packages
-     * @param acquisition captures the holder's stack at the time of the acquisition; null unless the run is traced
+     * @param acquisition the place where the holder acquired it; null unless the run is traced
      */
-    record Holding(String name, SimThread owner, @Nullable Throwable acquisition) {}
+    record Holding(String name, SimThread owner, @Nullable Acquisition acquisition) {}
 
     /** Returns the monitor or lock that a thread waits for, or null if it waits for nothing that a simulated thread holds. */
     static @Nullable Holding holding(SimThread thread) {
         if (thread.waitsFor instanceof Monitor monitor && monitor.owner != null) {
             Object object = monitor.object();
             String name = object instanceof Class<?> type ? shortName(type) + ".class" : shortName(object.getClass());
-            return new Holding(name + " monitor", monitor.owner, monitor.stack);
+            return new Holding(name + " monitor", monitor.owner, monitor.place);
         }
         if (thread.waitsFor instanceof AbstractOwnableSynchronizer lock) {
             Thread owner = lockOwner(lock);
             if (owner != null && Guest.of(owner) instanceof SimThread holder) {
-                Throwable stack = holder.observer == null ? null : holder.observer.acquisitionOf(lock);
+                Acquisition place = holder.observer == null ? null : holder.observer.acquisitionOf(lock);
                 String name =
                         shortName(lock.getClass()).replace("$NonfairSync", "").replace("$FairSync", "");
-                return new Holding(name, holder, stack);
+                return new Holding(name, holder, place);
             }
         }
         return null;
@@ -421,6 +427,6 @@ public final class Monitors {
             table[size] = monitor;
         }
         objects[size] = null;
-        monitor.stack = null;
+        monitor.place = null;
     }
 }

@@ -647,6 +647,12 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     }
 
     @Override
+    public void enterAtSite(Object monitor) {
+        checkAlive();
+        threads.monitors.enter(this, monitor, CodeSite.at(site));
+    }
+
+    @Override
     public void leave(Object monitor) {
         if (!killed) {
             threads.monitors.leave(this, monitor);

@@ -31,7 +31,7 @@ final class ThreadObserver {
     /** A place in the user's code, and the time at which a thread was there. */
     record Visit(Origin origin, long time) {}
 
-    private record HeldLock(AbstractOwnableSynchronizer lock, Throwable acquisition) {}
+    private record HeldLock(AbstractOwnableSynchronizer lock, Acquisition acquisition) {}
 
     private final SimThread thread;
     private final Origins origins;
@@ -154,13 +154,13 @@ final class ThreadObserver {
     void lockChanged(AbstractOwnableSynchronizer lock, boolean isHeld) {
         locks.removeIf(held -> held.lock() == lock);
         if (isHeld && locks.size() < LOCKS_MAX) {
-            locks.add(new HeldLock(lock, new Throwable()));
+            locks.add(new HeldLock(lock, Acquisition.here()));
         }
     }
 
-    /** Returns the stack at which the thread acquired a lock that it still holds, or null if that stack is unknown. */
+    /** Returns the place where the thread acquired a lock that it still holds, or null if that place is unknown. */
     @Nullable
-    Throwable acquisitionOf(AbstractOwnableSynchronizer lock) {
+    Acquisition acquisitionOf(AbstractOwnableSynchronizer lock) {
         for (HeldLock held : locks) {
             if (held.lock() == lock) {
                 return held.acquisition();

@@ -204,6 +204,9 @@ public abstract class Guest {
 
     public abstract void enter(Object monitor);
 
+    /** Enters the monitor of the program's {@code synchronized} block or method at {@link #site}. */
+    public abstract void enterAtSite(Object monitor);
+
     public abstract void leave(Object monitor);
 
     /** Enters a monitor of the JDK, which the threads of all machines can contend for. */

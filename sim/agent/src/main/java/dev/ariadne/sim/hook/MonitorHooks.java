@@ -8,7 +8,7 @@ public final class MonitorHooks {
         Guest guest = Guest.current();
         if (guest != null) {
             guest.point();
-            guest.enter(monitor);
+            guest.enterAtSite(monitor);
         } else if (monitor == null) {
             throw new NullPointerException();
         }
