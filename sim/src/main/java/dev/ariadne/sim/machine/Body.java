@@ -1,6 +1,8 @@
 package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.hook.SecurityManagers;
+import dev.ariadne.sim.loading.ProgramSource;
+import dev.ariadne.sim.loading.ProgramSpace;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -9,6 +9,7 @@ import dev.ariadne.sim.file.SimFiles;
 import dev.ariadne.sim.file.SystemFiles;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.FileHandle;
+import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.world.ActivityLog;
 import java.io.File;

@@ -3,6 +3,7 @@ package dev.ariadne.sim.machine;
 import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.disk.DiskRules;
 import dev.ariadne.sim.file.SimFiles;
+import dev.ariadne.sim.loading.ProgramSource;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Host;
 import dev.ariadne.sim.process.Program;
@@ -53,7 +54,7 @@ final class MachineProgram implements Program {
 
     ProgramSource source() {
         return machine.body() instanceof Body.Installed installed
-                ? Machines.source(installed.installation().loader(), interleavesFields)
+                ? ProgramSource.of(installed.installation().loader(), interleavesFields)
                 : source;
     }
 

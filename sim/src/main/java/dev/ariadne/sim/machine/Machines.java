@@ -4,6 +4,8 @@ import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.disk.DiskTiming;
+import dev.ariadne.sim.loading.ClassPath;
+import dev.ariadne.sim.loading.ProgramSource;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.process.Supervisor;
@@ -86,7 +88,8 @@ public final class Machines {
         names.add(id, name);
         world.trace().name(id, name);
         Machine machine = new Machine(this, id, name);
-        MachineProgram program = new MachineProgram(machine, source(classes, interleavesFields), interleavesFields);
+        MachineProgram program =
+                new MachineProgram(machine, ProgramSource.of(classes, interleavesFields), interleavesFields);
         programs.put(id, program);
         supervisor.add(id, program, DiskTiming.SSD);
         network.onRequest(sender -> {
@@ -126,10 +129,6 @@ public final class Machines {
             }
         }
         relay.end();
-    }
-
-    static ProgramSource source(ClassLoader loader, boolean interleavesFields) {
-        return ProgramSource.of(loader, interleavesFields);
     }
 
     /** Returns the warnings of this run, each once, in the order in which they first occurred. */

@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.hook.FileHandle;
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.Signals;

@@ -4,6 +4,9 @@ import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.agent.References;
 import dev.ariadne.sim.hook.TestThreads;
+import dev.ariadne.sim.loading.FileLoader;
+import dev.ariadne.sim.loading.ProgramSource;
+import dev.ariadne.sim.loading.ProgramSpace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -61,7 +64,7 @@ public final class TestClasses implements AutoCloseable {
     public static TestClasses of(Class<?> test, boolean interleavesFields) {
         Agent.install(); // before ProgramSource is loaded
         return new TestClasses(
-                Machines.source(test.getClassLoader(), interleavesFields).takeForTest());
+                ProgramSource.of(test.getClassLoader(), interleavesFields).takeForTest());
     }
 
     /** Returns the loader of these classes. */
@@ -71,8 +74,11 @@ public final class TestClasses implements AutoCloseable {
         return ClassLoader.class.cast(space);
     }
 
-    /** If the given loader holds the classes of a run, returns the loader from which it reads them. Otherwise returns the given loader. */
+    /** If the given loader belongs to one run, returns the loader from which all runs read the same classes. Otherwise returns the given loader. */
     public static ClassLoader origin(ClassLoader loader) {
+        if (loader instanceof FileLoader files) {
+            return files.forAllRuns();
+        }
         // ProgramSpace must not be loaded without the agent.
         return Agent.tryInstall() && loader instanceof ProgramSpace space
                 ? space.program().parent()

@@ -3,7 +3,7 @@
  *
  * <p>Tests use {@link dev.ariadne.sim.machine.Machine}. Each incarnation of a machine is a {@link
  * dev.ariadne.sim.machine.MachineProcess}, which has its own threads and gets its classes from a {@link
- * dev.ariadne.sim.machine.ProgramSpace}.
+ * dev.ariadne.sim.loading.ProgramSpace}.
  */
 @NullMarked
 package dev.ariadne.sim.machine;

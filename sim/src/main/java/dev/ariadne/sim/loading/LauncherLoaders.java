@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.LauncherHooks;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import dev.ariadne.sim.agent.ProgramClasses;
 import dev.ariadne.sim.agent.RewrittenClass;
@@ -8,7 +8,7 @@ import dev.ariadne.sim.hook.Names;
 import dev.ariadne.sim.hook.ProgramLoader;
 import dev.ariadne.sim.hook.ProgramLoaders;
 import dev.ariadne.sim.hook.StaticFields;
-import dev.ariadne.sim.machine.ClassSource.ClassFile;
+import dev.ariadne.sim.loading.ClassSource.ClassFile;
 import dev.ariadne.sim.thread.SimThread;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The system class loader of a process. The loader is reused after the process has ended, unless the program could detect the reuse. A later process
  * then initializes the same classes again, and benefits from the code that the JVM has already compiled.
  */
-final class ProgramSpace extends ClassLoader implements ProgramLoader {
+public final class ProgramSpace extends ClassLoader implements ProgramLoader {
     static {
         registerAsParallelCapable();
     }
@@ -58,12 +58,12 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
         }
     }
 
-    ProgramSource program() {
+    public ProgramSource program() {
         return program;
     }
 
     /** Returns the file of a class on the class path or in a launcher loader of the current process, by its internal name. */
-    Optional<ClassFile> file(String type) {
+    public Optional<ClassFile> file(String type) {
         Optional<ClassFile> file = classes.source.file(type);
         for (DefinedClasses launched : launchers.active()) {
             file = file.or(() -> launched.source.file(type));
@@ -77,7 +77,7 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
     }
 
     /** If later processes cannot reuse these classes, returns a warning that explains why. */
-    Optional<String> reuseObstacle() {
+    public Optional<String> reuseObstacle() {
         return Optional.ofNullable(reuseObstacle);
     }
 
@@ -203,7 +203,7 @@ final class ProgramSpace extends ClassLoader implements ProgramLoader {
         String type = "a class";
         try {
             type = ProgramClasses.nameOf(original);
-            ProgramFiles.accessOf(program.parent()).grantTo(definer);
+            FileLoader.accessOf(program.parent()).grantTo(definer);
             DefinedClasses own = definition == Definition.HIDDEN ? null : launchers.classesOf(definer);
             byte[] file = own != null && own.isFromSource(type)
                     ? original

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import com.google.common.base.CharMatcher;
 import java.io.FilePermission;
@@ -18,7 +18,7 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /** A jar or directory of the class path, with the manifest that describes its packages. */
-final class CodeLocation {
+public final class CodeLocation {
     private static final String JAR = "jar:";
     private static final String JAR_END = "!/";
 
@@ -93,7 +93,7 @@ final class CodeLocation {
     }
 
     /** Whether this is a directory, which may be inside a jar. */
-    boolean isDirectory() {
+    public boolean isDirectory() {
         return isDirectory;
     }
 

@@ -1,9 +1,9 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import dev.ariadne.sim.agent.RewrittenClass;
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.hook.ProgramLoaders;
-import dev.ariadne.sim.machine.ClassSource.ClassFile;
+import dev.ariadne.sim.loading.ClassSource.ClassFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -20,7 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and rewrites the classes of a program for all runs, and keeps the {@link ProgramSpace}s that no process is using. */
-final class ProgramSource {
+public final class ProgramSource {
     /** @param checksums identify the contents of the path's files */
     private record Launched(SearchPath path, @Nullable ClassSource above, List<Long> checksums) {}
 
@@ -50,7 +50,7 @@ final class ProgramSource {
      * @param parent finds the class files and resources
      * @param interleavesFields whether every field access is a scheduling point
      */
-    static synchronized ProgramSource of(ClassLoader parent, boolean interleavesFields) {
+    public static synchronized ProgramSource of(ClassLoader parent, boolean interleavesFields) {
         Map<Object, Object> attachments = ProgramLoaders.attachments(parent);
         String key = ProgramSource.class.getName() + (interleavesFields ? ".interleaved" : "");
         ProgramSource source = (ProgramSource) attachments.get(key);
@@ -81,7 +81,7 @@ final class ProgramSource {
     }
 
     /** Whether machines use the test's own copy of a class, as they do for the JDK. */
-    static boolean isShared(String className) {
+    public static boolean isShared(String className) {
         return SharedClasses.contains(className.replace('.', '/'));
     }
 
@@ -89,12 +89,12 @@ final class ProgramSource {
         return reusesClasses;
     }
 
-    ClassLoader parent() {
+    public ClassLoader parent() {
         return parent;
     }
 
     /** Returns the value of {@code java.class.path}. */
-    String classPath() {
+    public String classPath() {
         return classPath;
     }
 
@@ -143,7 +143,7 @@ final class ProgramSource {
      * <p>A set that last ran the same main class is preferred. Otherwise, in a test with several programs, every set would eventually load and compile
      * the classes of all of them.
      */
-    ProgramSpace take(String mainClass) {
+    public ProgramSpace take(String mainClass) {
         ProgramSpace space;
         synchronized (idle) {
             space = idle.stream()
@@ -158,13 +158,13 @@ final class ProgramSource {
     }
 
     /** Returns classes for one run of a test, and for the processes that run its code. */
-    ProgramSpace takeForTest() {
+    public ProgramSpace takeForTest() {
         ProgramSpace space = forTests.take("");
         space.separateProcesses();
         return space;
     }
 
-    void giveBack(ProgramSpace space) {
+    public void giveBack(ProgramSpace space) {
         if (space.isReusable()) {
             space.reset();
             synchronized (idle) {

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import dev.ariadne.sim.agent.InterfaceState;
 import dev.ariadne.sim.agent.ProgramClasses;
@@ -12,10 +12,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and rewrites the reusable classes of one class loader, once for all runs. All names here are internal names. */
-final class ClassSource {
+public final class ClassSource {
     /** A class file, and the jar or directory that contains it. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record ClassFile(byte[] bytes, CodeLocation location) {}
+    public record ClassFile(byte[] bytes, CodeLocation location) {}
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Rewriting(byte[] input, RewrittenClass output) {}

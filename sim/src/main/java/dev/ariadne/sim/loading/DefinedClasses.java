@@ -1,9 +1,9 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import dev.ariadne.sim.hook.ClassCaches;
 import dev.ariadne.sim.hook.LoaderInternals;
 import dev.ariadne.sim.hook.StaticFields;
-import dev.ariadne.sim.machine.ClassSource.ClassFile;
+import dev.ariadne.sim.loading.ClassSource.ClassFile;
 import java.net.URL;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.graph.GraphBuilder;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Keeps one loader for each class path, so that seeds share the rewritten classes. A change to the contents of a file gives a new loader. */
-final class LoaderCache {
+public final class LoaderCache {
     private static final int LOADERS_MAX = 16;
 
-    private record Key(List<Path> entries, List<Long> checksums, ModuleAccess access) {}
+    private record Key(List<Path> entries, List<Long> checksums, ModuleAccess access, boolean isIsolated) {}
 
     /** @param stamp a hash of the files' metadata, which is cheaper to compute than the checksum of their contents */
     private record Version(long stamp, long checksum) {}
@@ -32,13 +32,18 @@ final class LoaderCache {
 
     private LoaderCache() {}
 
-    static synchronized ClassLoader loader(List<Path> entries, ModuleAccess access) {
+    /** Returns a loader that finds Ariadne and the test libraries only if the given entries contain them. */
+    public static ClassLoader loader(List<Path> entries, ModuleAccess access) {
+        return loader(entries, access, true);
+    }
+
+    static synchronized ClassLoader loader(List<Path> entries, ModuleAccess access, boolean isIsolated) {
         List<Long> checksums = Manifests.withReferences(entries).stream()
                 .filter(entry -> entries.contains(entry) || !Files.isDirectory(entry) || !containsAny(entry, entries))
                 .map(LoaderCache::checksum)
                 .toList();
         ClassLoader loader = LOADERS.computeIfAbsent(
-                new Key(entries, checksums, access), key -> ProgramFiles.isolated(entries, access));
+                new Key(entries, checksums, access, isIsolated), key -> FileLoader.of(entries, access, isIsolated));
         if (LOADERS.size() > LOADERS_MAX) {
             LOADERS.remove(LOADERS.keySet().iterator().next());
         }

@@ -1,11 +1,11 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import dev.ariadne.sim.agent.ClassRenamer;
 import dev.ariadne.sim.agent.ProgramClasses;
 import dev.ariadne.sim.agent.References;
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.hook.Names;
-import dev.ariadne.sim.machine.ClassSource.ClassFile;
+import dev.ariadne.sim.loading.ClassSource.ClassFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import com.google.common.base.Throwables;
 import dev.ariadne.sim.hook.Gone;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
 import com.google.common.base.Splitter;
 import java.io.File;
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The real files that machines may read: the JDK, the JVM's class path, and programs that were added later. */
-final class ClassPath {
+public final class ClassPath {
     /**
      * Matches the jars that a build tool, an IDE or an agent adds. Machines do not see them, so that the result of a seed does not depend on how the
      * test was started.
@@ -32,7 +32,7 @@ final class ClassPath {
     private ClassPath() {}
 
     /** Triggers the reading of the JVM's class path in advance, because a simulated thread cannot read it. */
-    static void load() {}
+    public static void load() {}
 
     /** Adds jars and directories of classes, and the files that their manifests name. */
     static void add(List<Path> files) {
@@ -50,7 +50,7 @@ final class ClassPath {
         add(entriesOf(loader).stream().filter(entry -> !OF_JVM.contains(entry)).toList());
     }
 
-    static boolean contains(Path path) {
+    public static boolean contains(Path path) {
         return path.startsWith(JDK) || ENTRIES.stream().anyMatch(path::startsWith);
     }
 
@@ -64,7 +64,7 @@ final class ClassPath {
     }
 
     /** Returns the class path of a loader, without the jars of the launcher. */
-    static List<Path> visibleEntries(ClassLoader loader) {
+    public static List<Path> visibleEntries(ClassLoader loader) {
         return entriesOf(loader).stream()
                 .filter(entry -> !LAUNCHER.matcher(entry.toString()).find())
                 .distinct()
@@ -72,7 +72,7 @@ final class ClassPath {
     }
 
     /** Replaces the real locations in a line of output with names that are the same on every computer and under every build tool. */
-    static String withStableNames(String line, String classPath) {
+    public static String withStableNames(String line, String classPath) {
         if (line.indexOf('/') < 0) {
             return line;
         }
@@ -93,7 +93,7 @@ final class ClassPath {
         if (loader instanceof ProgramSpace space) {
             return entriesOf(space.program().parent());
         }
-        List<Path> paths = new ArrayList<>(loader instanceof ProgramFiles ? List.of() : entriesOf(loader.getParent()));
+        List<Path> paths = new ArrayList<>(loader instanceof FileLoader ? List.of() : entriesOf(loader.getParent()));
         if (loader instanceof URLClassLoader urls) {
             for (URL url : urls.getURLs()) {
                 if (url.getProtocol().equals("file")) {

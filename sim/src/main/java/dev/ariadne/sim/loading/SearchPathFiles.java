@@ -1,7 +1,7 @@
-package dev.ariadne.sim.machine;
+package dev.ariadne.sim.loading;
 
-import dev.ariadne.sim.machine.ClassSource.ClassFile;
-import dev.ariadne.sim.machine.SearchPath.Root;
+import dev.ariadne.sim.loading.ClassSource.ClassFile;
+import dev.ariadne.sim.loading.SearchPath.Root;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
