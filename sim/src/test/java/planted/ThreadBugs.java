@@ -45,7 +45,7 @@ class ThreadBugs {
     }
 
     void monitors_of_a_library(Sim sim) {
-        sim.machine("app").run(() -> {
+        sim.lowLevel().machine("app").run(() -> {
             Queue<String> first = Queues.synchronizedQueue(new ArrayDeque<>(List.of("a")));
             Queue<String> second = Queues.synchronizedQueue(new ArrayDeque<>(List.of("b")));
             Callable<Boolean> one = () -> first.removeIf(each -> isInLater(second, each)); // cause: first held

@@ -1,10 +1,11 @@
 package tutorial;
 
+import static dev.ariadne.sim.nemesis.FaultKind.*;
+
 import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
-import dev.ariadne.sim.nemesis.FaultKind;
-import dev.ariadne.sim.nemesis.FaultLimits;
+import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Host;
 import dev.ariadne.sim.world.Draws;
@@ -20,8 +21,6 @@ import java.util.function.Consumer;
 /** A register on three replicas that tolerates the failure of one (Attiya, Bar-Noy and Dolev, 1995). */
 class RegisterTest {
     static final List<Integer> REPLICAS = List.of(1, 2, 3);
-    static final FaultLimits FAULTS = FaultLimits.upTo(3_000_000_000L)
-            .only(FaultKind.CRASH, FaultKind.POWER_LOSS, FaultKind.PARTITION, FaultKind.NETWORK);
 
     /** A value and its version, which orders values. A replica responds to it with the newest one that it has. */
     record Message(long request, long version, long value) {
@@ -165,11 +164,9 @@ class RegisterTest {
         sim.network().describeWith(bytes -> Message.of(bytes).toString()); // for traces and reports
         REPLICAS.forEach(id -> sim.start(id, Replica::new));
         List.of(11, 12, 13, 14).forEach(id -> sim.start(id, Client::new));
-        sim.faults(FAULTS);
-        sim.runFor(Duration.ofSeconds(3));
+        sim.run(Faults.of(CRASH, POWER_LOSS, PARTITION, NETWORK).during(Duration.ofSeconds(3)));
         sim.sometimes("fifty operations under faults", operations >= 50);
-        sim.heal();
         operations = 0;
-        sim.always("progress", sim.runUntil(() -> operations > 50, Duration.ofSeconds(5)), () -> operations + " done");
+        sim.await("the clients make progress", Duration.ofSeconds(5), () -> operations > 50);
     }
 }

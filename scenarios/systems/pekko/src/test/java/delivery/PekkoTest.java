@@ -32,15 +32,16 @@ class PekkoTest {
                 .lasting(Duration.ofSeconds(1)));
 
         int before = printed(pipeline, "stored ").size();
-        sim.eventually(
+        sim.await(
+                "the producer continues after the faults",
                 Duration.ofMinutes(1),
-                () -> assertThat(printed(pipeline, "stored "))
-                        .as("The producer continues after the faults")
-                        .hasSizeGreaterThan(before + 3));
+                () -> printed(pipeline, "stored ").size() > before + 3);
         List<String> stored = printed(pipeline, "stored ");
-        sim.eventually(
+        sim.await(
+                "every stored message is delivered",
                 Duration.ofMinutes(1),
-                () -> assertThat(printed(pipeline, "delivered ")).containsSubsequence(stored));
+                () -> printed(pipeline, "delivered ").containsAll(stored));
+        assertThat(printed(pipeline, "delivered ")).containsSubsequence(stored);
     }
 
     /** Returns the messages that the program has printed after the prefix, in the order of their first appearance. */
