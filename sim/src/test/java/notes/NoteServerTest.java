@@ -1,21 +1,21 @@
 package notes;
 
-import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
-import static dev.ariadne.sim.nemesis.FaultKind.POWER_LOSS;
-import static dev.ariadne.sim.nemesis.FaultKind.RESET;
+import static dev.ariadne.sim.nemesis.FaultKind.*;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
-import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Faults;
 import java.util.List;
 import java.util.stream.IntStream;
 
+// Each seed runs the server and the client on simulated machines, with its own faults and thread schedule.
+// To test your own service, replace the main class, the client's code and the assertion.
+// The report of a failure includes the command that replays it.
 class NoteServerTest {
     @SimTest(seeds = 50)
     void acknowledged_notes_survive_faults(Sim sim) {
-        Machine server = sim.server("server", NoteServer.class).readyOnPort(7000);
+        var server = sim.server("server", NoteServer.class).readyOnPort(7000);
         List<String> notes = IntStream.range(0, 100).mapToObj(i -> "note " + i).toList();
         sim.client("writer", client -> {
             for (String note : notes) {

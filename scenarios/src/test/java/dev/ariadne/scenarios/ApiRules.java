@@ -1,5 +1,9 @@
 package dev.ariadne.scenarios;
 
+import static java.util.stream.Collectors.toCollection;
+import static java.util.stream.Collectors.toSet;
+
+import com.google.common.collect.Sets;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMember;
@@ -13,10 +17,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the places where the boundary between the API and the implementation is undeclared or inconsistent. */
 final class ApiRules {
+    private static final Pattern CODE_SPAN = Pattern.compile("`[^`\n]+`");
+
+    /** Matches {@code sim.name}, but not a package or a system property. */
+    private static final Pattern SIM_CALL = Pattern.compile("(?<![\\w.])[sS]im(?:\\.|::)(\\w++)(?!\\.\\w)");
+
     private ApiRules() {}
 
     /** Returns the names of the public top-level types that are not internal. */
@@ -45,6 +55,44 @@ final class ApiRules {
             }
         }
         return leaks;
+    }
+
+    /** Returns the top-level API types that are neither deprecated nor named in a code span of the text. */
+    static SortedSet<String> undocumentedTypes(Collection<JavaClass> types, String markdown) {
+        Set<String> words = CODE_SPAN
+                .matcher(markdown)
+                .results()
+                .flatMap(span -> Pattern.compile("\\W+").splitAsStream(span.group()))
+                .collect(toSet());
+        return unmarkedTypes(types.stream()
+                .filter(type -> !type.isAnnotatedWith(Deprecated.class) && !words.contains(type.getSimpleName()))
+                .toList());
+    }
+
+    /** Returns the supported methods of {@code Sim} that the text does not mention. */
+    static Set<String> undocumentedMethods(JavaClass sim, String text) {
+        return Sets.difference(supportedMethods(sim), calls(text));
+    }
+
+    /** Returns the methods of {@code Sim} that the text mentions, although all their overloads are deprecated or internal. */
+    static Set<String> unsupportedCalls(JavaClass sim, String text) {
+        Set<String> all = sim.getMethods().stream()
+                .filter(ApiRules::isAccessible)
+                .map(JavaMember::getName)
+                .collect(toSet());
+        return Sets.intersection(calls(text), Sets.difference(all, supportedMethods(sim)));
+    }
+
+    private static Set<String> supportedMethods(JavaClass type) {
+        return type.getMethods().stream()
+                .filter(method ->
+                        isAccessible(method) && !isMarked(method) && !method.isAnnotatedWith(Deprecated.class))
+                .map(JavaMember::getName)
+                .collect(toCollection(TreeSet::new));
+    }
+
+    private static Set<String> calls(String text) {
+        return SIM_CALL.matcher(text).results().map(call -> call.group(1)).collect(toCollection(TreeSet::new));
     }
 
     private static Collection<JavaClass> signature(JavaMember member) {

@@ -10,6 +10,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.world.Mixer;
 import java.io.IOException;
@@ -19,28 +21,31 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that every public type is either listed in {@code api.txt} or marked {@code @Internal}. It reads the compiled classes of all modules,
- * including those that this module does not depend on.
+ * Checks that every public type is either listed in {@code api.txt} or marked {@code @Internal}, and that the manual describes the
+ * simulator's API. It reads the compiled classes of all modules, including those that this module does not depend on.
  */
 public class ApiTest {
     /** The Clojure compiler generates the classes in these packages. */
     private static final String GENERATED = "dev\\.ariadne\\.checker\\.(knossos|elle)\\..*";
+
+    private static final Path TOP = Path.of(System.getProperty("ariadne.top"));
 
     private static List<JavaClass> types;
     private static List<Path> notBuilt;
 
     @BeforeAll
     static void importModules() throws IOException {
-        Path top = Path.of(System.getProperty("ariadne.top"));
         List<Path> outputs = Pattern.compile("<module>(.*)</module>")
-                .matcher(Files.readString(top.resolve("pom.xml")))
+                .matcher(Files.readString(TOP.resolve("pom.xml")))
                 .results()
-                .map(module -> top.resolve(module.group(1)))
+                .map(module -> TOP.resolve(module.group(1)))
                 .filter(module -> Files.isDirectory(module.resolve("src/main/java")))
                 .map(module -> module.resolve("target/classes/dev/ariadne"))
                 .toList();
@@ -95,6 +100,75 @@ public class ApiTest {
                         "Leaky.generic() exposes Mixer",
                         "Leaky.fromInternalPackage(Sentences) exposes Sentences",
                         "Leaky.throwing() exposes Hidden$Failure");
+    }
+
+    @Test
+    void the_manual_describes_every_type_of_the_simulator() throws IOException {
+        List<JavaClass> simulator = types.stream()
+                .filter(type -> type.getName().startsWith("dev.ariadne.sim."))
+                .toList();
+        assertThat(ApiRules.undocumentedTypes(simulator, manual()))
+                .as("Describe these types in the manual, deprecate them, or mark them @Internal")
+                .isEmpty();
+    }
+
+    @Test
+    void the_reference_describes_every_method_of_sim() throws IOException {
+        assertThat(ApiRules.undocumentedMethods(sim(), page("api.md") + page("host-api.md")))
+                .as("Describe these methods in api.md or host-api.md, deprecate them, or mark them @Internal")
+                .isEmpty();
+    }
+
+    @Test
+    void the_manual_and_the_examples_call_only_supported_methods_of_sim() throws IOException {
+        StringBuilder text = new StringBuilder(manual()).append(Files.readString(TOP.resolve("README.md")));
+        for (String folder : List.of("template", "scenarios/examples")) {
+            try (Stream<Path> files = Files.walk(TOP.resolve(folder))) {
+                for (Path file :
+                        files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                    text.append(Files.readString(file));
+                }
+            }
+        }
+        assertThat(ApiRules.unsupportedCalls(sim(), text.toString()))
+                .as("These methods are deprecated or internal")
+                .isEmpty();
+    }
+
+    @Test
+    void the_rules_detect_gaps_in_the_manual_and_unsupported_calls() {
+        JavaClasses samples = new ClassFileImporter().importClasses(Sim.class, Budget.class, Mixer.class);
+        assertThat(ApiRules.undocumentedTypes(samples, "`Sim` has a Budget, unlike `BudgetPlan`."))
+                .containsExactly(Budget.class.getName());
+
+        String page = "Call `sim.server(name)`, `sim.heal()` and `sim.planned`. Set `-Dsim.faults` and `-Dsim.seed`.";
+        assertThat(ApiRules.undocumentedMethods(sim(), page))
+                .contains("client", "seed")
+                .doesNotContain("server", "runUntil", "attachments");
+        assertThat(ApiRules.unsupportedCalls(sim(), page)).containsExactly("heal", "planned");
+    }
+
+    private static JavaClass sim() {
+        return types.stream()
+                .filter(type -> type.isEquivalentTo(Sim.class))
+                .findAny()
+                .orElseThrow();
+    }
+
+    /** Returns the pages that the index lists before those about the store, the results and the internals. */
+    private static String manual() throws IOException {
+        String index = page("README.md");
+        StringBuilder text = new StringBuilder();
+        Matcher link = Pattern.compile("\\(([\\w-]+\\.md)").matcher(index.substring(0, index.indexOf("## Raft")));
+        while (link.find()) {
+            text.append(page(link.group(1)));
+        }
+        return text.toString();
+    }
+
+    /** Returns a page of the manual, without its last section if that lists deprecated methods. */
+    private static String page(String name) throws IOException {
+        return Files.readString(TOP.resolve("docs").resolve(name)).replaceAll("(?s)\n## Deprecated.*", "\n");
     }
 
     private static Set<String> declared() throws IOException {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.check;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * run enables a random subset of the points in each process, and an enabled (live) point fires at random calls. A run therefore exercises
  * a few rare paths often.
  */
+@Internal
 public final class Buggify {
     private static final double LIVE = 0.25;
     private static final double FIRING = 0.25;

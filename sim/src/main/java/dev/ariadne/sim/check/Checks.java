@@ -1,5 +1,6 @@
 package dev.ariadne.sim.check;
 
+import dev.ariadne.sim.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>All calls with the same name are one check. An {@code always} check is reached when it is evaluated, and a {@code sometimes} check
  * when its condition is true.
  */
+@Internal
 public final class Checks {
     private final LongSupplier clock;
     private final Consumer<String> onSometimes;

@@ -526,7 +526,7 @@ public final class Sim {
 
     // Checks.
 
-    /** Declares the names of checks that the run should reach; see {@link Checks#declare}. */
+    /** Declares the names of checks that some seed should reach, so that the summary also lists checks that were never called. */
     public void declare(String... names) {
         checks.declare(names);
     }

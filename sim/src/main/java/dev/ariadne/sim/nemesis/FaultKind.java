@@ -1,6 +1,6 @@
 package dev.ariadne.sim.nemesis;
 
-/** The kinds of faults that a test can request with {@link Faults} or {@link FaultLimits}. */
+/** The kinds of faults that a test can request with {@link Faults}. */
 public enum FaultKind {
     /** Kills one process or cuts its machine's power, at any moment, and restarts it later. */
     CRASH,
@@ -26,7 +26,7 @@ public enum FaultKind {
     WALL_CLOCK,
     /** Isolates one node or a minority, or forms a ring of majorities, a bridge or a one-way partition. */
     PARTITION_SHAPE,
-    /** Isolates the node that has a role, such as the leader. It needs {@link Faults#targeting} or {@link FaultLimits#targets}. */
+    /** Isolates the node that has a role, such as the leader. It needs {@link Faults#targeting}. */
     ISOLATION,
     /** Delays the messages on a link until the fault ends. */
     CLOG,

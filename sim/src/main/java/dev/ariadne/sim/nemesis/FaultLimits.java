@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,8 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Limits the random faults of {@code Sim.faults}, as in {@code FaultLimits.upTo(Duration.ofSeconds(10)).lasting(Duration.ofSeconds(1))}. Tests
- * with servers and clients use {@link Faults} instead.
+ * Limits the random faults that the built-in scenarios and the deprecated {@code Sim.faults} generate. Tests use {@link Faults} instead.
  *
  * @param kinds the kinds that may occur
  * @param leavesOut whether each run omits about half of the kinds
@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param targets the roles for {@link FaultKind#ISOLATION}, which the system under test resolves
  * @param inOrder whether each link keeps its messages in order and duplicates none. Messages can still be delayed or lost.
  */
+@Internal
 public record FaultLimits(
         List<FaultKind> kinds,
         boolean leavesOut,
@@ -119,7 +120,7 @@ public record FaultLimits(
 
     /**
      * Returns the default limits, which include most of the kinds that do not corrupt disks. Each kind occurs every 0.2 to 5 s on average,
-     * a fault lasts at most 2 s, and clocks drift by at most 1 %. On machines, {@link dev.ariadne.sim.harness.Sim#faults(FaultLimits)} adds
+     * a fault lasts at most 2 s, and clocks drift by at most 1 %. On machines, {@code Sim.faults} adds
      * the kinds of {@link #onMachines}.
      */
     public static FaultLimits upTo(long untilNanos) {

@@ -88,11 +88,13 @@ public final class Nemesis {
      *
      * @param warnings receives a message for each kind that the test has named and that cannot occur
      */
+    @Internal
     public List<TimedFault> generate(FaultLimits limits, boolean onMachines, Consumer<String> warnings) {
         return generate(world.seed(), limits, onMachines, warnings);
     }
 
     /** Like {@link #generate(FaultLimits, boolean, Consumer)}, but uses the given seed instead of the world's seed. */
+    @Internal
     public List<TimedFault> generate(long seed, FaultLimits limits, boolean onMachines, Consumer<String> warnings) {
         FaultLimits possible = onMachines ? limits.onMachines() : limits;
         for (FaultKind kind : possible.kinds()) {
@@ -116,6 +118,7 @@ public final class Nemesis {
      * Schedules faults for existing processes, at the current time or later. Disk faults are declared at once, because a job can run ahead of
      * simulated time.
      */
+    @Internal
     public void schedule(List<TimedFault> faults) {
         for (TimedFault timed : faults) {
             checkArgument(
@@ -199,6 +202,7 @@ public final class Nemesis {
      * job in flight can still meet a disk fault and stop its process, so from now on any process that is down is restarted. Corrupted data
      * stays corrupted.
      */
+    @Internal
     public void heal() {
         healWithin(nodes());
     }

@@ -1,5 +1,5 @@
 /**
- * Fault injection. A test requests faults with {@link dev.ariadne.sim.nemesis.Faults} or {@link dev.ariadne.sim.nemesis.FaultLimits}. A {@link
+ * Fault injection. A test requests faults with {@link dev.ariadne.sim.nemesis.Faults}. A {@link
  * dev.ariadne.sim.nemesis.Plan} lists the faults of one run, and can be saved, edited, shrunk and replayed. The {@link
  * dev.ariadne.sim.nemesis.Nemesis} injects them, and records whether each had an effect.
  *

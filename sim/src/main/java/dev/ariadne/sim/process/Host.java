@@ -36,8 +36,8 @@ public interface Host {
     Draws draws(String label);
 
     /**
-     * Returns whether the buggify point with the given stable name should now take its rare but legal path; see {@link
-     * dev.ariadne.sim.check.Buggify}. Always false unless {@link Supervisor#buggify} was called.
+     * Returns whether the buggify point with the given stable name should now take its rare but legal path. Each run enables a random
+     * subset of the points, and an enabled point fires at random calls until the faults end.
      */
     boolean buggify(String point);
 

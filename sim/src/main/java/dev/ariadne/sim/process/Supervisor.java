@@ -31,6 +31,7 @@ public final class Supervisor {
     /** The number of process timers that have fired. Most are periodic ticks. */
     long timersRung;
 
+    @Internal
     public Supervisor(World world, SimNetwork network, SupervisorListener listener) {
         this.world = world;
         this.network = network;
@@ -44,6 +45,7 @@ public final class Supervisor {
     }
 
     /** Sets the policy for buggify points. No point fires until this method is called. */
+    @Internal
     public void buggify(Buggify decides) {
         buggify = decides;
     }

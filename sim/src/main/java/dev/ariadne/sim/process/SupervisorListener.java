@@ -1,8 +1,10 @@
 package dev.ariadne.sim.process;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.Crash;
 
 /** Receives the lifecycle events of processes. An exception from a listener ends the run. */
+@Internal
 public interface SupervisorListener {
     /** Called when an incarnation has finished booting. */
     default void started(SimProcess process) {}
