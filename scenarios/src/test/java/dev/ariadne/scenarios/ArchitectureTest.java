@@ -352,7 +352,7 @@ class ArchitectureTest {
                                 "does not run seeds in parallel",
                                 (JavaClass c) -> !c.getName()
                                         .matches(
-                                                "dev\\.ariadne\\.sim\\.harness\\.(Batch(\\$.*)?|ParallelRuns(\\$.*)?|TimeLimit|FairClock|ParallelTrials)")))
+                                                "dev\\.ariadne\\.sim\\.harness\\.(Batch(\\$.*)?|ParallelRuns(\\$.*)?|FairClock|ParallelTrials)")))
                 .and(describe(
                         "is not the real disk",
                         (JavaClass c) -> !c.getName().startsWith("dev.ariadne.raft.storage.FileDisk")));

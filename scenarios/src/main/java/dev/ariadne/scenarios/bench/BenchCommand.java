@@ -222,7 +222,7 @@ public final class BenchCommand implements Callable<Integer> {
         spec.commandLine()
                 .getErr()
                 .println("the figures include an incomplete run: seed "
-                        + report.plan().seed() + " FAILED " + report.violation());
+                        + report.sim().seed() + " FAILED " + report.violation());
     }
 
     private static void print(PrintWriter out, Measured measured) {

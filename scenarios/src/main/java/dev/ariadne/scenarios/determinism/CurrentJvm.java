@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.determinism;
 
 import dev.ariadne.sim.agent.UnsupportedPlatformException;
+import dev.ariadne.sim.batch.Search;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Stretch;
 import dev.ariadne.sim.harness.Fingerprint;
@@ -32,6 +33,7 @@ final class CurrentJvm implements RunEnvironment {
                 seeds.count(),
                 index -> fingerprint(seeds.get(index), Trace.withCheckpoints(Fingerprint.EVERY)),
                 threads,
+                Search.UNLIMITED,
                 (index, fingerprint) -> {
                     onEach.accept(fingerprint);
                     return all.add(fingerprint);

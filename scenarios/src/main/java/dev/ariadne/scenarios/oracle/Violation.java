@@ -1,7 +1,5 @@
 package dev.ariadne.scenarios.oracle;
 
-import dev.ariadne.sim.batch.FailureKind;
-
 /**
  * An invariant that an oracle found violated. Unlike the simulator's own violations, it names a node.
  *
@@ -15,12 +13,13 @@ public record Violation(String oracle, long at, int node, String what) {
         return node == 0 ? what : "node " + node + "  " + what;
     }
 
-    public FailureKind kind() {
-        return FailureKind.ofMessage(oracle, what);
+    /** Returns the simulator's form of this violation, in which the node is part of the message. */
+    public dev.ariadne.sim.check.Violation withoutNode() {
+        return new dev.ariadne.sim.check.Violation(oracle, at, detail());
     }
 
     @Override
     public String toString() {
-        return new dev.ariadne.sim.check.Violation(oracle, at, detail()).toString();
+        return withoutNode().toString();
     }
 }

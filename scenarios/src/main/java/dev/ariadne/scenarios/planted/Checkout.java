@@ -3,10 +3,10 @@ package dev.ariadne.scenarios.planted;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.scenarios.cli.support.UsageException;
+import dev.ariadne.scenarios.run.Launcher;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,20 +26,9 @@ import javax.tools.ToolProvider;
 public record Checkout(Path root) {
     /** Returns the checkout from which this class was compiled. */
     public static Checkout ofThisProgram() {
-        try {
-            Path classes = Path.of(Checkout.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-            Path root = classes.resolve("../../..").normalize();
-            if (classes.endsWith("scenarios/target/classes") && Files.isDirectory(root.resolve("scenarios/bugs"))) {
-                return new Checkout(root);
-            }
-            throw new UsageException("planted bugs need the sources, and " + classes + " is not within a checkout");
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
+        return new Checkout(Launcher.checkout()
+                .orElseThrow(() -> new UsageException(
+                        "planted bugs need the sources, and this program is not within a checkout")));
     }
 
     /** Returns the folder of the patches. */

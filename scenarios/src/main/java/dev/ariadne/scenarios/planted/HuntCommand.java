@@ -1,12 +1,11 @@
 package dev.ariadne.scenarios.planted;
 
-import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
-import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.planted.PlantedBugResult.First;
-import dev.ariadne.scenarios.run.RunReport;
-import dev.ariadne.scenarios.run.ScenarioRun;
 import dev.ariadne.sim.batch.ProgressLine;
+import dev.ariadne.sim.batch.Runner;
+import dev.ariadne.sim.batch.Search;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +36,7 @@ public final class HuntCommand implements Callable<Integer> {
     private List<String> ignored = new ArrayList<>();
 
     @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
+    @SuppressWarnings("UnusedVariable") // read through Options
     private @Nullable Integer jobs;
 
     @Spec
@@ -45,32 +45,29 @@ public final class HuntCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Scenario chosen = Arguments.scenario(scenario);
+        Runner runner = Batches.runner(Arguments.scenario(scenario), scenario, false, spec);
         PrintWriter out = spec.commandLine().getOut();
         ProgressLine progress =
                 new ProgressLine(ranges * seeds, spec.commandLine().getErr());
         for (int range = 0; range < ranges; range++) {
-            out.println(ANSWER + first(chosen, range * seeds, progress));
+            out.println(ANSWER + first(runner, range * seeds, progress));
             out.flush();
         }
         progress.clear();
         return 0;
     }
 
-    private First first(Scenario chosen, long before, ProgressLine progress) {
-        int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-        List<RunReport> reports = ScenarioRun.ofSeeds(chosen, before + 1, seeds, threads, report -> {
-            progress.done(isFailure(report) ? 1 : 0);
-            return !isFailure(report);
+    private First first(Runner runner, long before, ProgressLine progress) {
+        First[] first = {First.NONE};
+        Search.ofSeeds(runner, before + 1, seeds, Batches.options(spec).threads(), run -> {
+            boolean isFailure =
+                    run.failure() != null && !ignored.contains(run.violation().check());
+            if (isFailure) {
+                first[0] = new First(run.seed() - before, run.violation().check());
+            }
+            progress.done(isFailure ? 1 : 0);
+            return !isFailure;
         });
-        RunReport last = reports.isEmpty() ? null : reports.get(reports.size() - 1);
-        return last == null || last.violation() == null || !isFailure(last)
-                ? First.NONE
-                : new First(last.plan().seed() - before, last.violation().oracle());
-    }
-
-    private boolean isFailure(RunReport report) {
-        Violation violation = report.violation();
-        return violation != null && !ignored.contains(violation.oracle());
+        return first[0];
     }
 }

@@ -4,6 +4,7 @@ import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ public final class NeedsCommand implements Callable<Integer> {
 
     private void say(Plan plan) {
         PrintWriter out = spec.commandLine().getOut();
-        Violation violation = Run.violation(plan, Long.MAX_VALUE, () -> false);
+        Violation violation = Run.of(plan, new Trace()).violation();
         out.println(ANSWER + (violation == null ? "" : violation.oracle()));
         out.flush();
     }

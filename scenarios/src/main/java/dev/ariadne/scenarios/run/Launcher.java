@@ -1,6 +1,10 @@
 package dev.ariadne.scenarios.run;
 
 import dev.ariadne.kvstore.cli.CommandLines;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Information from the launcher script. The launcher of an installed archive passes the name by which it was called.
@@ -21,6 +25,18 @@ public final class Launcher {
     /** Returns the launcher's name, which users type before a command. */
     public static String command() {
         return CommandLines.launcher();
+    }
+
+    /** Returns the root of the checkout from which this class was compiled, if it still runs from there. */
+    public static Optional<Path> checkout() {
+        Path classes = Path.of(URI.create(Launcher.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
+        return Optional.of(classes.resolve("../../..").normalize())
+                .filter(root -> classes.endsWith("scenarios/target/classes")
+                        && Files.isDirectory(root.resolve("scenarios/bugs")));
     }
 
     /** Whether this is an installed archive, which has no sources. */

@@ -1,12 +1,15 @@
 package dev.ariadne.scenarios.run;
 
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.sim.batch.BuildTool;
-import dev.ariadne.sim.nemesis.Effect;
-import dev.ariadne.sim.nemesis.Plan;
-import java.nio.file.Path;
+import dev.ariadne.sim.batch.Options;
+import dev.ariadne.sim.batch.ReplayLine;
+import dev.ariadne.sim.batch.RunResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
@@ -14,45 +17,30 @@ import java.util.stream.Collectors;
 public final class Reproduction {
     private Reproduction() {}
 
-    /** Returns the command, and the commit for which it is valid. */
-    public static String line(Plan plan) {
-        List<String> words = new ArrayList<>(List.of(plan.scenario()));
-        words.addAll(TestedSystem.of(plan.scenario()).options(plan));
-        return line(String.join(" ", words) + " --seed " + plan.seed());
+    /** Returns the command that replays a seed or a plan of a scenario, followed by the commit for which it is valid. */
+    public static ReplayLine of(PlanSource scenario) {
+        return new ReplayLine(options -> line(scenario, options), Map.of());
     }
 
-    /** Returns the command for a plan file. */
-    public static String line(Path plan) {
-        return line("--plan " + plan);
-    }
-
-    private static String line(String what) {
-        return Launcher.command() + " replay " + what + "    # "
+    private static String line(PlanSource scenario, Map<String, String> options) {
+        List<String> words = new ArrayList<>(List.of(Launcher.command(), "replay"));
+        if (options.containsKey("sim.seed")) {
+            words.add(scenario.text());
+            words.addAll(TestedSystem.of(scenario.text()).options(scenario.plan(1)));
+        }
+        options.forEach((name, value) -> words.add(Options.flag(name) + " " + BuildTool.quoted(value)));
+        return String.join(" ", words) + "    # "
                 + (Launcher.isInstalled() ? Launcher.VERSION : "on commit " + commit());
     }
 
-    /** Describes the failure of a seed in two lines. */
-    public static String of(RunReport report) {
-        return of(report, line(report.plan()));
-    }
-
-    /** Describes the failure of a plan file in two lines. */
-    public static String of(RunReport report, Path plan) {
-        return of(report, line(plan));
-    }
-
-    private static String of(RunReport report, String line) {
-        return "FAILED " + report.violation() + System.lineSeparator() + "again: " + line;
-    }
-
     /** Describes a seed's random choices: its non-default settings, and the number of faults of each kind. */
-    public static String draw(Plan plan, SortedMap<String, Effect> effects) {
+    public static String draw(RunResult run) {
         SortedMap<String, String> usual = Knobs.USUAL.toText();
-        String knobs = plan.knobs().entrySet().stream()
+        String knobs = run.plan().knobs().entrySet().stream()
                 .filter(knob -> !knob.getValue().equals(usual.get(knob.getKey())))
                 .map(knob -> knob.getKey() + "=" + knob.getValue())
                 .collect(Collectors.joining(" "));
-        String faults = effects.entrySet().stream()
+        String faults = Objects.requireNonNull(run.sim()).nemesis().effects().entrySet().stream()
                 .map(fault -> fault.getValue().planned() + " " + fault.getKey())
                 .collect(Collectors.joining(", "));
         return "generated: " + (knobs.isEmpty() ? "default settings" : knobs) + "; faults: "

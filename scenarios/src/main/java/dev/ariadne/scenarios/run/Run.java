@@ -1,10 +1,7 @@
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Runs a plan on the system that its scenario tests. */
 public final class Run {
@@ -17,19 +14,6 @@ public final class Run {
      * @throws IllegalArgumentException with the reason, if the plan is invalid for its system
      */
     public static RunReport of(Plan plan, Trace trace) {
-        return TestedSystem.of(plan.scenario()).run(plan, trace);
-    }
-
-    /**
-     * Returns the violation that a plan causes up to a simulated time, or null if the plan passes or is invalid.
-     *
-     * @param isOver polled during runs that take seconds; abandons the run when it returns true
-     */
-    public static @Nullable Violation violation(Plan plan, long until, BooleanSupplier isOver) {
-        try {
-            return TestedSystem.of(plan.scenario()).firstViolation(plan, until, isOver);
-        } catch (IllegalArgumentException invalid) {
-            return null;
-        }
+        return TestedSystem.of(plan.scenario()).run(plan, trace, Long.MAX_VALUE);
     }
 }

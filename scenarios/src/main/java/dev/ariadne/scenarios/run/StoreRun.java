@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a plan for the key-value store. The run first checks safety while faults are injected. It then checks
@@ -107,7 +106,7 @@ final class StoreRun {
     /**
      * Runs a plan in a new simulation of its seed. If the simulation replays a plan, that plan's faults are used instead.
      *
-     * @param until the simulated time at which the run throws {@link Abandoned}, unless it has found a violation
+     * @param until the simulated time at which the run ends with a violation, unless it has found one
      * @throws IllegalArgumentException with the reason, if the plan is invalid
      */
     static StoreRun perform(Sim sim, Plan plan, long until) {
@@ -116,31 +115,8 @@ final class StoreRun {
         return run;
     }
 
-    /** Aborts a run that did not fail soon enough. */
-    static final class Abandoned extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        Abandoned() {
-            super("the run was abandoned", null, false, false);
-        }
-    }
-
-    /** Returns the first violation, or null. */
-    @Nullable
-    Violation violation() {
-        return oracles().violation();
-    }
-
     RunReport report() {
-        return new RunReport(
-                plan.withFaults(faults()),
-                world.trace().hashText(),
-                violation(),
-                counts,
-                situations(),
-                nemesis.effects(),
-                workload.historyOfAllKeys(),
-                nemesis.diskCalls().calls());
+        return new RunReport(sim, oracles().violation(), counts, situations(), workload.historyOfAllKeys());
     }
 
     private List<TimedFault> faults() {
@@ -203,9 +179,8 @@ final class StoreRun {
                 Math.min(deadline, Math.max(abandonAt, world.now())),
                 STEPS_MAX - world.steps());
         if (world.now() >= abandonAt && oracles().violation() == null) {
-            throw new Abandoned();
-        }
-        if (stop == World.Stop.STEPS) {
+            oracles().report("Termination", 0, "the run was abandoned");
+        } else if (stop == World.Stop.STEPS) {
             oracles().report("Termination", 0, "still running after " + STEPS_MAX + " events");
         }
         return oracles().violation() == null && condition.getAsBoolean();

@@ -5,14 +5,12 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Throwables;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The key-value store as a system under test. */
@@ -29,26 +27,12 @@ final class StoreSystem implements TestedSystem {
         return Scenario.named(name);
     }
 
-    @Override
-    public RunReport run(Plan plan, Trace trace) {
-        return simulate(plan, trace, Long.MAX_VALUE).report();
-    }
-
-    /** Ignores {@code isOver}, because a run of the store takes only milliseconds. */
-    @Override
-    public @Nullable Violation firstViolation(Plan plan, long until, BooleanSupplier isOver) {
-        try {
-            return simulate(plan, new Trace(), until).violation();
-        } catch (StoreRun.Abandoned e) {
-            return null;
-        }
-    }
-
     /**
      * Simulates the plan, and rethrows any exception from the run. The oracles report failures of the store itself, so
      * an exception means that the plan is invalid or that the simulator has a bug.
      */
-    private static StoreRun simulate(Plan plan, Trace trace, long until) {
+    @Override
+    public RunReport run(Plan plan, Trace trace, long until) {
         List<StoreRun> finished = new ArrayList<>();
         Sim sim = Sim.play(started -> finished.add(StoreRun.perform(started, plan, until)), plan, Budget.USUAL, trace);
         Throwable thrown = sim.checks().where();
@@ -56,6 +40,6 @@ final class StoreSystem implements TestedSystem {
             Throwables.throwIfUnchecked(thrown);
             throw new IllegalStateException(thrown);
         }
-        return finished.get(0);
+        return finished.get(0).report();
     }
 }

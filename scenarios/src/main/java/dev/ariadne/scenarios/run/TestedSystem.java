@@ -1,13 +1,11 @@
 package dev.ariadne.scenarios.run;
 
 import dev.ariadne.scenarios.catalog.PlanSource;
-import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +26,12 @@ public interface TestedSystem {
                 .orElseThrow();
     }
 
-    /** Runs a plan, and records its events in an unused trace. Several threads may call this method at once. */
-    RunReport run(Plan plan, Trace trace);
+    /**
+     * Runs a plan, and records its events in an unused trace. Several threads may call this method at once.
+     *
+     * @param until the simulated time at which the run is abandoned with a violation
+     */
+    RunReport run(Plan plan, Trace trace, long until);
 
     /** Returns whether the scenario tests this system. */
     boolean hasScenario(String name);
@@ -49,12 +51,4 @@ public interface TestedSystem {
     default List<String> options(Plan plan) {
         return List.of();
     }
-
-    /**
-     * Returns the violation that a plan causes up to a simulated time, or null if there is none.
-     *
-     * @param isOver polled during runs that take seconds; abandons the run when it returns true
-     */
-    @Nullable
-    Violation firstViolation(Plan plan, long until, BooleanSupplier isOver);
 }

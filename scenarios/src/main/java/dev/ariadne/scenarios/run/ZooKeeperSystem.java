@@ -1,7 +1,6 @@
 package dev.ariadne.scenarios.run;
 
 import dev.ariadne.scenarios.catalog.PlanSource;
-import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.zookeeper.Release;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.scenarios.zookeeper.ZooKeeperRun;
@@ -10,7 +9,6 @@ import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Apache ZooKeeper as a system under test. */
@@ -46,21 +44,8 @@ final class ZooKeeperSystem implements TestedSystem {
     }
 
     @Override
-    public RunReport run(Plan plan, Trace trace) {
-        ZooKeeperRun run = ZooKeeperRun.of(plan, trace);
-        return new RunReport(
-                plan,
-                trace.hashText(),
-                run.violation(),
-                run.counts(),
-                run.situations(),
-                run.effects(),
-                run.history(),
-                List.of());
-    }
-
-    @Override
-    public @Nullable Violation firstViolation(Plan plan, long until, BooleanSupplier isOver) {
-        return ZooKeeperRun.violation(plan, now -> now >= until || isOver.getAsBoolean());
+    public RunReport run(Plan plan, Trace trace, long until) {
+        ZooKeeperRun run = ZooKeeperRun.of(plan, trace, until);
+        return new RunReport(run.sim(), run.violation(), run.counts(), run.situations(), run.history());
     }
 }

@@ -15,7 +15,6 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.machine.TestClasses;
-import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.network.NetworkCounters;
 import dev.ariadne.sim.process.SimProcess;
@@ -35,7 +34,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -80,9 +78,6 @@ public final class ZooKeeperRun {
     private @Nullable Ledger ledger;
     private @Nullable Sim sim;
 
-    /** Tests whether to abandon the run at a simulated time; null to run to the end. */
-    private @Nullable LongPredicate givesUp;
-
     /** Whether the faults have ended. */
     private boolean healed;
 
@@ -94,38 +89,24 @@ public final class ZooKeeperRun {
     /**
      * Runs a plan.
      *
+     * @param until the simulated time at which the run exceeds its budget
      * @throws IllegalArgumentException if the plan is invalid for an ensemble
      */
-    public static ZooKeeperRun of(Plan plan, Trace trace) {
+    public static ZooKeeperRun of(Plan plan, Trace trace, long until) {
         warmUp(plan);
-        return once(plan, trace);
-    }
-
-    /**
-     * Returns the violation that a plan causes before its run is abandoned, or null.
-     *
-     * @param givesUp called frequently with the simulated time
-     * @throws IllegalArgumentException if the plan is invalid for an ensemble
-     */
-    public static @Nullable Violation violation(Plan plan, LongPredicate givesUp) {
-        warmUp(plan);
-        ZooKeeperRun run = new ZooKeeperRun(plan);
-        run.givesUp = givesUp;
-        run.play(new Trace());
-        Violation violation = run.violation();
-        return violation == null || violation.oracle().equals(LimitedTime.OVER) ? null : violation;
+        return once(plan, trace, until);
     }
 
     private static void warmUp(Plan plan) {
         ZooKeeper version =
                 new ZooKeeper(EnsembleSettings.fromText(plan.knobs()).version());
-        release(version.version()).warmUp(() -> once(version.plan(0), new Trace()));
+        release(version.version()).warmUp(() -> once(version.plan(0), new Trace(), Long.MAX_VALUE));
     }
 
     /** Runs a plan without a warm-up run. The first run in a JVM may have a different trace than later ones. */
-    static ZooKeeperRun once(Plan plan, Trace trace) {
+    static ZooKeeperRun once(Plan plan, Trace trace, long until) {
         ZooKeeperRun run = new ZooKeeperRun(plan);
-        run.play(trace);
+        run.play(trace, new Budget(BUDGET.events(), Math.min(until, BUDGET.nanos())));
         return run;
     }
 
@@ -153,12 +134,12 @@ public final class ZooKeeperRun {
         return calls;
     }
 
-    private void play(Trace trace) {
+    private void play(Trace trace, Budget budget) {
         Release release = release(settings.version());
         List<List<Due>> calls = calls();
         // The run schedules the plan's faults itself.
         Branch branch = new Branch(Branch.ofSeed(plan.seed()).given().withReseeds(plan.reseeds()), 0);
-        sim = Sim.play(playing -> play(playing, release, calls), branch, BUDGET, trace);
+        sim = Sim.play(playing -> play(playing, release, calls), branch, budget, trace);
         count(sim);
     }
 
@@ -193,7 +174,7 @@ public final class ZooKeeperRun {
                         Collections.nCopies(callers.size(), ensemble.addresses()),
                         settings.sessionMillis(),
                         callers));
-        time(playing).pass(Duration.ofNanos(settings.end()));
+        playing.runFor(Duration.ofNanos(settings.end()));
         counts.add(Count.DONE_UNDER_FAULTS, done());
         playing.lowLevel().heal();
         playing.runFor(Duration.ofSeconds(1)); // a server may still stop because of an earlier fault
@@ -202,10 +183,6 @@ public final class ZooKeeperRun {
         if (!ensemble.isLost()) {
             judge(playing, seen.history());
         }
-    }
-
-    private LimitedTime time(Sim playing) {
-        return new LimitedTime(playing, givesUp);
     }
 
     /**
@@ -265,8 +242,8 @@ public final class ZooKeeperRun {
      */
     private boolean answer(Sim playing, Ensemble ensemble, List<String> nodes) {
         callers.forEach(caller -> caller.probe(nodes));
-        boolean answered =
-                time(playing).await(() -> ensemble.isLost() || callers.stream().allMatch(Caller::isIdle), PATIENCE);
+        boolean answered = playing.lowLevel()
+                .runUntil(() -> ensemble.isLost() || callers.stream().allMatch(Caller::isIdle), PATIENCE);
         playing.always(
                 "Answers",
                 answered,
@@ -300,8 +277,8 @@ public final class ZooKeeperRun {
      */
     private @Nullable String agree(Sim playing, Ensemble ensemble) {
         readers.forEach(TreeReader::forget);
-        time(playing)
-                .await(
+        playing.lowLevel()
+                .runUntil(
                         () -> ensemble.isLost() || isSame() || readers.stream().allMatch(TreeReader::isSettled),
                         PATIENCE);
         playing.always(
@@ -357,7 +334,7 @@ public final class ZooKeeperRun {
 
     /** Returns the first violation, or null. */
     public @Nullable Violation violation() {
-        dev.ariadne.sim.check.Violation first = played().violation();
+        dev.ariadne.sim.check.Violation first = sim().violation();
         return first == null ? null : new Violation(first.check(), first.at(), 0, first.detail());
     }
 
@@ -368,19 +345,15 @@ public final class ZooKeeperRun {
     /** Returns the known violations that occurred. */
     public SortedMap<String, Long> situations() {
         TreeMap<String, Long> situations = new TreeMap<>();
-        played().checks().passedOver().forEach((text, times) -> situations.put("known: " + text, times));
+        sim().checks().passedOver().forEach((text, times) -> situations.put("known: " + text, times));
         return situations;
-    }
-
-    public SortedMap<String, Effect> effects() {
-        return played().nemesis().effects();
     }
 
     public History history() {
         return ledger == null ? new History(List.of()) : ledger.history();
     }
 
-    private Sim played() {
+    public Sim sim() {
         return Objects.requireNonNull(sim, "not played yet");
     }
 }

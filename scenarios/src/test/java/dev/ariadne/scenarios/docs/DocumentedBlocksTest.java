@@ -94,7 +94,7 @@ class DocumentedBlocksTest {
                     determinism.md | seed 6 | example
                     disks.md | mvn test | RealFileSystemTest
                     failures.md | Assertion failed | example
-                    failures.md | A read | ExplainedBugsTest
+                    failures.md | Check "FreshRead" | ExplainedBugsTest
                     failures.md | ./ariadne replay --plan small.plan --stop-at | DebuggedJvmTest
                     failures.md | @SimTest | SimTestTest
                     ci.md | #!/bin/bash | by hand

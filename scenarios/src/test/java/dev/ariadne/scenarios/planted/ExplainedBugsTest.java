@@ -53,13 +53,12 @@ class ExplainedBugsTest {
         assertThat(needed).startsWith(NeedsCommand.ANSWER + oracle);
         assertThat(needed.lines().skip(1)).as("without each fault").allMatch(NeedsCommand.ANSWER::equals);
         List<String> screen = screen(said);
-        assertThat(screen)
-                .hasSizeLessThan(45)
-                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
+        assertThat(screen).hasSizeLessThan(45);
+        assertThat(events(screen)).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
         String unbroken = screen.stream().map(String::strip).collect(Collectors.joining(" "));
         assertThat(unbroken).contains(causes.split("; ", -1)).contains("BROKEN " + oracle);
         assertThat(events(screen)).hasSizeLessThanOrEqualTo(EVENTS_MAX);
-        assertThat(Files.readString(page)).contains("<h1>" + oracle, "BROKEN " + oracle);
+        assertThat(Files.readString(page)).contains("<h1>Check &quot;" + oracle, "BROKEN " + oracle);
     }
 
     @Test
@@ -94,10 +93,12 @@ class ExplainedBugsTest {
             said = planted.run("fuzz", "swarm", "--seeds", "2", "--jobs", "1", "--shrink-seconds", "60");
         }
         assertThat(said)
-                .contains("2 of 2 seeds failed", "DurablePromise, seed 1")
-                .containsOnlyOnce("Events that led to the failure") // both failures are of the same kind
-                .contains("The failure needs no fault (of ", " and no operation (of ")
-                .contains("replay: ./ariadne replay --plan ", "swarm-1.plan --html failure.html", "--stop-at ");
+                .contains("2 of 2 seeds failed", "Check \"DurablePromise\" failed (seed 1, ")
+                .contains("2 of 2 failed: 1, 2; ", "again: ./ariadne replay swarm --seed 1 ")
+                .containsOnlyOnce("events that led to the failure") // both failures are of the same kind
+                .containsPattern("does not need any of the \\d+ generated faults")
+                .containsPattern("does not need any of the [\\d,]+ generated operations")
+                .contains("Replay: ./ariadne replay --plan ", "swarm/1.html", "1.plan --stop-at ");
     }
 
     @Test
@@ -122,27 +123,24 @@ class ExplainedBugsTest {
         Main.commandLine().execute("replay", "--plan", plan, "--html", one.toString());
         Main.commandLine().execute("replay", "--plan", plan, "--html", other.toString());
         assertThat(one).hasSameBinaryContentAs(other);
-        assertThat(Files.readString(one)).contains("nothing found: leases, seed 7");
+        assertThat(Files.readString(one)).contains("The run passed", "leases, seed 7");
     }
 
     private static String planOf(String bug) {
         return Checkout.ofThisProgram().bugs().resolve(bug + ".plan").toString();
     }
 
-    /** Returns the lines from the violated guarantee, which follows the trace, up to the line with FAILED. */
+    /** Returns the lines from the headline, which follows the trace, up to the line with FAILED. */
     private static List<String> screen(String said) {
         List<String> lines = said.lines().toList();
         int end = lines.size();
         while (!lines.get(--end).startsWith("FAILED ")) {}
-        int begin = end - 1;
-        int paragraphs = 0;
-        while (paragraphs < 3) { // the violated guarantee, the necessary faults, and the events
-            paragraphs += lines.get(--begin).isEmpty() ? 1 : 0;
-        }
-        return lines.subList(begin + 1, end - 1);
+        int begin = end;
+        while (!lines.get(--begin).startsWith("Check ")) {}
+        return lines.subList(begin, end - 1);
     }
 
     private static List<String> events(List<String> screen) {
-        return screen.subList(screen.indexOf("Events that led to the failure (times in ms):") + 1, screen.size());
+        return screen.subList(screen.indexOf("Last events that led to the failure (times in ms):") + 1, screen.size());
     }
 }

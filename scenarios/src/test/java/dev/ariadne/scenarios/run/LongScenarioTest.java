@@ -7,7 +7,9 @@ import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.world.Trace;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,8 +74,9 @@ class LongScenarioTest {
     @Test
     void nearly_all_swarm_seeds_make_progress_under_faults_and_most_change_their_leader() {
         int seeds = 40;
-        List<RunReport> reports = ScenarioRun.ofSeeds(
-                Scenario.SWARM, 1, seeds, Runtime.getRuntime().availableProcessors(), report -> true);
+        List<RunReport> reports = LongStream.rangeClosed(1, seeds)
+                .mapToObj(seed -> Run.of(Scenario.SWARM.plan(seed), new Trace()))
+                .toList();
         assertThat(reports)
                 .filteredOn(report -> report.counts().get(Count.DONE_UNDER_FAULTS) >= 1)
                 .hasSizeGreaterThanOrEqualTo(seeds * 95 / 100);

@@ -64,7 +64,10 @@ class ZooKeeperTest {
         Plan plan = new ZooKeeper(ZooKeeper.USUAL_VERSION, known).plan(3);
         assertThat(ZooKeeper.known(PlanText.read(PlanText.write(plan)))).isEqualTo(known);
         assertThat(ZooKeeper.known(USUAL.plan(3))).isEmpty();
-        assertThat(Reproduction.line(plan)).contains("--known 'cached out of order' --known 'it'\\''s older' --seed 3");
+        assertThat(Reproduction.of(new ZooKeeper(ZooKeeper.USUAL_VERSION, known))
+                        .with("sim.seed", "3")
+                        .text())
+                .contains("--known 'cached out of order' --known 'it'\\''s older' --seed 3");
     }
 
     @Test
@@ -92,7 +95,7 @@ class ZooKeeperTest {
                         new TimedOperation(5_000_000_000L, "client=0 create a x"),
                         new TimedOperation(7_000_000_000L, "client=1 set a y"),
                         new TimedOperation(7_000_000_000L, "client=2 read a")));
-        ZooKeeperRun run = ZooKeeperRun.once(plan, new Trace());
+        ZooKeeperRun run = ZooKeeperRun.once(plan, new Trace(), Long.MAX_VALUE);
         assertThat(run.violation()).isNull();
         assertThat(run.counts().get(Count.MESSAGES_CUT_OFF)).isPositive();
         assertThat(run.history().operations()).hasSizeGreaterThan(3);

@@ -10,16 +10,16 @@ import dev.ariadne.sim.search.FailureRate;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.story.Warnings;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the runs of a test's batch in order, decides when more seeds would add little, and summarizes the runs. */
-final class BatchResults {
+/** Collects the runs of a batch in order, groups their failures, decides when more seeds would add little, and summarizes the runs. */
+public final class BatchResults {
     private static final int SEEDS_NAMED = 10;
     private static final int KINDS_MAX = 10;
 
@@ -33,42 +33,61 @@ final class BatchResults {
     private static final int MACHINE_COST = 50;
 
     private final long firstSeed;
+    private final List<Long> regressions;
     private final boolean keepsGoing;
+    private final int kindsMax;
+    private final int failuresMax;
     private final BatchTally tally = new BatchTally();
+    private final Statistics statistics = new Statistics();
+    private final Coverage coverage = new Coverage();
     private final Map<Long, List<String>> warnings = new TreeMap<>();
     private final TreeMap<Long, RuntimeException> skipped = new TreeMap<>();
-    private final Coverage coverage = new Coverage();
-    private @Nullable RunResult repeated;
+    final FailureGroups<RunResult> groups = new FailureGroups<>();
 
-    /** The ordinary seeds that have run. */
-    private final List<Long> ordinary = new ArrayList<>();
+    /** A line with the seed and the hash of each run. */
+    final List<String> hashes = new ArrayList<>();
+
+    /** The first run of the first seed, and the extra run before it if there was one. They serve the determinism check. */
+    @Nullable
+    RunResult repeated;
+
+    @Nullable
+    RunResult warmUp;
 
     /** The summary line of the batch's {@link Strategy}, or null if the batch ran ordinary seeds. */
-    private @Nullable String strategy;
+    @Nullable
+    String strategy;
 
-    private long runs;
+    double seconds;
+
+    /** The number of seeds that are a random sample: ordinary ones that are neither regression seeds nor skipped. */
+    private long sampled;
+
     private int skippedRuns;
     private int kinds;
     private int repeatsSinceNew;
     private int seedsSinceNew;
     private long eventsSinceNew;
 
-    /** @param firstSeed the seed whose run is kept for the determinism check */
-    BatchResults(long firstSeed, boolean keepsGoing) {
+    BatchResults(long firstSeed, List<Long> regressions, Options options) {
         this.firstSeed = firstSeed;
-        this.keepsGoing = keepsGoing;
+        this.regressions = regressions;
+        failuresMax = options.number("sim.failures", 999_999_999, Integer.MAX_VALUE);
+        keepsGoing = options.isOn("sim.keepGoing", options.isCommandLine() || failuresMax < Integer.MAX_VALUE);
+        // A test explains every kind of failure, whereas the command line only lists most of them.
+        kindsMax = options.isCommandLine() ? Integer.MAX_VALUE : KINDS_MAX;
     }
 
-    /** Adds a run, given its group if it failed. Returns whether the batch should continue. */
-    boolean add(Branch branch, RunResult run, @Nullable Group<RunResult> group) {
+    /** Adds a run, and returns its group if it failed. */
+    @Nullable
+    Group<RunResult> add(Branch branch, RunResult run) {
         Sim sim = run.sim();
+        FailureKind kind = run.kind();
+        Group<RunResult> group = kind == null ? null : groups.add(kind, run, run.seed(), run.given() == null);
         tally.add(sim, run.failure());
-        runs++;
-        if (run.given() == null) {
-            ordinary.add(run.seed());
-        }
+        addRun(run);
         if (sim == null) {
-            return false;
+            return group;
         }
         repeated = repeated == null && run.seed() == firstSeed ? run : repeated;
         RuntimeException assumption = run.assumption();
@@ -90,8 +109,21 @@ final class BatchResults {
             eventsSinceNew = 0;
         }
         eventsSinceNew += sim.world().steps() * (sim.hasMachines() ? MACHINE_COST : 1);
-        boolean isClear = repeatsSinceNew >= REPEATS_MAX || seedsSinceNew >= SEEDS_MAX || eventsSinceNew >= EVENTS_MAX;
-        return kinds < KINDS_MAX && !(isEnding() && isClear);
+        return group;
+    }
+
+    private void addRun(RunResult run) {
+        statistics.add(run);
+        hashes.add(run.seed() + " " + run.trace().hashText());
+        sampled += run.given() == null && run.assumption() == null && !regressions.contains(run.seed()) ? 1 : 0;
+    }
+
+    /** Completes a batch whose first seed was to run last. If the batch ended early, that seed has passed only as the warm-up run. */
+    void addWarmUp(RunResult run) {
+        if (repeated == null) {
+            addRun(run);
+        }
+        Collections.rotate(hashes, 1);
     }
 
     /** Returns whether the batch will stop soon because it has found a failure. */
@@ -99,29 +131,30 @@ final class BatchResults {
         return !keepsGoing && kinds > 0;
     }
 
-    /** Counts the first seed if it has passed only as the warm-up run, because the batch ended early. */
-    void addWarmUp() {
-        if (!ordinary.contains(firstSeed)) {
-            ordinary.add(firstSeed);
-            runs++;
-        }
+    boolean isComplete() {
+        boolean isClear = repeatsSinceNew >= REPEATS_MAX || seedsSinceNew >= SEEDS_MAX || eventsSinceNew >= EVENTS_MAX;
+        return kinds >= kindsMax || statistics.failures() >= failuresMax || (isEnding() && isClear);
     }
 
-    void describeStrategy(String line) {
-        strategy = line;
+    public List<Group<RunResult>> largestFirst() {
+        return groups.largestFirst();
     }
 
-    long runs() {
-        return runs;
+    public Statistics statistics() {
+        return statistics;
     }
 
-    RunResult repeated() {
-        return Objects.requireNonNull(repeated);
+    public double seconds() {
+        return seconds;
+    }
+
+    public Optional<String> strategy() {
+        return Optional.ofNullable(strategy);
     }
 
     /** If every run was skipped, throws the assumption that failed in the lowest seed. */
     void abortIfSkipped() {
-        if (skippedRuns == runs) {
+        if (skippedRuns == statistics.runs()) {
             throw skipped.values().iterator().next();
         }
     }
@@ -130,7 +163,7 @@ final class BatchResults {
     @Nullable
     String gap(boolean mustReachAll) {
         BatchReport report = tally.report();
-        String inSeeds = " in " + count(runs);
+        String inSeeds = " in " + count(statistics.runs());
         if (coverage.lacksFaults()) {
             return "None of the requested faults happened" + inSeeds
                     + ". Keep the clients busy for longer, run more seeds, or request other faults.";
@@ -147,26 +180,25 @@ final class BatchResults {
     }
 
     /**
-     * Says how many passing seeds would confirm a fix, or nothing if no ordinary seed is in the group. Regression seeds are excluded, because they
-     * are not a random sample.
+     * Says which runs are in a group, and how many passing seeds would confirm a fix if a random seed is among them.
+     *
+     * @param remarks stands between those two statements
      */
-    String advice(Group<RunResult> group, List<Long> regressions) {
-        Predicate<Long> isRandom = seed -> !regressions.contains(seed) && !skipped.containsKey(seed);
-        long failed = group.seeds().stream().filter(isRandom).count();
-        return failed == 0
-                ? ""
-                : "; "
-                        + new FailureRate(
-                                        failed,
-                                        ordinary.stream().filter(isRandom).count())
-                                .advice();
+    public String frequency(Group<RunResult> group, String remarks) {
+        long failed = group.seeds().stream()
+                .filter(seed -> !regressions.contains(seed))
+                .count();
+        String advice = failed == 0 ? "" : "; " + new FailureRate(failed, sampled).advice();
+        return failed(group.seeds(), group.derived().size()) + remarks + advice;
     }
 
-    List<String> summary(String test, List<Group<RunResult>> groups) {
+    List<String> summary(String test) {
         BatchReport report = tally.report();
         List<Long> failed = strategy == null
                 ? report.failures().stream().map(SeedFailure::seed).toList()
-                : groups.stream().flatMap(group -> group.seeds().stream()).toList();
+                : groups.inOrder().stream()
+                        .flatMap(group -> group.seeds().stream())
+                        .toList();
         List<String> lines = new ArrayList<>(coverage.lines());
         if (strategy != null) {
             lines.add(strategy);
@@ -180,8 +212,8 @@ final class BatchResults {
         }
         lines.addAll(Warnings.ofSeeds(warnings));
         lines.replaceAll(line -> "  " + line);
-        String result = groups.isEmpty()
-                ? count(runs - skippedRuns) + " passed"
+        String result = statistics.failures() == 0
+                ? count(statistics.runs() - skippedRuns) + " passed"
                 : failed(failed, report.failures().size() - failed.size());
         lines.add(
                 0,
@@ -192,13 +224,14 @@ final class BatchResults {
     }
 
     /** @param derived the number of failed runs that were not ordinary seeds */
-    String failed(List<Long> failed, int derived) {
+    private String failed(List<Long> failed, int derived) {
         if (strategy != null) {
-            return (failed.size() + derived) + " of " + count(runs) + " failed, "
+            return (failed.size() + derived) + " of " + count(statistics.runs()) + " failed, "
                     + (failed.isEmpty() ? "none" : failed.size()) + " of them with an ordinary seed";
         }
         String names = failed.stream().limit(SEEDS_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
-        return failed.size() + " of " + runs + " failed: " + names + (failed.size() > SEEDS_NAMED ? ", ..." : "");
+        return failed.size() + " of " + statistics.runs() + " failed: " + names
+                + (failed.size() > SEEDS_NAMED ? ", ..." : "");
     }
 
     private String count(long number) {

@@ -56,7 +56,8 @@ public enum BuildTool {
                 .collect(Collectors.joining());
     }
 
-    private static String quoted(String word) {
+    /** Quotes a word for the shell if necessary. */
+    public static String quoted(String word) {
         return word.matches("[\\w.,=#/:@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 

@@ -1,36 +1,44 @@
 package dev.ariadne.sim.batch;
 
+import com.google.common.primitives.Longs;
+import dev.ariadne.sim.batch.PlanShrinker.Shrunk;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.search.Inevitability;
+import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.story.FaultDescription;
 import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Turns a failing run into a report: shrinks its faults, repeats it with a trace, and checks that the repetition is the same run. */
-final class Diagnosis {
-    private final SeedRunner runner;
+/** Turns a failing run into a report: shrinks its plan, repeats it with a trace, and checks that the repetition is the same run. */
+public final class Diagnosis {
+    private final Runner runner;
     private final ReplayLine replay;
+    private final Options options;
     private final Duration shrinkTime;
     private final int inevitabilityRuns;
     private final int threads;
 
     /** @param shrinkTime zero if failures are not shrunk */
-    Diagnosis(SeedRunner runner, ReplayLine replay, Duration shrinkTime, Options options) {
+    public Diagnosis(Runner runner, Duration shrinkTime, Options options) {
         this.runner = runner;
-        this.replay = replay;
+        this.options = options;
+        replay = runner.replay;
         this.shrinkTime = shrinkTime;
         inevitabilityRuns = options.inevitabilityRuns();
-        threads = options.limits().threads();
+        threads = options.threads();
     }
 
     /** Diagnoses a failure of a batch. The given fields end the report. */
@@ -51,38 +59,29 @@ final class Diagnosis {
             return diagnose(alone, all);
         }
         return new FailureReport(Objects.requireNonNull(inBatch.failure()))
-                .section(
-                        List.of(
-                                "The run is not deterministic: it failed in the batch, but passed twice when it ran alone, so no command replays it.",
-                                "Seeds may share state, such as a static field of the test. With -Dsim.threads=1, they run one at a time."))
+                .section(List.of(
+                        "The run is not deterministic: it failed in the batch, but passed twice when it ran alone, so no command replays it.",
+                        "Seeds may share state, such as a static field of the test. With " + options.name("sim.threads")
+                                + "=1, they run one at a time."))
                 .fields(List.of(hashes))
                 .fields(fields)
-                .save(runner.folder(), Long.toString(inBatch.seed()));
+                .save(runner.folder, Long.toString(inBatch.seed()));
     }
 
-    private SimFailure diagnose(RunResult failed, List<String> fields) {
+    /** Diagnoses a run that ran alone. The given fields end the report. */
+    public SimFailure diagnose(RunResult failed, List<String> fields) {
         // No seed reproduces a run that a strategy has derived from another, so its replay command names a plan file.
         String plan = failed.given() == null ? null : PlanText.write(failed.given());
         String stem = failed.seed() + (plan == null ? "" : "-" + HexFormat.of().toHexDigits((short) plan.hashCode()));
         ReplayLine command = plan == null ? replay.with("sim.seed", stem) : withPlan(stem);
-        if (failed.sim() == null) {
-            if (plan != null) {
-                runner.folder().write(stem + ".plan", plan);
-            }
-            return ofHang(failed, command).fields(fields).save(runner.folder(), stem);
+        if (plan != null) {
+            runner.folder.write(stem + ".plan", plan);
         }
-        FaultShrinker.Shrunk shrunk = shrink(failed);
-        return report(
-                        failed,
-                        shrunk,
-                        trace(shrunk, stem),
-                        plan == null ? select(command, failed, shrunk.run()) : command)
-                .fields(fields)
-                .save(runner.folder(), stem);
+        return report(failed, null, stem, command).fields(fields).save(runner.folder, stem);
     }
 
     private ReplayLine withPlan(String stem) {
-        return replay.with("sim.plan", runner.folder().pathOf(stem + ".plan"));
+        return replay.with("sim.plan", runner.folder.pathOf(stem + ".plan"));
     }
 
     /**
@@ -90,73 +89,137 @@ final class Diagnosis {
      *
      * @param command the command that replays the run
      */
-    SimFailure ofReplay(TracedRun first, ReplayLine command) {
-        RunResult failed = first.result();
-        if (failed.sim() == null) {
-            return ofHang(failed, command).fields(first.files()).save(runner.folder(), first.stem());
-        }
-        FaultShrinker.Shrunk shrunk = shrink(failed);
-        boolean isSmaller = !shrunk.run().equals(failed);
-        TracedRun traced = isSmaller ? trace(shrunk, first.stem()) : first;
-        ReplayLine exact =
-                isSmaller && failed.given() != null ? withPlan(first.stem()) : select(command, failed, shrunk.run());
-        return report(failed, shrunk, traced, exact).save(runner.folder(), first.stem());
+    SimFailure ofReplay(TracedRun first, String stem, ReplayLine command) {
+        return report(first.result(), first, stem, command).save(runner.folder, stem);
     }
 
-    private static FailureReport ofHang(RunResult hung, ReplayLine command) {
-        return new FailureReport(Objects.requireNonNull(hung.failure()))
-                .section(List.of("If the run only needs more time, raise hangSeconds of @SimTest."))
-                .fields(List.of(FailureReport.field("Replay", command.text())));
-    }
-
-    private FaultShrinker.Shrunk shrink(RunResult failed) {
-        return shrinkTime.isZero()
-                ? new FaultShrinker.Shrunk(failed, false)
-                : FaultShrinker.shrink(runner, failed, shrinkTime);
-    }
-
-    private TracedRun trace(FaultShrinker.Shrunk shrunk, String stem) {
+    private TracedRun trace(Shrunk shrunk, String stem) {
         RunResult run = shrunk.run();
-        return TracedRun.of(
-                runner.folder(),
-                stem,
-                run.given() != null && shrunk.isMinimal(),
-                trace -> runner.runTraced(run.seed(), run.given(), trace));
+        TracedRun traced =
+                TracedRun.saved(runner, run.seed(), run.given(), run.given() != null && shrunk.isMinimal(), stem);
+        if (compare(traced)) {
+            runner.folder.write(stem + ".html", traced.page().html());
+        }
+        return traced;
     }
 
-    private static ReplayLine select(ReplayLine command, RunResult whole, RunResult shrunk) {
-        Plan part = shrunk.given();
-        return part == null || shrunk.equals(whole)
-                ? command
-                : command.with("sim.faults", FaultSelection.of(part, whole.plan()));
+    /** Adds the second run that the options request to the page of a run. Returns whether they request one. */
+    public boolean compare(TracedRun traced) {
+        String beside = options.get("sim.beside").orElse(null);
+        long seed = traced.result().seed();
+        Plan other;
+        String title;
+        if (options.get("sim.without").isPresent()) {
+            Plan plan = traced.result().plan();
+            if (plan.faults().isEmpty()) {
+                throw new BadSettingException(options.name("sim.without") + " omits a fault, but the run has none");
+            }
+            TimedFault fault = plan.faults()
+                    .get(options.number("sim.without", plan.faults().size(), 1) - 1);
+            other = without(plan, fault);
+            title = "Without " + Sentences.fault(PlanText.write(fault.fault()));
+        } else if (beside != null) {
+            Long number = Longs.tryParse(beside);
+            other = number == null ? options.plan("sim.beside", beside) : null;
+            seed = number == null ? Objects.requireNonNull(other).seed() : number;
+            title = number == null ? beside : "Seed " + seed;
+        } else {
+            return false;
+        }
+        Chronicle chronicle = new Chronicle();
+        RunResult run = runner.runTraced(seed, other, new Trace(chronicle));
+        traced.page().beside("The run", title + ": " + (run.failure() == null ? "passed" : run.headline()), chronicle);
+        return true;
+    }
+
+    private static Plan without(Plan plan, TimedFault fault) {
+        List<TimedFault> others = new ArrayList<>(plan.faults());
+        others.remove(fault);
+        return plan.withFaults(others);
     }
 
     /**
-     * Reports a run whose faults have been shrunk. If the failure is a race, this method first shrinks the schedule. A shrunk schedule can be
-     * replayed only from a plan file.
+     * Shrinks a failed run, and reports the result. If a test's failure is a race, this method also shrinks the schedule.
+     *
+     * @param replayed the failed run with its trace, or null if it had none
+     * @param command replays the failed run
      */
-    private FailureReport report(RunResult whole, FaultShrinker.Shrunk shrunk, TracedRun traced, ReplayLine command) {
-        boolean isRepeatable = traced.result().isSameRun(shrunk.run());
-        Optional<FaultShrinker.Shrunk> race = shrinkTime.isZero() || !isRepeatable
-                ? Optional.empty()
-                : ScheduleShrinker.shrink(runner, traced, shrinkTime);
-        if (race.isEmpty()) {
-            return compose(whole, shrunk, traced, command);
+    private FailureReport report(RunResult whole, @Nullable TracedRun replayed, String stem, ReplayLine command) {
+        if (whole.sim() == null) {
+            return new FailureReport(Objects.requireNonNull(whole.failure()))
+                    .section(List.of("If the run only needs more time, raise hangSeconds in the test's annotation."))
+                    .fields(List.of(FailureReport.field("Replay", command.text())))
+                    .fields(replayed == null ? List.of() : replayed.files());
         }
-        return compose(whole, race.get(), trace(race.get(), traced.stem()), withPlan(traced.stem()));
+        Shrunk shrunk = PlanShrinker.shrink(runner, whole, shrinkTime, threads);
+        boolean isSmaller = !shrunk.run().equals(whole);
+        TracedRun traced = isSmaller || replayed == null ? trace(shrunk, stem) : replayed;
+        ReplayLine exact = command;
+        if (runner.hasCompletePlans() || (isSmaller && whole.given() != null)) {
+            exact = withPlan(stem);
+        } else if (isSmaller) {
+            exact = command.with(
+                    "sim.faults",
+                    FaultSelection.of(Objects.requireNonNull(shrunk.run().given()), whole.plan()));
+        }
+        boolean mayBeRace = !shrinkTime.isZero()
+                && !runner.hasCompletePlans()
+                && traced.result().isSameRun(shrunk.run());
+        Shrunk race =
+                mayBeRace ? ScheduleShrinker.shrink(runner, traced, shrinkTime).orElse(null) : null;
+        if (race != null) {
+            shrunk = race;
+            traced = trace(race, stem);
+            exact = withPlan(stem); // only a plan file can hold a schedule
+        }
+        FailureReport report =
+                explain(whole, shrunk, traced).fields(List.of(FailureReport.field("Replay", exact.text())));
+        if (inevitabilityRuns > 0 && traced.result().sim() != null) {
+            runner.folder.write(stem + ".html", traced.page().html());
+        }
+        if (runner.hasCompletePlans()) {
+            String last = Integer.toString(traced.chronicle().events().size() - 1);
+            report.fields(List.of(
+                    FailureReport.field("Debug", exact.with("sim.stopAt", last).text())));
+        }
+        RunResult shown = traced.result().failsLike(whole) ? traced.result() : shrunk.run();
+        return report.fields(traced.files()).details(Objects.requireNonNull(shown.sim()));
     }
 
-    private FailureReport compose(RunResult whole, FaultShrinker.Shrunk shrunk, TracedRun traced, ReplayLine command) {
-        boolean failsAgain = Objects.equals(traced.result().kind(), whole.kind());
+    /** Explains a failed run as it is, without shrinking it or writing files. */
+    public List<String> explain(TracedRun failed) {
+        return explain(failed.result(), Shrunk.not(failed.result()), failed).lines();
+    }
+
+    private FailureReport explain(RunResult whole, Shrunk shrunk, TracedRun traced) {
+        boolean failsAgain = traced.result().failsLike(whole);
         RunResult shown = failsAgain ? traced.result() : shrunk.run();
-        SeedFailure failure = Objects.requireNonNull(shown.failure());
-        FailureReport report = new FailureReport(failure);
-        List<TimedFault> faults = FaultShrinker.begun(shown.plan(), failure).stream()
-                .filter(line -> !Switches.isSwitch(line))
-                .toList();
+        FailureReport report = new FailureReport(Objects.requireNonNull(shown.failure()));
+        String invariant = runner.invariant(shown.violation().check());
+        if (!invariant.isEmpty()) {
+            report.section(Sentences.wrap("Invariant: " + invariant, Explanation.WIDTH));
+        }
+        Plan begun = shown.plan().upTo(shown.violation().at());
+        List<TimedFault> faults = Switches.otherFaults(begun);
+        Explanation explanation = new Explanation(traced.chronicle());
+        for (TimedFault fault : faults) {
+            SeedFailure other = shrunk.otherFailures().get(without(shrunk.run().plan(), fault));
+            if (other != null) {
+                explanation.otherwise(
+                        fault,
+                        FailureKind.headline(other) + ", at "
+                                + Sentences.seconds(other.violation().at()));
+            }
+        }
         int all = Switches.otherFaults(whole.plan()).size();
         if (all > 0) {
-            report.faults(heading(faults.size(), all, shrunk), faults, traced.chronicle());
+            report.section(heading("fault", faults.size(), all, shrunk), explanation.faultLines(faults).stream());
+        }
+        int operations = runner.hasCompletePlans() ? whole.plan().operations().size() : 0;
+        if (operations > 0) {
+            report.section(
+                    heading("operation", begun.operations().size(), operations, shrunk),
+                    explanation.operationLines(begun).stream());
         }
         int switches = Switches.of(shown.plan()).size();
         if (switches > 1 && !shrunk.isMinimal() && !shrinkTime.isZero()) {
@@ -165,8 +228,9 @@ final class Diagnosis {
         if (failsAgain) {
             report.cause(traced);
             if (inevitabilityRuns > 0) {
-                InevitabilityPlot plot = inevitability(traced, faults);
-                traced.addToPage(plot);
+                InevitabilityPlot plot = new InevitabilityPlot(
+                        inevitability(shown), faults, fault -> FaultDescription.of(fault, traced.chronicle()));
+                traced.page().withInevitability(plot);
                 report.section(plot.lines());
             }
         }
@@ -175,37 +239,32 @@ final class Diagnosis {
             report.section(new Nondeterminism(runner, shrunk.run())
                     .explain("The run is not deterministic: its replay " + effect + ".", 1));
         }
-        return report.fields(List.of(FailureReport.field("Replay", command.text())))
-                .fields(traced.files())
-                .details(Objects.requireNonNull(shown.sim()));
+        return report;
     }
 
-    private InevitabilityPlot inevitability(TracedRun traced, List<TimedFault> faults) {
-        RunResult run = traced.result();
-        long failedAt = Objects.requireNonNull(run.failure()).violation().at();
-        Inevitability result = Search.inevitability(
-                runner.forSearch(),
-                threads,
-                run.plan(),
-                Objects.requireNonNull(run.kind()),
-                failedAt,
-                inevitabilityRuns);
-        return new InevitabilityPlot(result, faults, fault -> FaultDescription.of(fault, traced.chronicle()));
+    private Inevitability inevitability(RunResult failed) {
+        return Inevitability.of(failed.plan(), failed.violation().at(), inevitabilityRuns, branches -> {
+            List<Boolean> alike = new ArrayList<>();
+            new Search(runner, Strategy.of(branches), runner.hang, (branch, run) -> alike.add(run.failsLike(failed)))
+                    .run(threads, Trace::new, planned -> {});
+            return Collections.frequency(alike, true);
+        });
     }
 
-    private String heading(int shown, int all, FaultShrinker.Shrunk shrunk) {
+    private String heading(String noun, int shown, int all, Shrunk shrunk) {
+        String title = Character.toUpperCase(noun.charAt(0)) + noun.substring(1) + "s";
         if (shown == 0) {
-            return "The failure does not need any of the " + Sentences.count(all, "generated fault") + ".";
+            return "The failure does not need any of the " + Sentences.count(all, "generated " + noun) + ".";
         } else if (shrinkTime.isZero()) {
-            return "Faults:";
+            return title + ":";
         } else if (shrunk.isMinimal()) {
-            return "Minimal faults (" + shown + " of " + all + "):";
+            return "Minimal " + noun + "s (" + shown + " of " + all + "):";
         }
-        return "Faults (" + shown + " of " + all + "; " + limitReached() + "):";
+        return title + " (" + shown + " of " + all + "; " + limitReached() + "):";
     }
 
     private String limitReached() {
-        return "shrinking reached its limit, which -Dsim.shrink=" + Math.min(99_999, 10 * shrinkTime.toSeconds())
+        return "shrinking reached its limit, which " + options.name("sim.shrink") + "=" + 10 * shrinkTime.toSeconds()
                 + " raises";
     }
 }

@@ -13,7 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 
 /** Runs each seed without faults, and then again with one crash at each of that run's disk calls. */
-public final class EveryDiskCall implements Strategy {
+final class EveryDiskCall implements Strategy {
     private static final int CALLS_MAX = 5_000;
     private static final long DOWN_NANOS = 100_000_000;
 
@@ -28,7 +28,7 @@ public final class EveryDiskCall implements Strategy {
     private long calls;
 
     /** @param option the option that selected this strategy, for error messages */
-    public EveryDiskCall(String option, List<Long> seeds) {
+    EveryDiskCall(String option, List<Long> seeds) {
         this.option = option;
         this.seeds = seeds.iterator();
     }
@@ -44,7 +44,7 @@ public final class EveryDiskCall implements Strategy {
     }
 
     @Override
-    public void ended(Branch branch, FinishedRun run) {
+    public void ended(Branch branch, RunResult run) {
         if (!branch.given().faults().isEmpty() || !run.hasPassed()) {
             return;
         }

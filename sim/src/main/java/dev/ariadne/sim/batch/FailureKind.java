@@ -28,14 +28,14 @@ public record FailureKind(String title, String place, Set<String> words) {
     /** Bounds the search through an exception's causes, which can form a cycle. */
     private static final int CAUSES_MAX = 20;
 
-    /** Returns the kind of a failure that has no stack, such as the violation of an oracle. */
-    public static FailureKind ofMessage(String check, String message) {
-        return new FailureKind(
-                check,
-                "",
-                Stream.of(message.split("\\s+"))
-                        .filter(word -> !word.matches(".*\\d.*"))
-                        .collect(Collectors.toSet()));
+    /** Stands in for the stack of a failure that belongs to no source line, such as the violation of an oracle. Its message identifies the kind. */
+    public static final class NoStack extends AssertionError {
+        private static final long serialVersionUID = 1;
+
+        public NoStack(String message, @Nullable Throwable cause) {
+            super(message, cause);
+            setStackTrace(new StackTraceElement[0]);
+        }
     }
 
     /** Returns whether two failures belong to one group; false if the other run did not fail. */
@@ -48,6 +48,12 @@ public record FailureKind(String title, String place, Set<String> words) {
     }
 
     static FailureKind of(SeedFailure failure) {
+        if (failure.where() instanceof NoStack message) {
+            Set<String> words = Stream.of(String.valueOf(message.getMessage()).split("\\s+"))
+                    .filter(word -> !word.matches(".*\\d.*"))
+                    .collect(Collectors.toSet());
+            return new FailureKind(failure.violation().check(), "", words);
+        }
         String place = isNamed(failure) || hasArbitraryStack(failure)
                 ? ""
                 : frame(failure.where())

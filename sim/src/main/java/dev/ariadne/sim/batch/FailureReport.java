@@ -4,11 +4,9 @@ import com.google.common.base.Throwables;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Explanation;
-import dev.ariadne.sim.story.FaultDescription;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.story.SideBySide;
 import dev.ariadne.sim.story.Warnings;
@@ -19,10 +17,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Composes the message of a failed test, with the most important facts first. Build tools print the message twice, so it must be short. */
+/** Composes the report of a failure, with the most important facts first. Build tools print it twice, so it must be short. */
 public final class FailureReport {
-    private static final int FAULTS_SHOWN = 8;
-    private static final int EVENTS_SHOWN = 12;
     private static final int LOG_LINES_SHOWN = 5;
     private static final int NOTES_SHOWN = 5;
     private static final int WIDTH = 200;
@@ -41,13 +37,13 @@ public final class FailureReport {
     }
 
     /** Adds a paragraph between the failure and the fields. */
-    public FailureReport section(List<String> lines) {
+    FailureReport section(List<String> lines) {
         sections.add("");
         sections.addAll(lines);
         return this;
     }
 
-    private void section(String heading, Stream<String> lines) {
+    void section(String heading, Stream<String> lines) {
         section(Stream.concat(Stream.of(heading), lines.map(line -> "  " + line))
                 .toList());
     }
@@ -58,18 +54,8 @@ public final class FailureReport {
         return this;
     }
 
-    /** Lists faults under a heading. If there are many, the last ones are shown. */
-    FailureReport faults(String heading, List<TimedFault> faults, Chronicle chronicle) {
-        int omitted = Math.max(0, faults.size() - FAULTS_SHOWN);
-        Stream<String> shown =
-                faults.stream().skip(omitted).map(fault -> timed(fault.at(), FaultDescription.of(fault, chronicle)));
-        Stream<String> earlier = Stream.of("... " + Sentences.count(omitted, "earlier fault"));
-        section(heading, omitted == 0 ? shown : Stream.concat(earlier, shown));
-        return this;
-    }
-
     /** Adds the likely cause, or the last events if no cause is known. */
-    public FailureReport cause(TracedRun run) {
+    FailureReport cause(TracedRun run) {
         Chronicle chronicle = run.chronicle();
         List<Cause> causes = run.causes();
         if (!causes.isEmpty()) {
@@ -78,7 +64,7 @@ public final class FailureReport {
         } else if (chronicle.activities().isEmpty()) {
             List<String> events = new Explanation(chronicle).eventLines();
             if (!events.isEmpty()) {
-                section("Last events that led to the failure (times in ms):", last(events, EVENTS_SHOWN));
+                section("Last events that led to the failure (times in ms):", events.stream());
             }
         } else {
             addLog(chronicle);
@@ -101,7 +87,7 @@ public final class FailureReport {
                 .toList();
         List<String> lines = last(log, LOG_LINES_SHOWN)
                 .filter(line -> !failure.violation().detail().contains(line.text()))
-                .map(line -> timed(line.time(), chronicle.nameOf(line.machine()) + ": " + line.text()))
+                .map(line -> Explanation.timed(line.time(), chronicle.nameOf(line.machine()) + ": " + line.text()))
                 .toList();
         if (!lines.isEmpty()) {
             section("Last log lines:", lines.stream());
@@ -117,7 +103,7 @@ public final class FailureReport {
     }
 
     /** Returns the failure to throw. Also writes the report to a file, together with the complete message and stack trace. */
-    public SimFailure save(OutputFolder folder, String stem) {
+    SimFailure save(OutputFolder folder, String stem) {
         String name = stem + ".txt";
         String detail = failure.violation().detail();
         if (Abbreviation.omitsSomething(detail)) {
@@ -144,10 +130,6 @@ public final class FailureReport {
         lines.addAll(fields);
         lines.addAll(remarks);
         return lines;
-    }
-
-    private static String timed(long nanos, String text) {
-        return String.format(Locale.ROOT, "%8s  %s", Sentences.seconds(nanos), Abbreviation.middle(text, WIDTH));
     }
 
     private static <T> Stream<T> last(List<T> all, int count) {

@@ -19,10 +19,10 @@ final class FirstRun {
     /**
      * Returns a warning if the runs differ, and otherwise no lines.
      *
-     * @param first the result of {@link SeedRunner#warmUp}
+     * @param first the result of {@link Runner#warmUp}
      * @throws SimFailure if only the first run failed
      */
-    static List<String> check(SeedRunner runner, @Nullable RunResult first, RunResult later) {
+    static List<String> check(Runner runner, @Nullable RunResult first, RunResult later) {
         if (first == null || first.isSameRun(later) || later.sim() == null) {
             return List.of();
         }
@@ -51,7 +51,7 @@ final class FirstRun {
             throw new FailureReport(failure)
                     .section(details)
                     .fields(List.of(FailureReport.field("Hashes", hashes)))
-                    .save(runner.folder(), first.seed() + "-first");
+                    .save(runner.folder, first.seed() + "-first");
         }
         List<String> lines =
                 new ArrayList<>(List.of(subject + " differs from its repetition (hashes " + hashes + ")."));

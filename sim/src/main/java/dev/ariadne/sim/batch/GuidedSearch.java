@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The runs of one generation depend only on the results of earlier generations. The search is
  * therefore the same for any number of threads.
  */
-public final class GuidedSearch implements Strategy {
+final class GuidedSearch implements Strategy {
     private static final int GENERATION_MIN = 8;
     private static final int GENERATION_MAX = 256;
 
@@ -82,7 +82,7 @@ public final class GuidedSearch implements Strategy {
      * @param required the number of seeds that must run first
      * @param corpus the plans of earlier batches, or null if none are kept. They run again, because the code may have changed, but use at most half of the runs.
      */
-    public GuidedSearch(List<Long> seeds, int required, @Nullable Corpus corpus) {
+    GuidedSearch(List<Long> seeds, int required, @Nullable Corpus corpus) {
         this.corpus = corpus;
         this.seeds = List.copyOf(seeds);
         this.required = Math.max(1, required);
@@ -145,7 +145,7 @@ public final class GuidedSearch implements Strategy {
 
     /** A run that has failed is not continued, since its continuations would mostly repeat the failure. */
     @Override
-    public void ended(Branch branch, FinishedRun result) {
+    public void ended(Branch branch, RunResult result) {
         Plan played = result.plan();
         Signals signals = Objects.requireNonNull(result.trace().signals());
         aims.learn(played, branch.generatesFrom(), signals);

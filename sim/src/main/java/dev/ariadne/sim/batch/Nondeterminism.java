@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a run does not repeat: the first event that differs, its source line, and the usual remedies. */
-public final class Nondeterminism {
+final class Nondeterminism {
     /** Each attempt costs two runs. */
     private static final int ATTEMPTS = 4;
 
@@ -37,20 +37,13 @@ public final class Nondeterminism {
     private final Function<Trace, RunResult> repeat;
     private final boolean hasMachines;
 
-    /** @param repeat performs the run again with the given trace */
-    public Nondeterminism(Function<Trace, RunResult> repeat, boolean hasMachines) {
-        this.repeat = repeat;
-        this.hasMachines = hasMachines;
-    }
-
-    Nondeterminism(SeedRunner runner, RunResult run) {
-        this(
-                trace -> runner.runTraced(run.seed(), run.given(), trace),
-                Objects.requireNonNull(run.sim()).hasMachines());
+    Nondeterminism(Runner runner, RunResult run) {
+        repeat = trace -> runner.runTraced(run.seed(), run.given(), trace);
+        hasMachines = Objects.requireNonNull(run.sim()).hasMachines();
     }
 
     /** Fails the test if two runs of a seed differ. Both must have checkpoints. */
-    static void check(SeedRunner runner, RunResult first, RunResult second, ReplayLine replay) {
+    static void check(Runner runner, RunResult first, RunResult second) {
         if (first.fingerprint().equals(second.fingerprint())) {
             return;
         }
@@ -62,12 +55,13 @@ public final class Nondeterminism {
         lines.add(FailureReport.field(
                 "Hashes", first.trace().hashText() + " and " + second.trace().hashText()));
         lines.add(FailureReport.field(
-                "Replay", replay.with("sim.repeat", Long.toString(first.seed())).text()));
+                "Replay",
+                runner.replay.with("sim.repeat", Long.toString(first.seed())).text()));
         throw new SimFailure(lines, null);
     }
 
     /** @param guess see {@link DivergenceFinder#inRecords} */
-    public List<String> explain(String headline, long guess) {
+    List<String> explain(String headline, long guess) {
         List<String> lines = new ArrayList<>(List.of(headline));
         try {
             lines.addAll(difference(guess));

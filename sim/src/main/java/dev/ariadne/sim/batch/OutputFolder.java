@@ -1,25 +1,29 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.PlanText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.stream.Stream;
 
-/** The folder of a test under {@code target/sim}. It holds the files of the last batch and of all replays since then. */
-public final class OutputFolder {
-    private final String test;
-    private final Path folder;
-
+/**
+ * The folder for the files of a test or scenario.
+ *
+ * @param test {@code CLASS.METHOD}, followed by the numbers of the invocations if the class or method is parameterized; or a scenario's name
+ * @param base the folder in which the user started the command, to which reported paths are relative
+ */
+public record OutputFolder(String test, Path folder, Path base) {
+    /** Creates the folder of a test under {@code target/sim}. It holds the files of the last batch and of all replays since then. */
     public OutputFolder(String test) {
-        this.test = test;
-        folder = BuildTool.module().resolve("target").resolve("sim").resolve(test);
+        this(test, BuildTool.module().resolve("target").resolve("sim").resolve(test), BuildTool.top());
     }
 
-    /** Returns {@code CLASS.METHOD}, followed by the numbers of the invocations if the class or method is parameterized. */
-    public String test() {
-        return test;
+    OutputFolder movedTo(Path other) {
+        return new OutputFolder(test, other.toAbsolutePath().normalize(), base);
     }
 
     /** Deletes the files of earlier runs. */
@@ -41,18 +45,32 @@ public final class OutputFolder {
         return new TraceFile(folder.resolve(name));
     }
 
+    /** Saves a plan under a name that depends on its contents, and returns the file's path. */
+    String save(Plan plan) {
+        String text = PlanText.write(plan);
+        String name = plan.scenario() + "-" + plan.seed() + "-" + HexFormat.of().toHexDigits(text.hashCode()) + ".plan";
+        write(name, text);
+        return pathOf(name);
+    }
+
     void write(String name, String text) {
+        write(folder.resolve(name), text);
+    }
+
+    static void write(Path file, String text) {
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(file.toAbsolutePath().getParent());
             // Unlike writeString, getBytes accepts unpaired surrogates.
-            Files.write(folder.resolve(name), text.getBytes(StandardCharsets.UTF_8));
+            Files.write(file, text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new BadSettingException("cannot write " + file + ": " + e);
         }
     }
 
-    /** Returns the path of a file, or of a pattern, relative to the folder in which the build was started. */
+    /** Returns the path of a file, or of a pattern, for a report. */
     String pathOf(String name) {
-        return BuildTool.top().relativize(folder) + folder.getFileSystem().getSeparator() + name;
+        return (folder.startsWith(base) ? base.relativize(folder) : folder)
+                .resolve(name)
+                .toString();
     }
 }

@@ -1,69 +1,114 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.ParallelTrials;
-import dev.ariadne.sim.harness.TimeLimit;
+import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Shrinker;
 import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.nemesis.Trials;
+import dev.ariadne.sim.story.Sentences;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the trials that {@link Shrinker} proposes for one failure, within limits on their number and time. Both {@code @SimTest} and the
- * command line shrink with this class.
- */
+/** Shrinks the plan of a failing run for as long as the run still fails in the same way. It runs the trials that {@link Shrinker} proposes. */
 public final class PlanShrinker {
     private static final int TRIALS_MAX = 1_500;
 
     /** How many of the last faults are each tried as the only fault, and at how many different start times each is tried. */
     private static final int ALONE_MAX = 4;
 
-    private final Predicate<Plan> fails;
+    private final Runner runner;
+    private final RunResult failed;
+    private final long failedAt;
     private final BooleanSupplier isOver;
-    private final Consumer<Plan> onFailure;
+    private final ProgressLine progress;
+    private final Map<Plan, SeedFailure> otherFailures = new LinkedHashMap<>();
+    private RunResult smallest;
     private int trials;
     private boolean isMinimal = true;
 
     /**
-     * @param fails runs a plan, and returns whether it shows the failure that is being shrunk
-     * @param isOver tests whether the time is up, usually with a {@link TimeLimit}
-     * @param onFailure receives each smaller plan that still fails, on the calling thread
+     * The result of shrinking.
+     *
+     * @param run the smallest failing run, which is the original run if nothing could be removed
+     * @param isMinimal whether every remaining part is needed; false if shrinking reached a limit
+     * @param otherFailures the trials that failed in a different way
      */
-    public PlanShrinker(Predicate<Plan> fails, BooleanSupplier isOver, Consumer<Plan> onFailure) {
-        this.fails = fails;
+    public record Shrunk(RunResult run, boolean isMinimal, Map<Plan, SeedFailure> otherFailures) {
+        static Shrunk not(RunResult run) {
+            return new Shrunk(run, false, Map.of());
+        }
+    }
+
+    PlanShrinker(Runner runner, RunResult failed, BooleanSupplier isOver) {
+        this.runner = runner;
+        this.failed = failed;
         this.isOver = isOver;
-        this.onFailure = onFailure;
+        failedAt = failed.violation().at();
+        progress = runner.progress(0);
+        smallest = failed;
     }
 
-    /** Removes operations, faults, knobs and reseeds from a plan that is known to fail. */
-    public Plan shrink(Plan failing, int threads) {
-        return shrink(failing, UnaryOperator.identity(), threads);
+    /** @param limit the time after which no further trial starts */
+    public static Shrunk shrink(Runner runner, RunResult failed, Duration limit, int threads) {
+        FairClock clock = new FairClock();
+        BooleanSupplier isOver = () -> Duration.ofNanos(clock.update()).compareTo(limit) >= 0;
+        return limit.isZero() ? Shrunk.not(failed) : new PlanShrinker(runner, failed, isOver).shrink(threads);
     }
 
-    /**
-     * Shrinks a plan that is known to fail by removing faults, and leaves its other parts unchanged. It then tries each of the last faults as the
-     * only fault.
-     */
-    public Plan shrinkFaults(Plan failing) {
-        Plan onlyFaults = new Plan(failing.scenario(), failing.seed(), new TreeMap<>(), failing.faults(), List.of());
-        UnaryOperator<Plan> complete = part -> failing.withFaults(part.faults());
-        return tryAlone(complete.apply(shrink(onlyFaults, complete, 1)));
+    Shrunk shrink(int threads) {
+        Plan whole = failed.plan();
+        Plan early = whole.upTo(failedAt);
+        if (runner.hasCompletePlans()) {
+            Plan start = Stream.concat(runner.simplifications(early).stream(), Stream.of(early))
+                    .distinct()
+                    .filter(plan -> plan.equals(whole) || fails(plan))
+                    .findFirst()
+                    .orElse(whole);
+            shrink(start, UnaryOperator.identity(), threads);
+        } else {
+            Plan onlyFaults = new Plan(whole.scenario(), whole.seed(), new TreeMap<>(), early.faults(), List.of());
+            UnaryOperator<Plan> complete = part -> whole.withFaults(part.faults());
+            tryAlone(complete.apply(shrink(onlyFaults, complete, 1)));
+            if (failed.equals(smallest) && early.faults().size() > 1) {
+                fails(complete.apply(early)); // a given plan tells the cause analysis that its faults matter
+            }
+        }
+        progress.clear();
+        return new Shrunk(smallest, isMinimal, otherFailures);
     }
 
     /** @param complete adds the parts of the plan that must not be removed */
     private Plan shrink(Plan start, UnaryOperator<Plan> complete, int threads) {
-        try (ParallelTrials parallel = new ParallelTrials(part -> fails.test(complete.apply(part)), threads)) {
-            // The shrinker may request one trial more than the limit. Rejecting that trial records that the result may
-            // not be minimal.
+        Map<Plan, RunResult> finished = new ConcurrentHashMap<>();
+        Predicate<Plan> isUseful = part -> {
+            RunResult run = runner.trial(complete.apply(part), failedAt);
+            if (run != null) {
+                finished.put(part, run);
+            }
+            return run != null;
+        };
+        try (ParallelTrials parallel = new ParallelTrials(isUseful, threads)) {
+            Trials fails = (part, next) -> {
+                // The shrinker may request one trial more than the limit, so that this flag records the limit.
+                isMinimal = isMinimal && hasBudget();
+                RunResult run = isMinimal && parallel.fails(part, next) ? finished.remove(part) : null;
+                finished.keySet().retainAll(next);
+                return showsFailure(complete.apply(part), run);
+            };
             return Shrinker.shrink(
-                    start,
-                    (part, next) -> part.equals(start) || trial(complete.apply(part), () -> parallel.fails(part, next)),
-                    TRIALS_MAX + 1);
+                    start, (part, next) -> part.equals(start) || fails.fails(part, next), TRIALS_MAX + 1);
         }
     }
 
@@ -71,44 +116,45 @@ public final class PlanShrinker {
      * Tries each of the last faults as the only fault, at the start times of the first faults. Early faults often do nothing but delay the clients
      * until the relevant fault happens.
      */
-    private Plan tryAlone(Plan plan) {
+    private void tryAlone(Plan plan) {
         List<TimedFault> faults = Switches.otherFaults(plan);
         for (int last = faults.size() - 1; last >= Math.max(1, faults.size() - ALONE_MAX); last--) {
             for (int first = 0; first < Math.min(last, ALONE_MAX); first++) {
-                Plan alone = plan.withFaults(List.of(
-                        new TimedFault(faults.get(first).at(), faults.get(last).fault())));
-                if (fails(alone)) {
-                    return alone;
+                TimedFault moved =
+                        new TimedFault(faults.get(first).at(), faults.get(last).fault());
+                if (fails(plan.withFaults(List.of(moved)))) {
+                    return;
                 }
             }
         }
-        return plan;
     }
 
     /** Runs one trial, and returns whether it shows the failure. Returns false without running it if a limit is reached. */
-    public boolean fails(Plan plan) {
-        return hasBudget() && report(plan, fails.test(plan));
-    }
-
-    /** Returns false if a limit ended the shrinking early, in which case some remaining parts of the plan may be unnecessary. */
-    public boolean isMinimal() {
-        return isMinimal;
-    }
-
-    private boolean trial(Plan plan, BooleanSupplier fails) {
-        boolean hasBudget = hasBudget();
-        isMinimal &= hasBudget;
-        return hasBudget && report(plan, fails.getAsBoolean());
+    private boolean fails(Plan plan) {
+        return hasBudget() && showsFailure(plan, runner.trial(plan, failedAt));
     }
 
     private boolean hasBudget() {
+        if (progress.isDue()) {
+            Plan left = smallest.plan();
+            progress.show("shrinking the plan of seed " + left.seed() + ": "
+                    + Sentences.count(left.faults().size() + left.operations().size(), "line") + " left");
+        }
         return ++trials <= TRIALS_MAX && !isOver.getAsBoolean();
     }
 
-    private boolean report(Plan plan, boolean fails) {
-        if (fails) {
-            onFailure.accept(plan);
+    private boolean showsFailure(Plan plan, @Nullable RunResult trial) {
+        // A test that injects its own plan and reports it with Sim.planned ignores the plan that it is given.
+        if (trial == null
+                || trial.sim() == null
+                || !plan.faults().containsAll(trial.plan().faults())) {
+            return false;
+        } else if (trial.failsLike(failed)) {
+            smallest = trial;
+            return true;
+        } else if (trial.failure() != null) {
+            otherFailures.put(plan, trial.failure());
         }
-        return fails;
+        return false;
     }
 }

@@ -2,24 +2,24 @@ package dev.ariadne.sim.batch;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
- * The command that runs a test again with some options.
+ * The command that runs a test or scenario again with some options.
  *
+ * @param format returns the command for the given options
  * @param options values by the names of their system properties
  */
-public record ReplayLine(Class<?> testClass, String method, Map<String, String> options) {
-    ReplayLine with(String option, String value) {
-        Map<String, String> more = new LinkedHashMap<>(options);
-        more.put(option, value);
-        return new ReplayLine(testClass, method, more);
-    }
-
+public record ReplayLine(Function<Map<String, String>, String> format, Map<String, String> options) {
     /**
      * Returns the command for the tool that runs the tests, followed by the current Git commit if there is one. Another launcher can put its
      * own command in the system property {@code sim.command}.
      */
-    public String text() {
+    public static ReplayLine ofTest(Class<?> testClass, String method) {
+        return new ReplayLine(options -> text(testClass, method, options), Map.of());
+    }
+
+    private static String text(Class<?> testClass, String method, Map<String, String> options) {
         String launcher = System.getProperty("sim.command");
         if (launcher != null) {
             return launcher + BuildTool.MAVEN.properties(options);
@@ -27,6 +27,16 @@ public record ReplayLine(Class<?> testClass, String method, Map<String, String> 
         String line = BuildTool.current().line(testClass.getName(), nameOf(testClass), method, options);
         String commit = BuildTool.commit();
         return commit.isEmpty() ? line : line + "    # on commit " + commit;
+    }
+
+    public String text() {
+        return format.apply(options);
+    }
+
+    public ReplayLine with(String option, String value) {
+        Map<String, String> more = new LinkedHashMap<>(options);
+        more.put(option, value);
+        return new ReplayLine(format, more);
     }
 
     /** Returns the class's name without its package, as Maven expects it. */

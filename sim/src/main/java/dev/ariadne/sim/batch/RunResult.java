@@ -1,12 +1,15 @@
 package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.harness.BatchTally;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.DiskCallLog;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.world.Trace;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param given the plan that replaced the generated one, or null
  * @param sim the finished simulation, or null if the run hung
  * @param failure null if the run passed or was skipped
+ * @param counts the run's counters and the situations that it reached
  */
 public record RunResult(
         long seed,
         @Nullable Plan given,
         Trace trace,
         @Nullable Sim sim,
-        @Nullable SeedFailure failure) implements FinishedRun {
+        @Nullable SeedFailure failure,
+        Statistics counts) {
 
     static RunResult of(Sim sim, @Nullable Plan given) {
         Trace trace = sim.world().trace();
@@ -32,7 +37,15 @@ public record RunResult(
         SeedFailure failure = violation == null || where == null || isAssumption(where)
                 ? null
                 : new SeedFailure(sim.seed(), trace.hashText(), violation, where);
-        return new RunResult(sim.seed(), given, trace, sim, failure);
+        return new RunResult(sim.seed(), given, trace, sim, failure, Statistics.of(sim));
+    }
+
+    /** Returns the result of a run that hung; see {@link dev.ariadne.sim.harness.ParallelRuns.Listener#hung}. */
+    static RunResult hung(Branch branch, Duration limit, Throwable where, @Nullable RunResult late) {
+        long seed = branch.given().seed();
+        SeedFailure failure = BatchTally.hang(seed, limit, where, late == null ? null : late.sim());
+        Plan given = branch.isOrdinary() ? null : branch.asPlan();
+        return new RunResult(seed, given, new Trace(), null, failure, new Statistics());
     }
 
     /** Returns whether an exception represents a failed assumption, which skips a run instead of failing it. */
@@ -55,24 +68,36 @@ public record RunResult(
         }
     }
 
-    @Override
+    /** Returns the plan that replays the run. */
     public Plan plan() {
         return Objects.requireNonNull(sim).plan();
     }
 
-    @Override
-    public boolean hasPassed() {
+    boolean hasPassed() {
         return sim != null && sim.violation() == null;
     }
 
-    @Override
-    public List<DiskCallLog.Call> diskCalls() {
+    List<DiskCallLog.Call> diskCalls() {
         return Objects.requireNonNull(sim).nemesis().diskCalls().calls();
     }
 
-    @Override
     public @Nullable FailureKind kind() {
         return failure == null ? null : FailureKind.of(failure);
+    }
+
+    /** Returns the violation of a run that has failed. */
+    public Violation violation() {
+        return Objects.requireNonNull(failure).violation();
+    }
+
+    String headline() {
+        return failure == null ? "The run passed" : FailureKind.headline(failure);
+    }
+
+    /** Returns whether both runs have failed in the same way. */
+    boolean failsLike(RunResult other) {
+        FailureKind kind = kind();
+        return kind != null && kind.isAlike(other.kind());
     }
 
     /** Returns whether both runs had the same events and failed in the same way, if they failed. */

@@ -8,7 +8,6 @@ import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Causes;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -25,7 +24,7 @@ final class ScheduleShrinker {
      *
      * @param traced a failing run whose faults have been shrunk
      */
-    static Optional<FaultShrinker.Shrunk> shrink(SeedRunner runner, TracedRun traced, Duration limit) {
+    static Optional<PlanShrinker.Shrunk> shrink(Runner runner, TracedRun traced, Duration limit) {
         RunResult failed = traced.result();
         Sim sim = failed.sim();
         if (sim == null
@@ -41,7 +40,7 @@ final class ScheduleShrinker {
         for (Plan plan : expansions) {
             RunResult planned = runner.run(sim.seed(), plan);
             if (failsAlike(planned, failed)) {
-                return Optional.of(FaultShrinker.shrink(runner, planned, limit));
+                return Optional.of(PlanShrinker.shrink(runner, planned, limit, 1));
             }
         }
         return Optional.empty();
@@ -59,6 +58,6 @@ final class ScheduleShrinker {
     }
 
     private static boolean failsAlike(RunResult trial, RunResult failed) {
-        return trial.sim() != null && Objects.equals(trial.kind(), failed.kind());
+        return trial.sim() != null && trial.failsLike(failed);
     }
 }

@@ -1,143 +1,74 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.harness.ParallelRuns;
-import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.search.Branch;
-import dev.ariadne.sim.search.Inevitability;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs the runs that a {@link Strategy} chooses, and groups their failures. The runs are parallel, but their results are processed in order on
- * the calling thread, so they do not depend on the number of threads.
+ * Performs the runs that a {@link Strategy} chooses. The runs are parallel, but their results are processed in order on the calling thread, so they
+ * do not depend on the number of threads.
  */
-public final class Search<R extends FinishedRun> {
+public final class Search implements ParallelRuns.Listener<RunResult> {
     /** A time limit that is never reached. */
     public static final Duration UNLIMITED = Duration.ofDays(3_650);
 
-    private final Runner<R> runner;
-    private final Limits limits;
-    private final FailureGroups<R> groups = new FailureGroups<>();
-    private long planned;
-    private long finished;
-    private long failed;
+    private final Runner runner;
+    private final Strategy strategy;
+    private final Duration hang;
+    private final BiPredicate<Branch, RunResult> listener;
+    private List<Branch> generation = List.of();
     private boolean isOver;
 
-    /** The search ends when it has taken the given real time, or has found the given number of failed runs. */
-    public record Limits(int threads, Duration time, long failures) {
-        public Limits(int threads) {
-            this(threads, UNLIMITED, Long.MAX_VALUE);
-        }
-    }
-
-    /** Performs single runs. */
-    public interface Runner<R> {
-        R run(Branch branch, Trace trace);
-
-        /** Returns the real time after which a run counts as a hang, which ends the search. */
-        default Duration hang() {
-            return UNLIMITED;
-        }
-
-        /** Returns the result of a run that hung; see {@link ParallelRuns.Listener#hung}. */
-        default R hung(Branch branch, Throwable where, @Nullable R late) {
-            throw new IllegalStateException("seed " + branch.given().seed() + " did not end", where);
-        }
-
-        /** Called several times a second. */
-        default void poll() {}
-    }
-
-    public interface Listener<R> {
-        /** Receives a run, and its group if it failed. Returns false to end the search. */
-        boolean ended(Branch branch, R run, @Nullable Group<R> group);
-    }
-
-    public Search(Runner<R> runner, Limits limits) {
+    /** @param listener receives each run, and returns false to end the search */
+    Search(Runner runner, Strategy strategy, Duration hang, BiPredicate<Branch, RunResult> listener) {
         this.runner = runner;
-        this.limits = limits;
-        isOver = limits.time().isZero();
+        this.strategy = strategy;
+        this.hang = hang;
+        this.listener = listener;
     }
 
-    /** Estimates when the failure of a plan became inevitable, with at most the given number of runs. */
-    public static <R extends FinishedRun> Inevitability inevitability(
-            Runner<R> runner, int threads, Plan plan, FailureKind kind, long failedAt, int runs) {
-        return Inevitability.of(plan, failedAt, runs, branches -> {
-            int[] alike = {0};
-            new Search<>(runner, new Limits(threads)).run(Strategy.of(branches), (branch, run, group) -> {
-                alike[0] += kind.isAlike(run.kind()) ? 1 : 0;
-                return true;
-            });
-            return alike[0];
-        });
+    /** Runs consecutive seeds until the listener returns false. */
+    public static void ofSeeds(Runner runner, long from, long count, int threads, Predicate<RunResult> listener) {
+        Strategy seeds = Strategy.ofSeeds(Seeds.range(from, count));
+        new Search(runner, seeds, runner.hang, (branch, run) -> listener.test(run))
+                .run(threads, Trace::new, planned -> {});
     }
 
-    public void run(Strategy strategy, Listener<R> listener) {
-        run(strategy, strategy::newTrace, listener);
-    }
-
-    void run(Strategy strategy, Supplier<Trace> traces, Listener<R> listener) {
-        long begun = System.nanoTime();
-        while (!isOver) {
-            List<Branch> generation = strategy.nextGeneration(finished);
-            planned += generation.size();
-            isOver = generation.isEmpty();
-            ParallelRuns.Listener<R> results = new ParallelRuns.Listener<>() {
-                @Override
-                public boolean finished(long index, R run) {
-                    Branch branch = generation.get((int) index);
-                    strategy.ended(branch, run);
-                    isOver = !count(branch, run, listener)
-                            || failed >= limits.failures()
-                            || Duration.ofNanos(System.nanoTime() - begun).compareTo(limits.time()) >= 0;
-                    return !isOver;
-                }
-
-                @Override
-                public void hung(long index, Throwable where, @Nullable R late) {
-                    Branch branch = generation.get((int) index);
-                    count(branch, runner.hung(branch, where, late), listener);
-                    isOver = true;
-                }
-
-                @Override
-                public void poll() {
-                    runner.poll();
-                }
-            };
+    /** @param onPlanned receives the number of runs that the strategy has chosen so far */
+    void run(int threads, Supplier<Trace> traces, LongConsumer onPlanned) {
+        for (long finished = 0; !isOver; finished += generation.size()) {
+            List<Branch> next = strategy.nextGeneration(finished);
+            generation = next;
+            isOver = next.isEmpty();
+            onPlanned.accept(finished + next.size());
             ParallelRuns.run(
-                    generation.size(),
-                    index -> runner.run(generation.get((int) index), traces.get()),
-                    limits.threads(),
-                    runner.hang(),
-                    results);
+                    next.size(), index -> runner.play(next.get((int) index), traces.get()), threads, hang, this);
         }
     }
 
-    private boolean count(Branch branch, R run, Listener<R> listener) {
-        FailureKind kind = run.kind();
-        finished++;
-        failed += kind == null ? 0 : 1;
-        return listener.ended(
-                branch,
-                run,
-                kind == null ? null : groups.add(kind, run, branch.given().seed(), branch.isOrdinary()));
+    @Override
+    public boolean finished(long index, RunResult run) {
+        strategy.ended(generation.get((int) index), run);
+        isOver = !listener.test(generation.get((int) index), run);
+        return !isOver;
     }
 
-    /** Returns the number of runs that the strategy has chosen so far. */
-    public long planned() {
-        return planned;
+    @Override
+    public void hung(long index, Throwable where, @Nullable RunResult late) {
+        Branch branch = generation.get((int) index);
+        var unused = listener.test(branch, RunResult.hung(branch, hang, where, late));
+        isOver = true;
     }
 
-    public long failed() {
-        return failed;
-    }
-
-    public FailureGroups<R> groups() {
-        return groups;
+    @Override
+    public void poll() {
+        runner.poll();
     }
 }

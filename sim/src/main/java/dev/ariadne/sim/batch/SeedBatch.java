@@ -1,182 +1,276 @@
 package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.batch.FailureGroups.Group;
-import dev.ariadne.sim.batch.TestParts.Part;
-import dev.ariadne.sim.batch.TestParts.Settings;
-import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.story.Sentences;
-import java.io.PrintWriter;
-import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs all seeds of a test. The batch's own part reports the first kind of failure, and each further kind gets a separate part. */
-final class SeedBatch {
-    private final SeedRunner runner;
-    private final ReplayLine replay;
-    private final Diagnosis diagnosis;
-    private final String test;
-    private final Search.Limits limits;
+/** Runs the seeds of a test or scenario as the {@link Options} request, saves the results, and explains the failures. */
+public final class SeedBatch {
+    private final Runner runner;
     private final Options options;
-    private final List<Long> seeds;
     private final Settings settings;
-    private final List<Long> regressionSeeds;
-    private final int regressions;
+    private final Diagnosis diagnosis;
+    private final Duration time;
+    private final Shard shard;
     private final boolean isGuided;
+    private final boolean crashes;
+    private final boolean printsStatistics;
     private final @Nullable Corpus corpus;
-    private final boolean mustReachAll;
+    private final @Nullable Path hashFile;
+    private final @Nullable Path resultFolder;
 
-    /** The prefix of the batch's name that identifies the shard. It is empty if the seeds are not sharded. */
-    private final String shardPrefix;
+    /** The seeds of this shard, and the first seed and the number of seeds of all shards. */
+    private final List<Long> seeds;
 
-    private @Nullable Outcome outcome;
+    private final long from;
+    private final long count;
+
+    /** The descriptions of the failures, if the batch saves its result. */
+    private final List<String> failures = new ArrayList<>();
+
+    private @Nullable BatchResults outcome;
     private boolean isStarted;
 
-    /** @param warmUp the extra run of the first seed, if there was one */
-    private record Outcome(
-            BatchResults results,
-            List<Group<RunResult>> groups,
-            @Nullable RunResult warmUp) {}
-
-    SeedBatch(SeedRunner runner, ReplayLine replay, Options options, Settings settings, List<Long> regressionSeeds) {
-        this.settings = settings;
-        this.runner = runner;
-        this.replay = replay;
-        diagnosis = new Diagnosis(runner, replay, options.shrinkTime(true), options);
-        test = runner.folder().test();
-        limits = options.limits();
-        this.options = options;
-        if (settings.guided() && settings.crashAtEveryDiskCall()) {
-            throw new BadSettingException(test + ": guided and crashAtEveryDiskCall exclude each other; remove one");
+    /** The settings that the test declares, which options can replace. The annotation {@code SimTest} describes them. */
+    public record Settings(
+            long from,
+            long seeds,
+            List<Long> regressions,
+            boolean guided,
+            boolean crashAtEveryDiskCall,
+            boolean reachAll) {
+        public Settings(long from, long seeds) {
+            this(from, seeds, List.of(), false, false, false);
         }
-        this.regressionSeeds = regressionSeeds;
+    }
+
+    public SeedBatch(Runner runner, Options options, Settings settings) {
+        this.runner = runner;
+        this.options = options;
+        this.settings = settings;
+        String test = runner.folder.test();
+        diagnosis = new Diagnosis(runner, options.shrinkTime(true), options);
+        time = options.time();
+        shard = options.shard();
         isGuided = options.isGuided(settings.guided());
+        crashes = options.isOn("sim.crashAtEveryDiskCall", settings.crashAtEveryDiskCall());
+        // A build may turn guidance on for all tests, including those that declare a crash test.
+        if (crashes && isGuided && (settings.guided() || !settings.crashAtEveryDiskCall())) {
+            throw new BadSettingException(test + ": " + options.name("sim.crashAtEveryDiskCall") + " excludes "
+                    + options.name("sim.guided") + " and " + options.name("sim.corpus") + "; remove one");
+        }
+        printsStatistics = options.isOn("sim.stats", false);
         corpus = options.corpus(test);
+        hashFile = options.hashFile(test);
+        resultFolder = options.path("sim.results");
         Optional<String> requested = options.get("sim.seeds");
-        Shard shard = options.shard();
-        mustReachAll = settings.reachAll() && requested.isEmpty() && !isTimed() && shard.equals(Shard.ALL);
-        LinkedHashSet<Long> all = new LinkedHashSet<>(regressionSeeds);
-        all.addAll(
-                requested.isPresent()
-                        ? Seeds.parseMany("-Dsim.seeds", requested.get(), settings.from())
-                        : Seeds.count("seeds of " + test, settings.from(), settings.seeds()));
-        int begin = (int) shard.before(all.size());
-        seeds = List.copyOf(all).subList(begin, begin + (int) shard.share(all.size()));
-        regressions = (int)
-                regressionSeeds.stream().filter(seeds::contains).distinct().count();
-        shardPrefix = shard.equals(Shard.ALL) ? "" : "shard " + shard + ", ";
+        if (requested.isEmpty() && settings.regressions().isEmpty() && !isGuided && settings.seeds() > 0) {
+            // These seeds take no memory, so a batch with a time limit may have any number of them.
+            from = settings.from();
+            count = settings.seeds();
+            seeds = Seeds.range(from + shard.before(count), shard.share(count));
+        } else {
+            LinkedHashSet<Long> all = new LinkedHashSet<>(settings.regressions());
+            List<Long> random = requested.isPresent()
+                    ? Seeds.parseMany("-Dsim.seeds", requested.get(), settings.from())
+                    : Seeds.count("seeds of " + test, settings.from(), settings.seeds());
+            all.addAll(random);
+            from = random.get(0);
+            count = all.size();
+            int begin = (int) shard.before(count);
+            seeds = List.copyOf(all).subList(begin, begin + (int) shard.share(count));
+        }
     }
 
-    private boolean isTimed() {
-        return !limits.time().equals(Search.UNLIMITED);
+    private int regressions() {
+        return (int) settings.regressions().stream()
+                .filter(seeds::contains)
+                .distinct()
+                .count();
     }
 
-    Part part() {
-        String name = seeds.size() == 1 ? "1 seed" : seeds.size() + " seeds";
-        return new Part(
-                shardPrefix + (regressions == 0 ? name : name + ", " + regressions + " of them regressions"),
-                this::check);
+    /** Returns the batch as a part of a test, followed by a part for each kind of failure except the first. */
+    Stream<TestParts.Part> parts() {
+        String name = (shard.equals(Shard.ALL) ? "" : "shard " + shard + ", ")
+                + (seeds.size() == 1 ? "1 seed" : seeds.size() + " seeds")
+                + (regressions() == 0 ? "" : ", " + regressions() + " of them regressions");
+        // flatMap is lazy, so the caller requests the further failures only after it has run the batch's own part.
+        return Stream.of(true, false)
+                .flatMap(first -> first ? Stream.of(new TestParts.Part(name, this::check)) : furtherFailures());
     }
 
-    /** Returns a part for each kind of failure except the first. Runs the batch first if its own part has not run. */
-    synchronized Stream<Part> furtherFailures() {
-        if (outcome == null && (isStarted || seeds.isEmpty())) {
+    private synchronized Stream<TestParts.Part> furtherFailures() {
+        if (outcome == null && isStarted) {
             return Stream.empty(); // the batch was interrupted or rejected
         }
-        return outcome().groups().stream().skip(1).map(group -> {
-            SeedFailure failure = Objects.requireNonNull(group.first().failure());
-            return new Part("seed " + failure.seed() + ": " + FailureKind.headline(failure), () -> {
+        return groups().stream().skip(1).map(group -> {
+            RunResult run = group.first();
+            return new TestParts.Part("seed " + run.seed() + ": " + run.headline(), () -> {
                 throw diagnose(group);
             });
         });
     }
 
-    private synchronized Outcome outcome() {
-        if (outcome == null) {
-            isStarted = true;
-            outcome = runner.isolating(this::run);
-        }
-        return outcome;
+    /** Returns the kinds of failures in the order of their first runs. Runs the batch first if it has not run. */
+    public List<Group<RunResult>> groups() {
+        return outcome().groups.inOrder();
     }
 
-    private Outcome run() {
-        boolean isCrashTest = settings.crashAtEveryDiskCall();
-        boolean isOrdinary = !isCrashTest && !isGuided;
-        BatchResults results = new BatchResults(seeds.get(0), options.keepsGoing());
-        RunResult warmUp = runner.warmUp(seeds.get(0), null);
+    private synchronized BatchResults outcome() {
+        return outcome == null ? run((run, group) -> {}) : outcome;
+    }
+
+    /** Runs the batch. The listener receives each failed run, and its group. */
+    public synchronized BatchResults run(BiConsumer<RunResult, Group<RunResult>> onFailure) {
+        isStarted = true;
+        BatchResults results = runner.isolating(() -> search(onFailure));
+        outcome = results;
+        if (hashFile != null) {
+            OutputFolder.write(
+                    hashFile, results.hashes.stream().map(line -> line + "\n").collect(Collectors.joining()));
+        }
+        save(results);
+        return results;
+    }
+
+    private BatchResults search(BiConsumer<RunResult, Group<RunResult>> onFailure) {
+        boolean isOrdinary = !crashes && !isGuided;
+        BatchResults results = new BatchResults(seeds.isEmpty() ? from : seeds.get(0), settings.regressions(), options);
+        RunResult warmUp = seeds.isEmpty() ? null : runner.warmUp(seeds.get(0), null);
+        results.warmUp = warmUp;
+        failures.clear();
         // If the warm-up run passed, its seed runs last in the batch. Comparing those two runs then checks determinism
         // without a third run. A batch with a time limit may never reach its last seed.
         boolean isDeferred = isOrdinary && !isTimed() && warmUp != null && warmUp.failure() == null;
-        List<Long> order = new ArrayList<>(seeds);
-        Collections.rotate(order, isDeferred ? -1 : 0);
+        List<Long> order = isDeferred ? new ArrayList<>(seeds) : seeds;
+        if (isDeferred) {
+            Collections.rotate(order, -1);
+        }
         Strategy strategy = isOrdinary
                 ? Strategy.ofSeeds(order)
-                : isCrashTest
-                        ? new EveryDiskCall("crashAtEveryDiskCall", seeds)
-                        : new GuidedSearch(seeds, regressions, corpus);
-        Search<RunResult> search = new Search<>(runner.forSearch(), limits);
-        ProgressLine progress = new ProgressLine(
-                seeds.size(), new PrintWriter(System.out, true, Charset.defaultCharset()), test + ": ", 10);
-        search.run(strategy, (branch, run, group) -> {
-            if (!results.isEnding()) {
-                progress.expectAtLeast(search.planned());
-                progress.done(search.failed());
+                : crashes
+                        ? new EveryDiskCall(options.name("sim.crashAtEveryDiskCall"), seeds)
+                        : new GuidedSearch(seeds, regressions(), corpus);
+        ProgressLine progress = runner.progress(seeds.size());
+        Search search = new Search(runner, strategy, runner.hang, (branch, run) -> {
+            Group<RunResult> group = results.add(branch, run);
+            if (group != null) {
+                progress.clear();
+                onFailure.accept(run, group);
             }
-            return results.add(branch, run, group) && !runner.test().needsIsolation();
+            if (group != null && resultFolder != null) {
+                failures.add(runner.describe(run, resultFolder));
+            }
+            if (!results.isEnding()) {
+                progress.done(results.statistics().failures());
+            }
+            return !results.isComplete() && progress.seconds() < time.toSeconds() && !runner.needsIsolation();
         });
-        progress.clear();
-        if (isDeferred) {
-            results.addWarmUp();
-        } else if (!isOrdinary && !runner.test().needsIsolation()) {
-            results.describeStrategy(strategy.finish());
+        if (!time.isZero()) {
+            search.run(options.threads(), strategy::newTrace, progress::expectAtLeast);
         }
-        return new Outcome(results, search.groups().inOrder(), warmUp);
+        progress.clear();
+        results.seconds = progress.seconds();
+        if (isDeferred && warmUp != null) {
+            results.addWarmUp(warmUp);
+        } else if (!isOrdinary && !runner.needsIsolation()) {
+            results.strategy = strategy.finish();
+        }
+        return results;
     }
 
-    private void check() {
+    private boolean isTimed() {
+        return !time.equals(Search.UNLIMITED);
+    }
+
+    private void save(BatchResults results) {
+        if (resultFolder != null) {
+            List<String> batch = List.of(runner.version(), runner.name(), "" + from, "" + count, "" + shard.count());
+            Statistics totals = results.statistics();
+            String hash = ShardResult.combine(results.hashes);
+            new ShardResult(batch, shard, totals.runs(), hash, results.seconds, failures, totals.lines())
+                    .write(resultFolder);
+        }
+    }
+
+    /**
+     * Runs the batch, and prints its summary if it passes.
+     *
+     * @throws SimFailure with the first kind of failure, or if the test is not deterministic or has exercised too little
+     */
+    public void check() {
+        BatchResults results = outcome();
         if (seeds.isEmpty()) {
-            throw runner.test().skipped(shardPrefix + "there are more shards than seeds");
+            throw new NoSeedsException("shard " + shard + ", there are more shards than seeds");
         }
-        Outcome done = outcome();
-        BatchResults results = done.results();
         results.abortIfSkipped();
-        List<String> summary = results.summary(test, done.groups());
-        runner.folder().write("report.txt", String.join("\n", summary) + "\n");
-        if (!done.groups().isEmpty()) {
-            throw diagnose(done.groups().get(0));
+        List<String> summary = results.summary(runner.folder.test());
+        if (printsStatistics) {
+            summary.addAll(results.statistics().tables());
         }
-        RunResult first = results.repeated();
-        RunResult warmUp = done.warmUp();
+        try {
+            if (groups().isEmpty()) {
+                checkPassed(summary);
+            }
+        } catch (SimFailure failure) {
+            failures.add("FAILED " + failure.getMessage());
+            results.statistics().add(Statistics.RUNS, 0, 1);
+            save(results);
+            throw failure;
+        } finally {
+            runner.folder.write("report.txt", String.join("\n", summary) + "\n");
+        }
+        if (groups().isEmpty() || printsStatistics) {
+            System.out.println(String.join(System.lineSeparator(), summary));
+        }
+        if (!groups().isEmpty()) {
+            throw diagnose(groups().get(0));
+        }
+    }
+
+    private void checkPassed(List<String> summary) {
+        RunResult first = Objects.requireNonNull(outcome().repeated);
+        RunResult warmUp = outcome().warmUp;
         if (warmUp == null || !warmUp.isSameRun(first)) {
-            Nondeterminism.check(runner, first, runner.run(first.seed(), first.given()), replay);
+            Nondeterminism.check(runner, first, runner.run(first.seed(), first.given()));
             FirstRun.check(runner, warmUp, first).forEach(line -> summary.add("  " + line));
-            runner.folder().write("report.txt", String.join("\n", summary) + "\n");
         }
-        String gap = results.gap(mustReachAll);
+        boolean runsOwnSeeds = options.get("sim.seeds").isEmpty() && !isTimed() && shard.equals(Shard.ALL);
+        String gap = outcome().gap(settings.reachAll() && runsOwnSeeds);
         if (gap != null) {
             summary.set(0, gap);
-            runner.folder().write("report.txt", String.join("\n", summary) + "\n");
             throw new SimFailure(summary, null);
         }
-        System.out.println(String.join(System.lineSeparator(), summary));
     }
 
-    private SimFailure diagnose(Group<RunResult> group) {
-        Outcome done = outcome();
-        int others = done.groups().size() - 1;
-        String text = done.results().failed(group.seeds(), group.derived().size())
-                + (others == 0 ? "" : "; " + Sentences.count(others, "other failure") + " reported separately");
-        if (done.results().runs() < seeds.size() && !settings.crashAtEveryDiskCall()) {
-            text += "; " + (seeds.size() - done.results().runs()) + " not run";
+    /** Shrinks and explains the first failure of a group, and writes its files. */
+    public SimFailure diagnose(Group<RunResult> group) {
+        int others = groups().size() - 1;
+        long left = crashes ? 0 : seeds.size() - outcome().statistics().runs();
+        String remarks = (others == 0 ? "" : "; " + Sentences.count(others, "other failure") + " reported separately")
+                + (left > 0 ? "; " + left + " not run" : "");
+        return diagnosis.ofBatch(
+                group.first(), List.of(FailureReport.field("Seeds", outcome().frequency(group, remarks))));
+    }
+
+    /** Signals that a shard has no seeds, so that a test framework skips the test. */
+    public static final class NoSeedsException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NoSeedsException(String reason) {
+            super(reason, null, false, false);
         }
-        text += done.results().advice(group, regressionSeeds);
-        return diagnosis.ofBatch(group.first(), List.of(FailureReport.field("Seeds", text)));
     }
 }

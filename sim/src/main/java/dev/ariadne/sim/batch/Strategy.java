@@ -26,7 +26,7 @@ public interface Strategy {
     }
 
     /** Receives each run that did not hang, in order. */
-    default void ended(Branch branch, FinishedRun run) {}
+    default void ended(Branch branch, RunResult run) {}
 
     /** Ends the batch, and returns a line for its summary. The line is empty if the runs were ordinary seeds. */
     default String finish() {

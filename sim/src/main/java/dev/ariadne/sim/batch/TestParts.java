@@ -9,9 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,9 +19,10 @@ public final class TestParts {
     private static final int REPLAYED_MAX = 1_000;
 
     private final Options options;
-    private final SeedRunner runner;
+    private final Runner runner;
     private final ReplayLine replay;
     private final OutputFolder folder;
+    private final Class<?> testClass;
 
     /** A replay shows exactly the requested run, so it shrinks only on request. */
     private final Diagnosis diagnosis;
@@ -32,26 +30,18 @@ public final class TestParts {
     /** A part of a test. Its body throws a {@link SimFailure} if the part fails. */
     public record Part(String name, Runnable body) {}
 
-    /** The settings that the test declares. The annotation {@code SimTest} describes them. */
-    public record Settings(
-            long from,
-            long seeds,
-            List<Long> regressions,
-            String regressionsFile,
-            List<String> plans,
-            boolean guided,
-            boolean crashAtEveryDiskCall,
-            boolean reachAll) {}
-
-    public TestParts(SeedRunner runner, ReplayLine replay, Options options) {
+    /** @param testClass the class next to which the test's resources are */
+    public TestParts(Runner runner, Options options, Class<?> testClass) {
         this.runner = runner;
-        this.replay = replay;
         this.options = options;
-        folder = runner.folder();
-        diagnosis = new Diagnosis(runner, replay, options.shrinkTime(false), options);
+        this.testClass = testClass;
+        replay = runner.replay;
+        folder = runner.folder;
+        diagnosis = new Diagnosis(runner, options.shrinkTime(false), options);
     }
 
-    public Stream<Part> list(Settings settings) {
+    /** @param plans the resources with plans that run before the batch */
+    public Stream<Part> list(Supplier<SeedBatch.Settings> settings, List<String> plans) {
         String faults = options.get("sim.faults").orElse(null);
         String plan = options.get("sim.plan").orElse(null);
         String repeated = options.get("sim.repeat").orElse(null);
@@ -59,10 +49,14 @@ public final class TestParts {
         if (faults != null && (replayed == null || plan != null || repeated != null)) {
             throw new BadSettingException(
                     "-Dsim.faults selects faults of a seed; use it only together with -Dsim.seed");
-        } else if (options.get("sim.stopAt").isPresent() && plan == null && (repeated != null || replayed == null)) {
-            throw new BadSettingException(
-                    "-Dsim.stopAt halts a replay; use it only together with -Dsim.seed or -Dsim.plan");
-        } else if (plan != null) {
+        }
+        for (String name : List.of("sim.stopAt", "sim.without", "sim.beside")) {
+            if (options.get(name).isPresent() && plan == null && (repeated != null || replayed == null)) {
+                throw new BadSettingException(
+                        "-D" + name + " applies to a replay; use it only together with -Dsim.seed or -Dsim.plan");
+            }
+        }
+        if (plan != null) {
             return Stream.of(new Part("plan " + plan, () -> replayFile(plan)));
         } else if (repeated != null) {
             return Seeds.parse("-Dsim.repeat", repeated, REPLAYED_MAX).stream()
@@ -71,14 +65,10 @@ public final class TestParts {
             return Seeds.parse("-Dsim.seed", replayed, REPLAYED_MAX).stream()
                     .map(seed -> new Part("seed " + seed, () -> replaySeed(seed, faults)));
         }
-        SeedBatch batch = new SeedBatch(runner, replay, options, settings, regressions(settings));
+        SeedBatch batch = new SeedBatch(runner, options, settings.get());
         folder.clear();
-        Stream<Part> plans =
-                settings.plans().stream().map(name -> new Part("plan " + name, () -> replayResource(name)));
-        // flatMap is lazy, so the caller requests the further failures only after it has run the batch's own part.
-        Stream<Part> seeds =
-                Stream.of(true, false).flatMap(first -> first ? Stream.of(batch.part()) : batch.furtherFailures());
-        return Stream.concat(plans, seeds);
+        return Stream.concat(
+                plans.stream().map(name -> new Part("plan " + name, () -> replayResource(name))), batch.parts());
     }
 
     /** @param selection see {@link FaultSelection}; null for all faults */
@@ -103,15 +93,7 @@ public final class TestParts {
     }
 
     private void replayFile(String file) {
-        Path path = BuildTool.top().resolve(file);
-        Plan plan;
-        try {
-            plan = PlanText.read(path);
-        } catch (NoSuchFileException e) {
-            throw new BadSettingException("-Dsim.plan: there is no file " + path);
-        } catch (IOException e) {
-            throw new BadSettingException("-Dsim.plan: cannot read " + path + ": " + e.getMessage());
-        }
+        Plan plan = options.plan("sim.plan", file);
         replay(plan.seed(), plan, Long.toString(plan.seed()), replay.with("sim.plan", file));
     }
 
@@ -129,17 +111,17 @@ public final class TestParts {
     private void replay(long seed, @Nullable Plan plan, String stem, ReplayLine command) {
         // The faults of a given plan were selected, usually by shrinking, so all of them count as suspects. A report
         // and its replay therefore rank the causes in the same way.
-        Warmed<TracedRun> runs = warmed(
-                seed,
-                plan,
-                () -> TracedRun.of(folder, stem, plan != null, trace -> runner.runTraced(seed, plan, trace)));
+        Warmed<TracedRun> runs = warmed(seed, plan, () -> TracedRun.saved(runner, seed, plan, plan != null, stem));
         TracedRun traced = runs.later();
         RunResult result = traced.result();
         checkFirstRun(runs.first(), result);
         result.abortIfSkipped();
         Sim sim = result.sim();
+        if (sim != null && diagnosis.compare(traced)) {
+            folder.write(stem + ".html", traced.page().html());
+        }
         if (sim == null || result.failure() != null) {
-            throw diagnosis.ofReplay(traced, command);
+            throw diagnosis.ofReplay(traced, stem, command);
         }
         System.out.println(folder.test() + ": seed " + seed + " passed ("
                 + Sentences.count(sim.plan().faults().size(), "fault") + ", "
@@ -155,7 +137,7 @@ public final class TestParts {
         if (first.sim() == null) {
             throw diagnosis.ofBatch(first, List.of());
         }
-        Nondeterminism.check(runner, first, runner.run(seed, null), replay);
+        Nondeterminism.check(runner, first, runner.run(seed, null));
         checkFirstRun(runs.first(), first);
         System.out.println(folder.test() + ": two runs of seed " + seed + " have the same "
                 + Sentences.count(first.trace().records(), "trace record"));
@@ -175,26 +157,20 @@ public final class TestParts {
         }
     }
 
-    /** Returns the seeds that failed in the past. */
-    private List<Long> regressions(Settings settings) {
-        List<Long> seeds = new ArrayList<>(settings.regressions());
-        String file = settings.regressionsFile();
-        if (!file.isEmpty()) {
-            try (InputStream in = open(file)) {
-                seeds.addAll(Seeds.parseLines(
-                        file,
-                        new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                                .lines()
-                                .toList()));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+    /** Reads seeds from a resource. Returns none if its name is empty. */
+    public List<Long> readSeeds(String resource) {
+        try (InputStream in = resource.isEmpty() ? InputStream.nullInputStream() : open(resource)) {
+            return Seeds.parseLines(
+                    resource,
+                    new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return seeds;
     }
 
     private InputStream open(String resource) {
-        Class<?> testClass = replay.testClass();
         InputStream in = testClass.getResourceAsStream(resource);
         if (in == null) {
             throw new BadSettingException(

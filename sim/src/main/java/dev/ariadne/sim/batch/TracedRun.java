@@ -1,14 +1,13 @@
 package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.disk.DiskModel;
-import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Causes;
-import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.story.MachineLogs;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.world.Chronicle;
@@ -17,38 +16,73 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A run whose trace, plan, page, logs and attachments have been written to the test's folder.
+ * A run with its events, likely causes and HTML page.
  *
- * @param stem the common prefix of the run's file names
- * @param logs the names of the log files
+ * @param files lines that point to the run's files; empty if the run was not saved
  */
-public record TracedRun(
-        RunResult result,
-        Chronicle chronicle,
-        List<Cause> causes,
-        OutputFolder folder,
-        String stem,
-        List<String> logs) {
+public record TracedRun(RunResult result, Chronicle chronicle, List<Cause> causes, Page page, List<String> files) {
+    /** The name of the attachment that the page embeds as the clients' history, unless it is empty. */
+    public static final String HISTORY_PAGE = "history.html";
 
     /**
-     * Performs a run with a trace, and writes its files.
+     * Runs a plan, or the seed if the plan is null.
      *
      * @param needsEveryFault whether the failure needs all faults of the run, which makes each of them a suspect
+     * @param lines receives the trace
      */
     public static TracedRun of(
-            OutputFolder folder, String stem, boolean needsEveryFault, Function<Trace, RunResult> run) {
+            Runner runner, long seed, @Nullable Plan plan, boolean needsEveryFault, Consumer<String> lines) {
         Chronicle chronicle = new Chronicle();
         DebuggedJvm.watch(chronicle);
-        RunResult result;
-        try (TraceFile file = folder.trace(stem + ".trace")) {
-            result = run.apply(new Trace(file::add, chronicle));
+        RunResult result = runner.runTraced(seed, plan, new Trace(lines, chronicle));
+        Sim sim = result.sim();
+        boolean hasFailed = sim != null && result.failure() != null;
+        List<Cause> causes = hasFailed ? Causes.of(chronicle, needsEveryFault) : List.of();
+        String invariant = hasFailed ? runner.invariant(result.violation().check()) : "";
+        String setup = Optional.ofNullable(sim)
+                .flatMap(TracedRun::settings)
+                .map(text -> ", " + text)
+                .orElse("");
+        Page page = new Page(
+                result.headline(),
+                (invariant + " " + runner.folder.test()).strip() + ", seed " + seed + setup,
+                chronicle);
+        page.withCauses(causes);
+        if (sim != null) {
+            page.withWarnings(sim.warnings());
+            page.withHistory(
+                    sim.attachments().getOrDefault(HISTORY_PAGE, () -> "").get());
+        }
+        return new TracedRun(result, chronicle, causes, page, new ArrayList<>());
+    }
+
+    /**
+     * Like {@link #of}, but also writes the trace, plan, page, logs and attachments to the runner's folder.
+     *
+     * @param stem the common prefix of the file names
+     */
+    public static TracedRun saved(Runner runner, long seed, @Nullable Plan plan, boolean needsEveryFault, String stem) {
+        try (TraceFile file = runner.folder.trace(stem + ".trace")) {
+            TracedRun traced = of(runner, seed, plan, needsEveryFault, file::add);
+            traced.save(runner.folder, stem);
+            return traced;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private void save(OutputFolder folder, String stem) {
+        Sim sim = result.sim();
+        if (sim != null) {
+            folder.write(stem + ".plan", PlanText.write(sim.plan()));
+            sim.attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
+            folder.write(stem + ".html", page.html());
+            files.add(FailureReport.field("Page", folder.pathOf(stem + ".html")));
         }
         List<String> logs = new ArrayList<>();
         MachineLogs.of(chronicle).forEach((machine, text) -> {
@@ -56,35 +90,12 @@ public record TracedRun(
             folder.write(name, text);
             logs.add(name);
         });
-        Sim sim = result.sim();
-        List<Cause> causes =
-                sim == null || result.failure() == null ? List.of() : Causes.of(chronicle, needsEveryFault);
-        TracedRun traced = new TracedRun(result, chronicle, causes, folder, stem, logs);
-        if (sim != null) {
-            folder.write(stem + ".plan", PlanText.write(sim.plan()));
-            sim.attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
-            folder.write(stem + ".html", traced.page(sim).html());
+        if (!logs.isEmpty()) {
+            files.add(FailureReport.field("Logs", folder.pathOf(logs.size() == 1 ? logs.get(0) : stem + ".*.log")));
         }
-        return traced;
-    }
-
-    /** Writes the page again, with the plot. */
-    void addToPage(InevitabilityPlot plot) {
-        Page page = page(Objects.requireNonNull(result.sim()));
-        page.withInevitability(plot);
-        folder.write(stem + ".html", page.html());
-    }
-
-    private Page page(Sim sim) {
-        SeedFailure failure = result.failure();
-        Page page = new Page(
-                failure == null ? "The run passed" : FailureKind.headline(failure),
-                folder.test() + ", seed " + sim.seed()
-                        + settings(sim).map(text -> ", " + text).orElse(""),
-                chronicle);
-        page.withCauses(causes);
-        page.withWarnings(sim.warnings());
-        return page;
+        files.add(FailureReport.field(
+                "Trace",
+                folder.pathOf(stem + ".trace") + ", hash " + result.trace().hashText()));
     }
 
     /** Describes the values that the run picked, and its file system. */
@@ -99,21 +110,5 @@ public record TracedRun(
             }
         });
         return all.isEmpty() ? Optional.empty() : Optional.of(Abbreviation.middle(String.join(", ", all), 300));
-    }
-
-    /** Returns lines that point to the run's files. */
-    public List<String> files() {
-        List<String> lines = new ArrayList<>();
-        if (result.sim() != null) {
-            lines.add(FailureReport.field("Page", folder.pathOf(stem + ".html")));
-        }
-        if (!logs.isEmpty()) {
-            String name = logs.size() == 1 ? logs.get(0) : stem + ".*.log";
-            lines.add(FailureReport.field("Logs", folder.pathOf(name)));
-        }
-        lines.add(FailureReport.field(
-                "Trace",
-                folder.pathOf(stem + ".trace") + ", hash " + result.trace().hashText()));
-        return lines;
     }
 }

@@ -1,13 +1,15 @@
 package dev.ariadne.sim.harness;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.ariadne.sim.Internal;
 import java.lang.management.ManagementFactory;
 
 /**
- * Distinguishes a run that hangs from one that is starved on a busy computer. It counts the time during which this JVM was running or idle, and
+ * Measures time for limits that must not depend on how busy the computer is. It counts the time during which this JVM was running or idle, and
  * excludes the time during which it waited for a processor.
  */
-final class FairClock {
+@Internal
+public final class FairClock {
     /** A JVM that uses less than 1/n of a processor counts as idle. */
     private static final int IDLE = 50;
 
@@ -19,7 +21,6 @@ final class FairClock {
 
     private long real = System.nanoTime();
     private long used = SYSTEM.getProcessCpuTime();
-    private long counted;
     private volatile long now;
 
     /** Returns the counted time at the last update. */
@@ -27,14 +28,15 @@ final class FairClock {
         return now;
     }
 
-    /** Must be called by a single thread, several times a second. */
-    void update() {
+    /** Returns the counted time in nanoseconds. Only one thread may call this method. */
+    public long update() {
         long nextReal = System.nanoTime();
         long nextUsed = SYSTEM.getProcessCpuTime();
-        counted += counted(nextReal - real, nextUsed - used);
+        long counted = now + counted(nextReal - real, nextUsed - used);
         now = counted;
         real = nextReal;
         used = nextUsed;
+        return counted;
     }
 
     static long counted(long passed, long used) {

@@ -16,7 +16,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -84,18 +83,6 @@ public final class ParallelRuns<R> {
         this.hangNanos = hangNanos;
         this.listener = listener;
         isOver = count <= 0;
-    }
-
-    /** Performs the runs with the indexes from 0 to {@code count - 1}, and returns their results in that order. */
-    public static <R> List<R> all(int count, IntFunction<R> run, int threads) {
-        List<R> results = new ArrayList<>();
-        run(count, index -> run.apply((int) index), threads, (index, result) -> results.add(result));
-        return results;
-    }
-
-    /** Performs the runs with the indexes from 0 to {@code count - 1}, without a time limit. */
-    public static <R> void run(long count, LongFunction<R> run, int threads, Listener<R> listener) {
-        new ParallelRuns<>(count, run, Long.MAX_VALUE, listener).perform(threads);
     }
 
     /**

@@ -12,7 +12,10 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Runs a {@linkplain TestShape#isPlain plain} test without a nested engine, which would cost more than a short run does. */
+/**
+ * Runs a {@linkplain TestShape#isPlain plain} test without a nested engine. JUnit's public API can repeat a test's lifecycle only by discovering
+ * and executing the test again, which takes milliseconds, many times as long as a short run.
+ */
 final class DirectCall {
     /** One of the test's instances. A {@code @Nested} test has several. */
     private record Level(Constructor<?> constructor, List<Method> before, List<Method> after) {}

@@ -1,13 +1,14 @@
 package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.batch.Diagnosis;
 import dev.ariadne.sim.batch.FailureReport;
-import dev.ariadne.sim.batch.Nondeterminism;
+import dev.ariadne.sim.batch.Options;
 import dev.ariadne.sim.batch.OutputFolder;
+import dev.ariadne.sim.batch.ReplayLine;
 import dev.ariadne.sim.batch.RunResult;
 import dev.ariadne.sim.batch.SeedRunner;
 import dev.ariadne.sim.batch.SimFailure;
-import dev.ariadne.sim.batch.SimRunner;
 import dev.ariadne.sim.batch.TracedRun;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.Budget;
@@ -15,7 +16,6 @@ import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.story.Warnings;
-import dev.ariadne.sim.world.Trace;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -36,7 +35,11 @@ final class OnMachineRunner {
     private final ExtensionContext context;
     private final OutputFolder folder;
     private final OnMachine settings;
-    private final Duration hang;
+    private final SeedRunner runner;
+    private final ReplayLine replay;
+
+    /** The results of the latest run. */
+    private volatile NestedResults latest = new NestedResults(() -> {});
 
     OnMachineRunner(ExtensionContext context) {
         this.context = context;
@@ -49,7 +52,12 @@ final class OnMachineRunner {
         long timeout = nearest(context, Timeout.class)
                 .map(limit -> limit.unit().toSeconds(limit.value()))
                 .orElse(0L);
-        hang = Duration.ofSeconds(Math.min(Math.max(settings.hangSeconds(), timeout), Integer.MAX_VALUE / 10));
+        Duration hang = Duration.ofSeconds(Math.min(Math.max(settings.hangSeconds(), timeout), Integer.MAX_VALUE / 10));
+        Duration atMost = Duration.ofSeconds(settings.simulatedSecondsMax());
+        Budget budget = new Budget(Budget.USUAL.events(), Math.max(Budget.USUAL.nanos(), atMost.toNanos()));
+        // The annotation lists the seeds, so the command needs no options.
+        replay = new ReplayLine(options -> TestEntries.replayLine(context).text(), Map.of());
+        runner = new SeedRunner(sim -> simulate(sim, atMost), budget, hang, folder, replay);
     }
 
     private static <A extends Annotation> Optional<A> nearest(ExtensionContext context, Class<A> kind) {
@@ -63,19 +71,18 @@ final class OnMachineRunner {
         List<DynamicNode> nodes = null;
         RuntimeException assumption = null;
         for (long seed : settings.seeds()) {
-            NestedResults results = new NestedResults(() -> {});
-            RunResult result = run(seed, new Trace(), hang, results);
+            RunResult result = runner.run(seed, null);
+            NestedResults results = latest;
             SeedFailure failure = result.failure();
             Sim sim = result.sim();
             if (sim == null) {
-                throw new FailureReport(Objects.requireNonNull(failure))
-                        .section(List.of("If the test only needs more time, raise hangSeconds of @OnMachine."))
-                        .fields(List.of(replay()))
-                        .save(folder, Long.toString(seed));
+                throw diagnose(result);
             }
             results.entries().forEach(context::publishReportEntry);
-            if (failure != null) {
-                return report(result, sim, failure, results);
+            if (failure != null && results.isDynamic(failure.where())) {
+                return failedNodes(sim, failure, results);
+            } else if (failure != null) {
+                throw diagnose(result);
             } else if (result.assumption() == null) {
                 nodes = results.dynamicNodes(thrown -> thrown);
                 warnings.put(seed, sim.warnings());
@@ -90,50 +97,28 @@ final class OnMachineRunner {
         return nodes;
     }
 
-    /** Repeats a failed run with a trace, and fails the test or the dynamic tests that threw. */
-    private List<DynamicNode> report(RunResult result, Sim sim, SeedFailure failure, NestedResults results) {
-        String stem = Long.toString(failure.seed());
-        Duration limit = hang.multipliedBy(SeedRunner.TRACED_HANG_FACTOR);
-        Function<Trace, RunResult> again = trace -> run(failure.seed(), trace, limit, new NestedResults(() -> {}));
-        TracedRun traced = TracedRun.of(folder, stem, false, again);
-        List<String> fields = new ArrayList<>(List.of(replay()));
-        fields.addAll(traced.files());
-        if (results.isDynamic(failure.where())) {
-            return results.dynamicNodes(thrown -> {
-                Violation violation =
-                        new Violation("Uncaught", failure.violation().at(), thrown.toString());
-                SeedFailure own = new SeedFailure(failure.seed(), "", violation, thrown);
-                return RunResult.isAssumption(thrown)
-                        ? thrown
-                        : new SimFailure(
-                                new FailureReport(own)
-                                        .fields(fields)
-                                        .details(sim)
-                                        .lines(),
-                                thrown);
-            });
-        }
-        FailureReport report = new FailureReport(failure);
-        if (traced.result().isSameRun(result)) {
-            report.cause(traced);
-        } else {
-            report.section(new Nondeterminism(again, true)
-                    .explain("The run is not deterministic: the files below are from a replay that differs.", 1));
-        }
-        throw report.fields(fields).details(sim).save(folder, stem);
+    private SimFailure diagnose(RunResult failed) {
+        return new Diagnosis(runner, Duration.ZERO, new Options(context::getConfigurationParameter))
+                .diagnose(failed, List.of());
     }
 
-    private String replay() {
-        return FailureReport.field("Replay", TestEntries.replayLine(context).text());
+    /** Repeats the run of a test factory with a trace, and fails the dynamic tests that threw. */
+    private List<DynamicNode> failedNodes(Sim sim, SeedFailure failure, NestedResults results) {
+        List<String> fields = new ArrayList<>(List.of(FailureReport.field("Replay", replay.text())));
+        fields.addAll(TracedRun.saved(runner, sim.seed(), null, false, Long.toString(sim.seed()))
+                .files());
+        return results.dynamicNodes(thrown -> {
+            Violation violation = new Violation("Uncaught", failure.violation().at(), thrown.toString());
+            FailureReport report = new FailureReport(new SeedFailure(sim.seed(), "", violation, thrown));
+            return RunResult.isAssumption(thrown)
+                    ? thrown
+                    : new SimFailure(report.fields(fields).details(sim).lines(), thrown);
+        });
     }
 
-    private RunResult run(long seed, Trace trace, Duration limit, NestedResults results) {
-        Duration atMost = Duration.ofSeconds(settings.simulatedSecondsMax());
-        Budget budget = new Budget(Budget.USUAL.events(), Math.max(Budget.USUAL.nanos(), atMost.toNanos()));
-        return new SimRunner(sim -> simulate(sim, atMost, results), budget, limit, () -> {}).once(seed, null, trace);
-    }
-
-    private void simulate(Sim sim, Duration atMost, NestedResults results) {
+    private void simulate(Sim sim, Duration atMost) {
+        NestedResults results = new NestedResults(() -> {});
+        latest = results;
         TestClasses classes = TestClasses.of(context.getRequiredTestClass());
         sim.atEnd(classes::close);
         Thread.currentThread().setContextClassLoader(classes.loader()); // the batch created this thread

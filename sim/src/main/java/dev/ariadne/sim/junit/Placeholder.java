@@ -15,6 +15,9 @@ import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 /**
  * Reduces the outer execution of a simulated test to a placeholder that reports the result. Each run has its own instance and lifecycle, so
  * the outer constructor, lifecycle methods and extension callbacks would only cause side effects outside the simulation.
+ *
+ * <p>The placeholder's instance comes from {@code Unsafe}, because JUnit requires an instance of the test class even from an interceptor or a
+ * {@code TestInstanceFactory}, and no public API creates one without running a constructor.
  */
 abstract class Placeholder implements ExecutionCondition, TestInstancePreConstructCallback, InvocationInterceptor {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(Placeholder.class);

@@ -39,7 +39,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@code -Dsim.keepGoing} runs all seeds, instead of stopping soon after a failure.
  *   <li>{@code -Dsim.failures=3} stops after this number of failures, and {@code -Dsim.time=10m} after this real time.
  *   <li>{@code -Dsim.stopAt=117} or {@code TEXT} halts a replay at that event, for a debugger on port 5005 or {@code -Dsim.debugPort}.
- *   <li>{@code -Dsim.guided} or {@code -Dsim.guided=false} replaces {@link #guided}.
+ *   <li>{@code -Dsim.without=2} or {@code -Dsim.beside=18} adds a second run to a replay's page: one without that fault, or another seed or plan.
+ *   <li>{@code -Dsim.stats} prints statistics, {@code -Dsim.hashes=DIR} saves the hash of each run, and {@code -Dsim.results=DIR} saves the result of a shard.
+ *   <li>{@code -Dsim.guided} and {@code -Dsim.crashAtEveryDiskCall}, optionally with {@code =false}, replace the attributes with those names.
  *   <li>{@code -Dsim.corpus=DIR} turns guidance on, and uses this folder to keep plans for later batches. It keeps the plans that reached
  *       a check, a log statement or a code site.
  *   <li>{@code -Dsim.inevitable} estimates when a failure became inevitable, and adds that to the report. This costs up to 160 runs, or the given

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
-import org.opentest4j.TestAbortedException;
 
 /** Performs one run of a {@link SimTest}: it chooses the classes, and executes the test with its lifecycle on the current thread. */
 final class SimTestRun implements SeededTest {
@@ -87,11 +86,6 @@ final class SimTestRun implements SeededTest {
         if (error != null) {
             throw error;
         }
-    }
-
-    @Override
-    public RuntimeException skipped(String reason) {
-        return new TestAbortedException(reason);
     }
 
     /** Publishes each distinct report entry of the runs so far. */

@@ -5,12 +5,13 @@ import dev.ariadne.sim.batch.Options;
 import dev.ariadne.sim.batch.OutputFolder;
 import dev.ariadne.sim.batch.ReplayLine;
 import dev.ariadne.sim.batch.RunResult;
+import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.batch.SeedRunner;
 import dev.ariadne.sim.batch.TestParts;
 import dev.ariadne.sim.harness.Budget;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,12 +37,15 @@ final class TestEntries {
     }
 
     static ReplayLine replayLine(ExtensionContext context) {
-        return new ReplayLine(
-                context.getRequiredTestClass(), context.getRequiredTestMethod().getName(), Map.of());
+        return ReplayLine.ofTest(
+                context.getRequiredTestClass(), context.getRequiredTestMethod().getName());
     }
 
-    /** Turns a failed assumption of JUnit 4 into one that Jupiter recognizes, and returns any other exception unchanged. */
+    /** Turns a failed assumption of JUnit 4, or an empty shard, into an exception that makes Jupiter skip the test, and returns any other exception unchanged. */
     static RuntimeException forJupiter(RuntimeException thrown) {
+        if (thrown instanceof SeedBatch.NoSeedsException) {
+            return new TestAbortedException(thrown.getMessage());
+        }
         return RunResult.isAssumption(thrown) && !(thrown instanceof TestAbortedException)
                 ? new TestAbortedException(thrown.toString(), thrown)
                 : thrown;
@@ -53,18 +57,20 @@ final class TestEntries {
         SimTestRun test = new SimTestRun(context, declared.interleaveFields());
         Options options = new Options(context::getConfigurationParameter);
         Budget budget = new Budget(declared.eventsMax(), declared.simulatedSecondsMax() * 1_000_000_000);
-        SeedRunner runner = new SeedRunner(test, budget, Duration.ofSeconds(declared.hangSeconds()), folder(context));
-        TestParts.Settings settings = new TestParts.Settings(
+        SeedRunner runner = new SeedRunner(
+                test, budget, Duration.ofSeconds(declared.hangSeconds()), folder(context), replayLine(context));
+        TestParts all = new TestParts(runner, options, context.getRequiredTestClass());
+        Supplier<SeedBatch.Settings> settings = () -> new SeedBatch.Settings(
                 declared.from(),
                 declared.seeds(),
-                Longs.asList(declared.regressions()),
-                declared.regressionsFile(),
-                List.of(declared.plans()),
+                Stream.concat(
+                                Longs.asList(declared.regressions()).stream(),
+                                all.readSeeds(declared.regressionsFile()).stream())
+                        .toList(),
                 declared.guided(),
                 declared.crashAtEveryDiskCall(),
                 declared.reachAll());
-        Stream<TestEntry> parts = new TestParts(runner, replayLine(context), options)
-                .list(settings)
+        Stream<TestEntry> parts = all.list(settings, List.of(declared.plans()))
                 .map(part -> new TestEntry(part.name(), () -> {
                     try {
                         part.body().run();

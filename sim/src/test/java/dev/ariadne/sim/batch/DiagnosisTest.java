@@ -12,7 +12,6 @@ import dev.ariadne.sim.story.CauseFinder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -29,10 +28,13 @@ class DiagnosisTest {
     private boolean areAllFaultsSuspects(Duration shrinkTime) {
         suspects.clear();
         SeedRunner runner = new SeedRunner(
-                new FailsAfterTwoCrashes(), Budget.USUAL, Duration.ofMinutes(5), new OutputFolder("DiagnosisTest"));
+                new FailsAfterTwoCrashes(),
+                Budget.USUAL,
+                Duration.ofMinutes(5),
+                new OutputFolder("DiagnosisTest"),
+                ReplayLine.ofTest(DiagnosisTest.class, "test"));
         Plan plan = runner.run(1, null).plan();
-        ReplayLine replay = new ReplayLine(DiagnosisTest.class, "test", Map.of());
-        Diagnosis diagnosis = new Diagnosis(runner, replay, shrinkTime, new Options(name -> Optional.empty()));
+        Diagnosis diagnosis = new Diagnosis(runner, shrinkTime, new Options(name -> Optional.empty()));
         assertThat(diagnosis.ofBatch(runner.run(1, plan), List.of())).hasMessageContaining("few starts");
         return suspects.get(0);
     }
@@ -50,27 +52,6 @@ class DiagnosisTest {
             sim.faults(List.of(new TimedFault(10_000_000, crash), new TimedFault(20_000_000, crash)));
             sim.runFor(Duration.ofMillis(30));
             sim.always("few starts", sim.supervisor().process(1).incarnations() < 3, () -> "three starts");
-        }
-
-        @Override
-        public boolean isIsolated() {
-            return true;
-        }
-
-        @Override
-        public boolean needsIsolation() {
-            return false;
-        }
-
-        @Override
-        public void isolate() {}
-
-        @Override
-        public void throwIfRejected() {}
-
-        @Override
-        public RuntimeException skipped(String reason) {
-            return new IllegalStateException(reason);
         }
     }
 }

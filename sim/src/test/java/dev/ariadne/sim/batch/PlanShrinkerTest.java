@@ -2,16 +2,25 @@ package dev.ariadne.sim.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.batch.PlanShrinker.Shrunk;
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
-import java.util.ArrayList;
+import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.story.Explanation;
+import dev.ariadne.sim.world.Trace;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,10 +36,39 @@ class PlanShrinkerTest {
                     .toList(),
             List.of(new TimedOperation(2, "write"), new TimedOperation(7, "read")));
 
-    private final List<Plan> reported = new ArrayList<>();
+    private final AtomicInteger failures = new AtomicInteger();
 
-    private PlanShrinker shrinker(Predicate<Plan> fails, BooleanSupplier isOver) {
-        return new PlanShrinker(fails, isOver, reported::add);
+    /** Fails the check that a function names for a plan, and passes if the name is empty. */
+    private final class Toy extends Runner {
+        private final boolean isComplete;
+        private final Function<Plan, String> check;
+
+        Toy(boolean isComplete, Function<Plan, String> check) {
+            super(new OutputFolder("PlanShrinkerTest"), new ReplayLine(Object::toString, Map.of()), Search.UNLIMITED);
+            this.isComplete = isComplete;
+            this.check = check;
+        }
+
+        @Override
+        protected RunResult play(Branch branch, Trace trace) {
+            Simulation test = sim -> {
+                sim.planned(branch.given());
+                sim.runFor(Duration.ofNanos(10));
+                String failed = check.apply(branch.given());
+                failures.addAndGet(failed.isEmpty() ? 0 : 1);
+                sim.always(failed.isEmpty() ? "passes" : failed, failed.isEmpty(), () -> "as planned");
+            };
+            return RunResult.of(Sim.play(test, 1, Budget.USUAL, trace), branch.given());
+        }
+
+        @Override
+        protected boolean hasCompletePlans() {
+            return isComplete;
+        }
+
+        Shrunk shrink(BooleanSupplier isOver, int threads) {
+            return new PlanShrinker(this, run(1, WHOLE), isOver).shrink(threads);
+        }
     }
 
     private static boolean wipes(Plan plan, int node) {
@@ -39,28 +77,49 @@ class PlanShrinkerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void the_last_reported_plan_is_the_smallest_plan(int threads) {
-        PlanShrinker shrinker = shrinker(plan -> wipes(plan, 3) && wipes(plan, 6), () -> false);
-        Plan smallest = shrinker.shrink(WHOLE, threads);
+    void complete_plan_loses_all_parts_that_are_not_needed(int threads) {
+        Shrunk shrunk =
+                new Toy(true, plan -> wipes(plan, 3) && wipes(plan, 6) ? "both" : "").shrink(() -> false, threads);
+        Plan smallest = shrunk.run().plan();
         assertThat(smallest.faults()).extracting(TimedFault::at).containsExactly(3L, 6L);
         assertThat(smallest.operations()).isEmpty();
         assertThat(smallest.knobs()).isEmpty();
-        assertThat(reported).endsWith(smallest);
-        assertThat(shrinker.isMinimal()).isTrue();
+        assertThat(shrunk.isMinimal()).isTrue();
     }
 
     @Test
-    void shrinking_faults_keeps_the_other_parts_and_moves_the_last_fault_forward() {
-        Predicate<Plan> fails = plan -> wipes(plan, 6) && plan.faults().get(0).at() == 1;
-        Plan smallest = shrinker(fails, () -> false).shrinkFaults(WHOLE);
-        assertThat(smallest).isEqualTo(WHOLE.withFaults(List.of(new TimedFault(1, new Fault.Wipe(6, 1)))));
+    void plan_of_a_test_keeps_the_other_parts_and_moves_the_last_fault_forward() {
+        Toy toy = new Toy(false, plan -> wipes(plan, 6) && plan.faults().get(0).at() == 1 ? "early" : "");
+        assertThat(toy.shrink(() -> false, 1).run().plan())
+                .isEqualTo(WHOLE.withFaults(List.of(new TimedFault(1, new Fault.Wipe(6, 1)))));
     }
 
     @Test
     void the_result_is_not_minimal_if_the_time_runs_out() {
-        PlanShrinker shrinker = shrinker(plan -> wipes(plan, 3), () -> !reported.isEmpty());
-        assertThat(shrinker.shrinkFaults(WHOLE).faults()).hasSizeBetween(2, 7);
-        assertThat(shrinker.isMinimal()).isFalse();
+        Shrunk shrunk = new Toy(false, plan -> wipes(plan, 3) ? "third" : "").shrink(() -> failures.get() > 1, 1);
+        assertThat(shrunk.run().plan().faults()).hasSizeBetween(2, 7);
+        assertThat(shrunk.isMinimal()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void report_names_the_other_failure_that_occurs_without_a_fault(boolean isComplete) {
+        Toy toy = new Toy(isComplete, plan -> !wipes(plan, 3) ? "" : wipes(plan, 6) ? "both" : "third");
+        Diagnosis diagnosis = new Diagnosis(toy, Duration.ofMinutes(10), new Options(name -> Optional.empty()));
+        assertThat(diagnosis.diagnose(toy.run(1, WHOLE), List.of()).getMessage())
+                .containsPattern(
+                        "Minimal faults \\(2 of 8\\):\n.*node 3.*\n.*node 6.*\n +without it: Check \"third\" failed")
+                .containsOnlyOnce("without it");
+    }
+
+    @Test
+    void explanation_can_still_be_used_on_its_own() {
+        TracedRun run = TracedRun.of(new Toy(true, plan -> "always"), 1, WHOLE, false, line -> {});
+        Explanation explanation =
+                new Explanation(run.chronicle()).otherwise(WHOLE.faults().get(0), "another failure");
+        assertThat(String.join("\n", explanation.lines("It holds.", WHOLE.upTo(2), WHOLE)))
+                .containsSubsequence(
+                        "It holds.", "as planned", "2 of 8 faults", "node 1", "another failure", "node 2", "write");
     }
 
     @Test

@@ -97,8 +97,9 @@ class FailureReportTest {
                 .forEach(option -> options.put(option.group(1), option.group(2)));
         assertThat(options).containsOnlyKeys("sim.seed", "sim.faults");
         assertThat(messages("fails_elsewhere_with_fewer_crashes", options))
-                .containsExactly(
-                        shown.replace("Minimal faults (2 of 5):", "Faults:").replaceFirst("\nSeeds: .*", ""));
+                .containsExactly(shown.replace("Minimal faults (2 of 5):", "Faults:")
+                        .replaceAll("\n +without it: .*", "")
+                        .replaceFirst("\nSeeds: .*", ""));
     }
 
     @Test

@@ -4,7 +4,8 @@ import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.oracle.Count;
-import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.scenarios.run.ScenarioStatistics;
+import dev.ariadne.sim.batch.Statistics;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -25,34 +26,17 @@ record CampaignChunk(
         List<String> failures,
         SortedSet<String> met,
         SortedSet<String> felt) {
-    static CampaignChunk of(Scenario scenario, long from, List<RunReport> reports) {
-        TreeSet<String> met = new TreeSet<>();
-        TreeSet<String> felt = new TreeSet<>();
-        long cpuMicros = 0;
-        long simulatedMillis = 0;
-        for (RunReport report : reports) {
-            report.situations().forEach((name, times) -> addIf(times > 0, name, met));
-            report.effects().forEach((kind, effect) -> addIf(effect.felt() > 0, kind, felt));
-            cpuMicros += report.counts().get(Count.CPU_MICROS);
-            simulatedMillis += report.counts().get(Count.SIMULATED_MILLIS);
-        }
-        List<String> failures = reports.stream()
-                .filter(report -> report.violation() != null)
-                .map(CampaignChunk::failure)
-                .toList();
+    static CampaignChunk of(Scenario scenario, long from, Statistics totals, List<String> failures) {
+        ScenarioStatistics counts = new ScenarioStatistics(totals);
         return new CampaignChunk(
-                scenario, from, reports.size(), cpuMicros / 1e6, simulatedMillis / 1e3, failures, met, felt);
-    }
-
-    private static String failure(RunReport report) {
-        return report.plan().seed() + ":"
-                + (report.violation() == null ? "" : report.violation().oracle());
-    }
-
-    private static void addIf(boolean holds, String name, SortedSet<String> to) {
-        if (holds) {
-            to.add(name);
-        }
+                scenario,
+                from,
+                totals.runs(),
+                counts.get(Count.CPU_MICROS) / 1e6,
+                counts.get(Count.SIMULATED_MILLIS) / 1e3,
+                failures,
+                new TreeSet<>(totals.reached()),
+                new TreeSet<>(totals.effectiveFaults()));
     }
 
     String toLine() {

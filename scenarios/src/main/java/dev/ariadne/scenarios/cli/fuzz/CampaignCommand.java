@@ -2,12 +2,14 @@ package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.oracle.Situation;
 import dev.ariadne.scenarios.run.Reproduction;
-import dev.ariadne.scenarios.run.RunReport;
-import dev.ariadne.scenarios.run.ScenarioRun;
 import dev.ariadne.sim.batch.ProgressLine;
+import dev.ariadne.sim.batch.Runner;
+import dev.ariadne.sim.batch.Search;
+import dev.ariadne.sim.batch.Statistics;
 import dev.ariadne.sim.harness.Shard;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -81,6 +83,7 @@ public final class CampaignCommand implements Callable<Integer> {
             paramLabel = "I/N",
             description = "Split the batches into N shards and run shard I (default: from SIM_SHARD or the job"
                     + " scheduler's environment).")
+    @SuppressWarnings("UnusedVariable") // read through Options
     private @Nullable String shardAsked;
 
     @Option(
@@ -103,7 +106,7 @@ public final class CampaignCommand implements Callable<Integer> {
         Arguments.require(
                 !noRun || !isChanged,
                 "--no-run needs a clean git checkout, because results are saved by commit; commit your changes first");
-        Shard shard = Arguments.shard(shardAsked);
+        Shard shard = Batches.options(spec).shard();
         String part = shard.equals(Shard.ALL) ? "" : "." + shard.index() + "-of-" + shard.count();
         Path file = isChanged ? null : results.resolve(commit + part + ".tsv");
         List<CampaignChunk> done = isChanged ? new ArrayList<>() : read(commit);
@@ -192,18 +195,21 @@ public final class CampaignCommand implements Callable<Integer> {
 
     private CampaignChunk run(Scenario scenario, long from, long count, ProgressLine progress, PrintWriter out) {
         int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-        int[] failures = new int[1];
-        List<RunReport> reports = ScenarioRun.ofSeeds(scenario, from, count, threads, report -> {
-            if (report.violation() != null) {
-                failures[0]++;
+        Runner runner = Batches.runner(scenario, scenario.text(), false, spec);
+        Statistics totals = new Statistics();
+        List<String> failures = new ArrayList<>();
+        Search.ofSeeds(runner, from, count, threads, run -> {
+            totals.add(run);
+            if (run.failure() != null) {
+                failures.add(run.seed() + ":" + run.violation().check());
                 progress.clear();
-                out.println(Reproduction.of(report));
+                out.println(runner.describe(run, null));
                 out.flush();
             }
-            progress.done(failures[0]);
+            progress.done(failures.size());
             return true;
         });
-        return CampaignChunk.of(scenario, from, reports);
+        return CampaignChunk.of(scenario, from, totals, failures);
     }
 
     private static void keep(CampaignChunk chunk, @Nullable Path file) throws IOException {

@@ -1,27 +1,27 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.run.Reproduction;
-import dev.ariadne.scenarios.run.RunReport;
-import dev.ariadne.scenarios.run.ScenarioRun;
+import dev.ariadne.scenarios.run.ScenarioStatistics;
+import dev.ariadne.sim.batch.BatchResults;
+import dev.ariadne.sim.batch.Corpus;
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.batch.Options;
-import dev.ariadne.sim.batch.ProgressLine;
-import dev.ariadne.sim.batch.Search;
-import dev.ariadne.sim.batch.Seeds;
-import dev.ariadne.sim.batch.Strategy;
+import dev.ariadne.sim.batch.RunResult;
+import dev.ariadne.sim.batch.Runner;
+import dev.ariadne.sim.batch.SeedBatch;
+import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.nemesis.Plan;
-import java.io.IOException;
+import dev.ariadne.sim.story.Abbreviation;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,14 +47,16 @@ import picocli.CommandLine.Spec;
                     + "Apache ZooKeeper servers, which Maven downloads on first use.",
             ""
         })
+@SuppressWarnings("UnusedVariable") // the engine reads most flags through Options
 public final class FuzzCommand implements Callable<Integer> {
     private static final int SHOWN_OF_A_KIND = 3;
+    private static final int TEXT_SHOWN = 240;
+
+    /** The maximum number of kinds of failure to explain. If there are more, the user can fix these first. */
+    private static final int KINDS_MAX = 3;
 
     @Mixin
     private ScenarioChoice choice = new ScenarioChoice();
-
-    @Mixin
-    private StrategyOptions runs = new StrategyOptions();
 
     @Parameters(
             index = "0",
@@ -129,79 +131,92 @@ public final class FuzzCommand implements Callable<Integer> {
             description = "Write a line 'SEED HASH' for each run to this file, in seed order.")
     private @Nullable Path hashes;
 
+    @Option(
+            names = "--guided",
+            description = "Guide the search: when a run reaches a rare situation, try further runs that continue from"
+                    + " there with different random choices. For zookeeper, also use short runs, and inject faults at"
+                    + " specific places in the code. --seeds is then the number of runs.")
+    private boolean guided;
+
+    @Option(
+            names = "--corpus",
+            paramLabel = "DIR",
+            description = "Implies --guided. Start from the plans that earlier guided searches saved in DIR, and update"
+                    + " the saved plans.")
+    private @Nullable Path corpus;
+
+    @Option(
+            names = "--crash-at-every-disk-call",
+            description = "Run each seed without faults, and then again for each disk call of that run, with one kill"
+                    + " or power loss at that call. One seed takes thousands of runs. Not available for zookeeper.")
+    private boolean crashes;
+
+    @Option(
+            names = "--inevitable",
+            arity = "0..1",
+            fallbackValue = "160",
+            paramLabel = "RUNS",
+            description = "Find out when each explained failure became inevitable, as 'replay' does.")
+    private @Nullable Integer inevitableRuns;
+
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         PlanSource chosen = choice.find(scenario);
-        int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-        Arguments.require(threads > 0, "--jobs must be at least 1, not " + threads);
         Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
-        Arguments.require(failuresMax == null || failuresMax > 0, "--failures must be at least 1, not " + failuresMax);
-        Search.Limits limits = new Search.Limits(
-                threads,
-                time == null ? Search.UNLIMITED : Options.duration("--time", time),
-                failuresMax == null ? Long.MAX_VALUE : failuresMax);
+        Arguments.require(
+                !crashes || chosen instanceof Scenario,
+                "--crash-at-every-disk-call applies only to the scenarios of the store");
+        Options options = Batches.options(spec);
+        Corpus saved = options.corpus(chosen.text());
+        for (Plan plan : saved == null ? List.<Plan>of() : saved.read()) {
+            Arguments.require(
+                    plan.scenario().equals(chosen.text()),
+                    "--corpus: the folder of " + chosen.text() + " has a plan of " + plan.scenario() + "; remove it");
+        }
+        Runner runner = Batches.runner(chosen, String.join(" ", choice.words(scenario)), options.isGuided(false), spec);
+        SeedBatch batch = new SeedBatch(runner, options, new SeedBatch.Settings(from, seeds));
         PrintWriter out = spec.commandLine().getOut();
-        Shard shard = Arguments.shard(shardAsked);
-        long first = from + shard.before(seeds);
-        long share = shard.share(seeds);
+        Shard shard = options.shard();
         if (!shard.equals(Shard.ALL)) {
-            out.println("shard " + shard + ": " + share + " of " + seeds + " seeds, from " + first);
+            out.println("shard " + shard + ": " + shard.share(seeds) + " of " + seeds + " seeds, from "
+                    + (from + shard.before(seeds)));
         }
-
-        ProgressLine progress = new ProgressLine(share, spec.commandLine().getErr());
-        List<String> failures = new ArrayList<>();
-        List<RunReport> reports = new ArrayList<>();
-        Function<Plan, Path> files = runs.isOrdinary() ? null : plan -> Explainer.saveWhole(plan, results);
-        Strategy strategy = runs.strategy(chosen, Seeds.range(first, share));
-        Search<ScenarioRun> search =
-                new Search<>((branch, trace) -> ScenarioRun.of(runs.plan(chosen, branch), trace), limits);
-        search.run(strategy, (branch, run, group) -> {
-            RunReport report = run.report();
-            reports.add(report);
-            if (group != null) {
-                progress.clear();
-                String text =
-                        files == null ? Reproduction.of(report) : Reproduction.of(report, files.apply(run.plan()));
-                failures.add(text);
-                if (group.size() <= SHOWN_OF_A_KIND || failuresMax != null) {
-                    out.println(text);
-                    out.println(Reproduction.draw(run.plan(), report.effects()));
-                    out.flush();
-                }
+        BatchResults summary = batch.run((run, group) -> {
+            if (group.size() <= SHOWN_OF_A_KIND || failuresMax != null) {
+                out.println(runner.describe(run, results));
+                out.println(Reproduction.draw(run));
+                out.flush();
             }
-            progress.expectAtLeast(search.planned());
-            progress.done(failures.size());
-            return true;
         });
-        progress.clear();
-        if (hashes != null) {
-            Files.write(
-                    hashes,
-                    reports.stream().map(r -> r.plan().seed() + " " + r.hash()).toList());
-        }
-        ScenarioStatistics batch = new ScenarioStatistics(chosen);
-        reports.forEach(batch::add);
+        ScenarioStatistics totals = new ScenarioStatistics(summary.statistics());
         if (stats) {
-            batch.printStats(out);
+            totals.printTables(out);
         }
-        double seconds = progress.seconds();
-        batch.print(out, seconds);
-        if (!runs.isOrdinary()) {
-            String line = strategy.finish();
-            out.println(Character.toLowerCase(line.charAt(0)) + line.substring(1));
+        totals.print(out, chosen.text(), summary.seconds(), totals.missing(chosen));
+        summary.strategy().ifPresent(line -> out.println(Character.toLowerCase(line.charAt(0)) + line.substring(1)));
+        printFailures(runner, batch, summary, out);
+        return batch.groups().isEmpty() && totals.missing(chosen).isEmpty() ? 0 : 1;
+    }
+
+    /** Lists each kind of failure, and explains the most frequent ones. */
+    private void printFailures(Runner runner, SeedBatch batch, BatchResults summary, PrintWriter out) {
+        List<Group<RunResult>> groups = summary.largestFirst();
+        for (Group<RunResult> group : groups) {
+            Violation violation = group.first().violation();
+            out.printf("%n  %s  %s%n", violation.check(), Abbreviation.middle(violation.detail(), TEXT_SHOWN));
+            out.printf("    %s%n    again: %s%n", summary.frequency(group, ""), runner.command(group.first(), results));
         }
-        List<Group<ScenarioRun>> groups = search.groups().largestFirst();
-        FailureTable.print(out, groups, reports.size(), files);
-        if (results != null) {
-            List<String> whole = ShardResult.batchOf(String.join(" ", choice.words(scenario)), from, seeds, shard);
-            ShardResult.of(whole, shard, seconds, reports, failures, batch).write(results);
+        for (Group<RunResult> group : groups.subList(0, Math.min(KINDS_MAX, groups.size()))) {
+            out.flush();
+            out.printf("%n%s%n", batch.diagnose(group).getMessage());
+        }
+        if (groups.size() > KINDS_MAX) {
+            out.printf("%nOnly %s kinds are explained; use 'replay --shrink' for the others.%n", KINDS_MAX);
         }
         out.flush();
-        new Explainer(out, spec.commandLine().getErr(), shrinkSeconds).explainKinds(groups);
-        return failures.isEmpty() && batch.missing().isEmpty() ? 0 : 1;
     }
 }

@@ -1,7 +1,11 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
+import dev.ariadne.scenarios.run.ScenarioStatistics;
+import dev.ariadne.sim.batch.ShardResult;
+import dev.ariadne.sim.batch.Statistics;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -26,7 +30,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Combines the results of shards into one report, and lists the missing shards.",
             "",
-            "Write the results with 'fuzz --shard I/N --results DIR'.",
+            "Write the results with 'fuzz --shard I/N --results DIR', or with -Dsim.shard and -Dsim.results in a test.",
             ""
         })
 public final class MergeCommand implements Callable<Integer> {
@@ -93,8 +97,13 @@ public final class MergeCommand implements Callable<Integer> {
     private boolean report(List<ShardResult> shards) {
         PrintWriter out = spec.commandLine().getOut();
         List<String> names = shards.get(0).batch();
-        ScenarioStatistics batch = new ScenarioStatistics(ScenarioChoice.named(names.get(1)));
-        shards.forEach(shard -> shard.totals().forEach(batch::add));
+        String name = names.get(1).split(" ", 2)[0];
+        // The name of a test is CLASS.METHOD. A test checks for itself that its runs did useful work.
+        PlanSource scenario = name.contains(".") ? null : ScenarioChoice.named(name);
+        Statistics totals = scenario == null ? new Statistics() : ScenarioStatistics.empty(scenario);
+        shards.forEach(shard -> shard.totals().forEach(totals::add));
+        ScenarioStatistics batch = new ScenarioStatistics(totals);
+        List<String> vacuous = scenario == null ? List.of() : batch.missing(scenario);
         List<String> failures =
                 shards.stream().flatMap(shard -> shard.failures().stream()).toList();
         failures.stream().limit(FAILURES_SHOWN).forEach(out::println);
@@ -102,13 +111,17 @@ public final class MergeCommand implements Callable<Integer> {
             out.println("and " + (failures.size() - FAILURES_SHOWN) + " more");
         }
         if (stats) {
-            batch.printStats(out);
+            batch.printTables(out);
         }
         out.println("commit " + names.get(0) + ", " + shards.size() + " of " + names.get(4) + " shards");
         missing(shards).forEach(line -> out.println("MISSING " + line));
-        batch.print(out, shards.stream().mapToDouble(ShardResult::seconds).max().orElse(0));
+        batch.print(
+                out,
+                name,
+                shards.stream().mapToDouble(ShardResult::seconds).max().orElse(0),
+                vacuous);
         out.flush();
-        return failures.isEmpty() && batch.missing().isEmpty();
+        return failures.isEmpty() && vacuous.isEmpty();
     }
 
     /** Lists the shards and seeds that have not run. */

@@ -1,42 +1,42 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
-import dev.ariadne.checker.history.JepsenWriter;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.oracle.Count;
-import dev.ariadne.scenarios.oracle.Promises;
-import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.planted.Checkout;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Reproduction;
-import dev.ariadne.scenarios.run.Run;
-import dev.ariadne.scenarios.run.RunReport;
-import dev.ariadne.scenarios.run.ScenarioRun;
+import dev.ariadne.scenarios.run.ScenarioRunner;
+import dev.ariadne.scenarios.run.ScenarioStatistics;
 import dev.ariadne.sim.batch.DebuggedJvm;
+import dev.ariadne.sim.batch.Diagnosis;
 import dev.ariadne.sim.batch.FaultSelection;
-import dev.ariadne.sim.batch.Search;
+import dev.ariadne.sim.batch.Options;
+import dev.ariadne.sim.batch.PlanShrinker;
+import dev.ariadne.sim.batch.RunResult;
+import dev.ariadne.sim.batch.Runner;
+import dev.ariadne.sim.batch.TracedRun;
+import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.search.Inevitability;
-import dev.ariadne.sim.story.Explanation;
-import dev.ariadne.sim.story.FaultDescription;
-import dev.ariadne.sim.story.InevitabilityPlot;
-import dev.ariadne.sim.world.Chronicle;
-import dev.ariadne.sim.world.Trace;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,6 +55,7 @@ import picocli.CommandLine.Spec;
                     + "the hash of the whole trace, which is the same in every replay.",
             ""
         })
+@SuppressWarnings("UnusedVariable") // the engine reads some flags through Options
 public final class ReplayCommand implements Callable<Integer> {
     /** The kinds of trace records that are printed. The trace file gets all kinds. */
     private static final List<String> TOLD = List.of("nemesis", "crash", "halt", "fail", "boot-fail", "role", "heal");
@@ -157,9 +158,6 @@ public final class ReplayCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
-    /** The events of the run, from which a failure is explained. */
-    private final Chronicle chronicle = new Chronicle();
-
     @Override
     public Integer call() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
@@ -172,58 +170,65 @@ public final class ReplayCommand implements Callable<Integer> {
                     .inheritIO()
                     .start());
         }
-        DebuggedJvm.watch(chronicle);
-        Plan chosen = shrink ? shrink(select(choose())) : select(choose());
+        Plan whole = choose();
+        Options options = Batches.options(spec);
+        PlanSource source = ScenarioChoice.of(whole);
+        Runner runner = Batches.runner(source, whole.scenario(), false, spec);
+        Plan chosen = faults == null ? whole : FaultSelection.apply("--faults", faults, whole);
+        if (shrink) {
+            RunResult failed = checked(runner.run(chosen.seed(), chosen));
+            Arguments.require(failed.failure() != null, "--shrink needs a run that fails, but this run passes");
+            chosen = PlanShrinker.shrink(runner, failed, Duration.ofSeconds(shrinkSeconds), options.threads())
+                    .run()
+                    .plan();
+        }
         if (savePlan != null) {
             Files.writeString(savePlan, PlanText.write(chosen));
         }
         printPlan(out, chosen);
-        RunReport report = run(chosen, out);
+        boolean isSeed = plan == null && chosen.equals(whole);
+        TracedRun traced = run(runner, chosen.seed(), isSeed ? null : chosen, out);
+        RunResult run = checked(traced.result());
         if (history != null) {
-            Files.writeString(history, JepsenWriter.print(report.history()));
+            Map<String, Supplier<String>> attached =
+                    Objects.requireNonNull(run.sim()).attachments();
+            Files.writeString(
+                    history,
+                    Objects.requireNonNull(attached.get(ScenarioRunner.HISTORY)).get());
         }
-        InevitabilityPlot plot = inevitableRuns == null ? null : inevitability(report, inevitableRuns);
+        Diagnosis diagnosis = new Diagnosis(runner, Duration.ZERO, options);
+        out.println();
+        if (run.failure() == null) {
+            Arguments.require(inevitableRuns == null, "--inevitable needs a run that fails, but this run passes");
+            printPassed(out, run);
+        } else {
+            diagnosis.explain(traced).forEach(out::println);
+            Path kept = savePlan == null && chosen.equals(whole) ? plan : savePlan;
+            out.println("FAILED " + run.violation());
+            out.println("again: "
+                    + (kept == null
+                            ? runner.command(run, null)
+                            : Reproduction.of(source)
+                                    .with("sim.plan", kept.toString())
+                                    .text()));
+            out.println(Reproduction.draw(run));
+        }
         if (html != null) {
-            Files.writeString(html, page(report).html(plot));
+            diagnosis.compare(traced);
+            Files.writeString(html, traced.page().html());
         }
-        if (plot != null) {
-            out.println();
-            plot.lines().forEach(out::println);
-        }
-        printEnd(out, report);
+        out.println("trace hash: " + run.trace().hashText());
         out.flush();
-        return report.violation() == null ? 0 : 1;
+        return run.failure() == null ? 0 : 1;
     }
 
-    private InevitabilityPlot inevitability(RunReport report, int runs) {
-        Violation violation = report.violation();
-        if (violation == null) {
-            throw new UsageException("--inevitable needs a run that fails, but this run passes");
+    /** Rejects a run whose plan is invalid. */
+    private static RunResult checked(RunResult run) {
+        SeedFailure failure = run.failure();
+        if (failure != null && failure.where().getCause() instanceof IllegalArgumentException invalid) {
+            throw new UsageException("invalid plan: " + invalid.getMessage());
         }
-        Plan failing = report.plan();
-        PlanSource source = ScenarioChoice.of(failing);
-        int threads = Runtime.getRuntime().availableProcessors();
-        Inevitability result = Search.inevitability(
-                (branch, hash) -> ScenarioRun.of(source.plan(branch), hash),
-                threads,
-                failing,
-                violation.kind(),
-                violation.at(),
-                runs);
-        return new InevitabilityPlot(result, failing.faults(), fault -> FaultDescription.of(fault, chronicle));
-    }
-
-    private RunPage page(RunReport report) throws IOException {
-        RunPage page = new RunPage(report, chronicle);
-        if (without != null) {
-            page.besideWithout(without);
-        } else if (beside != null) {
-            page.beside(
-                    beside.matches("-?\\d+")
-                            ? choice.find(report.plan().scenario()).plan(Long.parseLong(beside))
-                            : Arguments.readPlan(Path.of(beside)));
-        }
-        return page;
+        return run;
     }
 
     private Plan choose() throws IOException {
@@ -240,21 +245,7 @@ public final class ReplayCommand implements Callable<Integer> {
         return choice.find(scenario).plan(seed);
     }
 
-    private Plan select(Plan whole) {
-        return faults == null ? whole : FaultSelection.apply("--faults", faults, whole);
-    }
-
-    /** Returns a smaller plan that violates the same oracle. */
-    private Plan shrink(Plan whole) {
-        Violation violation = Run.of(whole, new Trace()).violation();
-        if (violation == null) {
-            throw new UsageException("--shrink needs a run that fails, but this run passes");
-        }
-        return new Explainer(spec.commandLine().getOut(), spec.commandLine().getErr(), shrinkSeconds)
-                .shrink(whole, violation);
-    }
-
-    private RunReport run(Plan chosen, PrintWriter out) throws IOException {
+    private TracedRun run(Runner runner, long number, @Nullable Plan given, PrintWriter out) throws IOException {
         try (BufferedWriter file = trace == null ? null : Files.newBufferedWriter(trace)) {
             Consumer<String> sink = line -> {
                 tell(line, out);
@@ -267,9 +258,7 @@ public final class ReplayCommand implements Callable<Integer> {
                     }
                 }
             };
-            return Run.of(chosen, new Trace(sink, chronicle));
-        } catch (IllegalArgumentException e) {
-            throw new UsageException("invalid plan: " + e.getMessage());
+            return TracedRun.of(runner, number, given, given != null, sink);
         }
     }
 
@@ -292,39 +281,16 @@ public final class ReplayCommand implements Callable<Integer> {
         out.println();
     }
 
-    private static String met(RunReport report) {
-        return report.situations().entrySet().stream()
-                .filter(situation -> situation.getValue() > 0)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.joining(", "));
-    }
-
-    private void printEnd(PrintWriter out, RunReport report) {
-        out.println();
-        if (report.violation() != null) {
-            new Explanation(chronicle)
-                    .lines(Promises.of(report.violation().oracle()), report.plan(), report.plan())
-                    .forEach(out::println);
-            out.println();
-            Path kept = savePlan == null ? plan : savePlan;
-            kept = faults != null && savePlan == null ? Explainer.saveWhole(report.plan(), null) : kept;
-            out.println(kept == null ? Reproduction.of(report) : Reproduction.of(report, kept));
-            out.println(Reproduction.draw(report.plan(), report.effects()));
-        } else {
-            for (Count count : Count.values()) {
-                if (report.counts().get(count) != 0) {
-                    out.printf(
-                            Locale.ROOT,
-                            "  %-24s %,12d%n",
-                            count.text(),
-                            report.counts().get(count));
-                }
+    private static void printPassed(PrintWriter out, RunResult run) {
+        ScenarioStatistics counts = new ScenarioStatistics(run.counts());
+        for (Count count : Count.values()) {
+            if (counts.get(count) != 0 && count != Count.CPU_MICROS) {
+                out.printf(Locale.ROOT, "  %-24s %,12d%n", count.text(), counts.get(count));
             }
-            out.println();
-            out.println(Reproduction.draw(report.plan(), report.effects()));
-            out.println("reached: " + met(report));
-            out.println("nothing found");
         }
-        out.println("trace hash: " + report.hash());
+        out.println();
+        out.println(Reproduction.draw(run));
+        out.println("reached: " + String.join(", ", run.counts().reached()));
+        out.println("nothing found");
     }
 }

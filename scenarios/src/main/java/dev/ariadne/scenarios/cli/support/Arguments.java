@@ -2,13 +2,11 @@ package dev.ariadne.scenarios.cli.support;
 
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /** Validates and resolves arguments that several commands share. Invalid input causes a {@link UsageException}. */
 public final class Arguments {
@@ -18,18 +16,6 @@ public final class Arguments {
     public static void require(boolean condition, String message) {
         if (!condition) {
             throw new UsageException(message);
-        }
-    }
-
-    /**
-     * Returns the requested shard. If none is requested, returns the shard that the job scheduler's environment
-     * variables select.
-     */
-    public static Shard shard(@Nullable String requested) {
-        try {
-            return requested == null ? Shard.of(System.getenv()) : Shard.parse(requested);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException((requested == null ? "" : "--shard: ") + e.getMessage());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.cli.support;
 
 import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.TestedSystem;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
@@ -8,6 +9,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -49,13 +51,19 @@ public final class ScenarioChoice {
     /**
      * Finds a scenario without downloading its libraries. That is enough for reporting on runs that happened elsewhere.
      */
-    public static PlanSource named(String words) {
-        return scenario(words.split(" ", 2)[0], null, List.of());
+    public static PlanSource named(String name) {
+        return scenario(name, null, List.of());
     }
 
-    /** Returns the scenario that generates plans like the given one. */
+    /** Returns the scenario that generates plans like the given one. A plan for the store may have any name, and then counts as one of swarm. */
     public static PlanSource of(Plan plan) {
-        return scenario(plan.scenario(), plan.knobs().get("version"), ZooKeeper.known(plan));
+        if (plan.scenario().equals(ZooKeeper.NAME)) {
+            return scenario(plan.scenario(), plan.knobs().get("version"), ZooKeeper.known(plan));
+        }
+        return Stream.of(Scenario.values())
+                .filter(one -> one.text().equals(plan.scenario()))
+                .findFirst()
+                .orElse(Scenario.SWARM);
     }
 
     private static PlanSource scenario(String name, @Nullable String version, List<String> known) {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.cli.Main;
+import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.oracle.Situation;
-import dev.ariadne.scenarios.run.RunReport;
-import dev.ariadne.scenarios.run.ScenarioRun;
+import dev.ariadne.sim.batch.Runner;
+import dev.ariadne.sim.batch.Statistics;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -28,10 +30,17 @@ class CampaignChunkTest {
 
     @Test
     void chunk_lists_only_reached_situations_and_effective_faults() {
-        List<RunReport> reports = ScenarioRun.ofSeeds(Scenario.PARTITIONS, 1, 2, 1, report -> true);
-        CampaignChunk chunk = CampaignChunk.of(Scenario.PARTITIONS, 1, reports);
+        Runner runner = Batches.runner(
+                Scenario.PARTITIONS,
+                "partitions",
+                false,
+                Main.commandLine("--version").getCommandSpec());
+        Statistics totals = new Statistics();
+        totals.add(runner.run(1, null));
+        totals.add(runner.run(2, null));
+        CampaignChunk chunk = CampaignChunk.of(Scenario.PARTITIONS, 1, totals, List.of());
         assertThat(chunk.count()).isEqualTo(2);
-        assertThat(chunk.failures()).isEmpty();
+        assertThat(totals.get(Statistics.RUNS, 1)).as("failures").isZero();
         assertThat(chunk.felt()).contains("partition");
         assertThat(chunk.met())
                 .contains(Situation.READ_BY_FOLLOWER.text())

@@ -1,13 +1,15 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.Main;
+import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.run.Run;
-import dev.ariadne.scenarios.run.RunReport;
-import dev.ariadne.scenarios.run.ScenarioRun;
-import dev.ariadne.sim.batch.Search;
+import dev.ariadne.sim.batch.RunResult;
+import dev.ariadne.sim.batch.Runner;
+import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -21,6 +23,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -97,18 +101,32 @@ class GuidedFuzzTest {
     }
 
     @Test
+    void replay_shows_a_second_run_on_its_page() {
+        String page = folder.resolve("run.html").toString();
+        assertThat(ariadne("replay", "crashes", "--seed", "1", "--faults", "2", "--html", page, "--without", "1"))
+                .isZero();
+        assertThat(Path.of(page)).content().containsPattern("Without [^\"]+: passed");
+        assertThat(ariadne("replay", "calm", "--seed", "1", "--html", page, "--beside", "2"))
+                .isZero();
+        assertThat(Path.of(page)).content().contains("Seed 2: passed");
+    }
+
+    @Test
     void crash_at_every_disk_call_follows_a_run_without_faults_with_runs_of_one_crash() {
-        StrategyOptions options = CommandLine.populateCommand(new StrategyOptions(), "--crash-at-every-disk-call");
-        List<RunReport> reports = new ArrayList<>();
-        new Search<ScenarioRun>(
-                        (branch, trace) -> ScenarioRun.of(options.plan(Scenario.CRASHES, branch), trace),
-                        new Search.Limits(1))
-                .run(
-                        options.strategy(Scenario.CRASHES, List.of(1L)),
-                        (branch, run, group) -> reports.add(run.report()) && reports.size() < 3);
-        assertThat(reports).hasSize(3).allMatch(report -> report.violation() == null);
-        assertThat(reports)
-                .extracting(report -> report.effects().values().stream()
+        CommandLine fuzz = new CommandLine(new FuzzCommand());
+        fuzz.parseArgs("--crash-at-every-disk-call");
+        Runner runner = Batches.runner(Scenario.CRASHES, "crashes", false, fuzz.getCommandSpec());
+        SeedBatch batch = new SeedBatch(runner, Batches.options(fuzz.getCommandSpec()), new SeedBatch.Settings(1, 1));
+        List<RunResult> runs = new ArrayList<>();
+        assertThatThrownBy(() -> batch.run((run, group) -> {
+                    if (runs.add(run) && runs.size() == 3) {
+                        throw new CancellationException();
+                    }
+                }))
+                .isInstanceOf(CancellationException.class);
+        assertThat(runs).allMatch(run -> run.failure() == null);
+        assertThat(runs)
+                .extracting(run -> Objects.requireNonNull(run.sim()).nemesis().effects().values().stream()
                         .mapToLong(Effect::felt)
                         .sum())
                 .containsExactly(0L, 1L, 1L);
@@ -128,6 +146,8 @@ class GuidedFuzzTest {
         assertThat(ariadne("replay", "calm", "--seed", "1", "--inevitable", "3"))
                 .isEqualTo(2);
         assertThat(out.toString()).contains("--inevitable needs at least 12 runs");
+        assertThat(ariadne("fuzz", "calm", "--jobs", "0")).isEqualTo(2);
+        assertThat(out.toString()).contains("--jobs must be a number from 1 to");
     }
 
     private int ariadne(String... args) {

@@ -3,11 +3,22 @@ package dev.ariadne.scenarios.cli.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.scenarios.cli.Main;
+import dev.ariadne.sim.batch.Options;
+import dev.ariadne.sim.batch.OutputFolder;
+import dev.ariadne.sim.batch.ReplayLine;
+import dev.ariadne.sim.batch.Runner;
+import dev.ariadne.sim.batch.SeedBatch;
+import dev.ariadne.sim.batch.SeedRunner;
+import dev.ariadne.sim.batch.SeededTest;
+import dev.ariadne.sim.harness.Budget;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -44,6 +55,55 @@ class MergeCommandTest {
         Files.writeString(again, Files.readString(file).replaceFirst("hash\t\\w+", "hash\t0"));
         assertThat(ariadne("merge", results.toString())).isEqualTo(2);
         assertThat(out.toString()).contains("shard 1/2 ran twice with different results");
+    }
+
+    @Test
+    void results_of_a_test_are_merged_like_those_of_a_scenario() {
+        shardOfTest(1);
+        assertThat(ariadne("merge", results.toString())).isEqualTo(3);
+        shardOfTest(2);
+        assertThat(ariadne("merge", results.toString(), "--stats")).isEqualTo(1);
+        assertThat(out.toString())
+                .contains("FAILED not four", "-Dsim.seed=4", "2 of 2 shards", "1 of 4 seeds failed")
+                .containsPattern("simulated millis +4 +1.0");
+    }
+
+    private void shardOfTest(int index) {
+        SeededTest test = sim -> {
+            sim.runFor(Duration.ofMillis(1));
+            sim.always("not four", sim.seed() != 4, () -> "four");
+        };
+        Runner runner = new SeedRunner(
+                test,
+                Budget.USUAL,
+                Duration.ofMinutes(5),
+                new OutputFolder("MergeCommandTest.test"),
+                ReplayLine.ofTest(MergeCommandTest.class, "test"));
+        Map<String, String> options = Map.of("sim.shard", index + "/2", "sim.results", results.toString());
+        SeedBatch batch = new SeedBatch(
+                runner, new Options(name -> Optional.ofNullable(options.get(name))), new SeedBatch.Settings(1, 4));
+        assertThat(batch.groups()).hasSize(index - 1);
+    }
+
+    @Test
+    void result_file_of_an_earlier_release_is_read() throws IOException {
+        Files.writeString(results.resolve("old.tsv"), """
+            ariadne-shard\t1
+            batch\t39ff11d\tcalm\t1\t2\t1
+            shard\t1/1
+            runs\t2
+            hash\t0123456789abcdef
+            seconds\t1.5
+            total\truns\t2\t0\t2\t1\t0
+            total\tcount OPERATIONS_DONE\t700
+            total\tcount TERMS_WITH_LEADER\t3
+            total\teffect crash\t4\t3\t2\t1
+            total\tsituation split vote\t1
+            """);
+        assertThat(ariadne("merge", results.toString(), "--stats")).isZero();
+        assertThat(out.toString().replaceAll(" +", " "))
+                .contains("operations done 700 350.0", "crash 4 3 2 1", "split vote 1", "several terms 50.00 %")
+                .contains("calm, 2 seeds in 1.5 s: nothing found");
     }
 
     private void shard(int index) {

@@ -1,10 +1,8 @@
-package dev.ariadne.scenarios.cli.fuzz;
+package dev.ariadne.sim.batch;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
-import dev.ariadne.scenarios.cli.support.UsageException;
-import dev.ariadne.scenarios.run.Reproduction;
-import dev.ariadne.scenarios.run.RunReport;
 import dev.ariadne.sim.harness.Shard;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,14 +16,14 @@ import java.util.List;
  * The result of one shard of a batch. It is saved as a file, from which {@code merge} builds the report for the whole
  * batch. The file has one line for each value, with tab-separated fields.
  *
- * @param batch identifies the batch, and is the same for all shards: commit, scenario, first seed, number of seeds,
+ * @param batch identifies the batch, and is the same for all shards: commit, test or scenario, first seed, number of seeds,
  *     number of shards
  * @param runs the number of seeds that the shard has run; fewer than its share if it was stopped
  * @param hash a hash of the hashes of all its runs
  * @param failures the printed failures, in order of seeds
- * @param totals the lines of its {@link ScenarioStatistics}
+ * @param totals the lines of its {@link Statistics}
  */
-record ShardResult(
+public record ShardResult(
         List<String> batch,
         Shard shard,
         long runs,
@@ -35,46 +33,30 @@ record ShardResult(
         List<List<String>> totals) {
     private static final String HEAD = "ariadne-shard\t1";
 
-    static List<String> batchOf(String scenario, long from, long seeds, Shard shard) {
-        return List.of(Reproduction.commit(), scenario, Long.toString(from), Long.toString(seeds), "" + shard.count());
+    /** @param hashes a line with the seed and the hash of each run */
+    static String combine(List<String> hashes) {
+        String all = String.join("\n", Lists.transform(hashes, line -> line.substring(line.indexOf(' ') + 1)));
+        return Hashing.sha256()
+                .hashString(all, StandardCharsets.UTF_8)
+                .toString()
+                .substring(0, 16);
     }
 
-    static ShardResult of(
-            List<String> batch,
-            Shard shard,
-            double seconds,
-            List<RunReport> reports,
-            List<String> failures,
-            ScenarioStatistics totals) {
-        String hashes = String.join("\n", reports.stream().map(RunReport::hash).toList());
-        return new ShardResult(
-                batch,
-                shard,
-                reports.size(),
-                Hashing.sha256()
-                        .hashString(hashes, StandardCharsets.UTF_8)
-                        .toString()
-                        .substring(0, 16),
-                seconds,
-                failures,
-                totals.toLines());
-    }
-
-    long from() {
+    private long from() {
         return Long.parseLong(batch.get(2));
     }
 
-    long seeds() {
+    private long seeds() {
         return Long.parseLong(batch.get(3));
     }
 
     /** Returns the number of the shard's seeds that were not run. */
-    long missing() {
+    public long missing() {
         return shard.share(seeds()) - runs;
     }
 
     /** Writes the file atomically, so that a shard that is killed leaves no partial file. */
-    Path write(Path folder) throws IOException {
+    void write(Path folder) {
         List<String> lines = new ArrayList<>();
         lines.add(HEAD);
         lines.add("batch\t" + String.join("\t", batch));
@@ -85,21 +67,23 @@ record ShardResult(
         failures.forEach(
                 failure -> lines.add("failure\t" + failure.replace("\t", " ").replaceAll("\\R", "\t")));
         totals.forEach(total -> lines.add("total\t" + String.join("\t", total)));
-        Files.createDirectories(folder);
         String name = batch.get(1).replaceAll("[^\\w.-]", "-") + "-" + from() + "+" + seeds() + "-" + shard.index()
                 + "-of-" + shard.count() + ".tsv";
-        Path half = Files.createTempFile(folder, name, ".half");
-        Files.write(half, lines);
-        return Files.move(
-                half, folder.resolve(name), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        try {
+            Path half = Files.createTempFile(Files.createDirectories(folder), name, ".half");
+            Files.write(half, String.join("\n", lines).concat("\n").getBytes(StandardCharsets.UTF_8));
+            Files.move(half, folder.resolve(name), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new BadSettingException("cannot write the results to " + folder + ": " + e);
+        }
     }
 
-    /** @throws UsageException if the file is not a shard result */
-    static ShardResult read(Path file) throws IOException {
+    /** @throws BadSettingException if the file is not a shard result */
+    public static ShardResult read(Path file) throws IOException {
         List<String> lines = Files.readAllLines(file);
         if (lines.isEmpty() || !lines.get(0).equals(HEAD)) {
-            throw new UsageException(file + ": not a shard result, which must begin with '" + HEAD.replace('\t', ' ')
-                    + "'; 'fuzz --shard I/N --results DIR' writes them");
+            throw new BadSettingException(file + ": not a shard result, which must begin with '"
+                    + HEAD.replace('\t', ' ') + "'; 'fuzz --shard I/N --results DIR' writes them");
         }
         try {
             return new ShardResult(
@@ -113,7 +97,7 @@ record ShardResult(
                             .toList(),
                     all("total", lines));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new UsageException(file + ": damaged (" + e.getMessage() + "); run the shard again");
+            throw new BadSettingException(file + ": damaged (" + e.getMessage() + "); run the shard again");
         }
     }
 

@@ -1,0 +1,188 @@
+package dev.ariadne.scenarios.run;
+
+import dev.ariadne.checker.history.History;
+import dev.ariadne.checker.history.JepsenWriter;
+import dev.ariadne.checker.model.Models;
+import dev.ariadne.checker.report.Report;
+import dev.ariadne.checker.search.Answer;
+import dev.ariadne.checker.search.Limits;
+import dev.ariadne.checker.search.LinearizabilityChecker;
+import dev.ariadne.checker.search.Verdict;
+import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.cluster.Knob;
+import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.oracle.Promises;
+import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.sim.agent.UnsupportedPlatformException;
+import dev.ariadne.sim.batch.FailureKind.NoStack;
+import dev.ariadne.sim.batch.OutputFolder;
+import dev.ariadne.sim.batch.ProgressLine;
+import dev.ariadne.sim.batch.RunResult;
+import dev.ariadne.sim.batch.Runner;
+import dev.ariadne.sim.batch.Search;
+import dev.ariadne.sim.batch.Statistics;
+import dev.ariadne.sim.batch.TracedRun;
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.world.Signals;
+import dev.ariadne.sim.world.Trace;
+import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Performs the runs of a scenario for the batch engine. */
+public final class ScenarioRunner extends Runner {
+    /** The name of the attachment with the clients' history. */
+    public static final String HISTORY = "history.edn";
+
+    /** If the original plan fails at time t, a shrunk plan must fail by 1.5 t plus this many nanoseconds. */
+    private static final long LATER_NANOS = 1_000_000_000L;
+
+    private static final long CHECKER_STEPS_MAX = 2_000_000;
+
+    /**
+     * Settings that make our store take snapshots, transfer snapshots and start new segments after only a few
+     * operations. With the default settings, a failure that involves a snapshot takes sixty operations.
+     */
+    private static final List<Map.Entry<Knob, String>> TIGHT = List.of(
+            Map.entry(Knob.SNAPSHOT_ENTRIES, "5"),
+            Map.entry(Knob.CATCH_UP_ENTRIES, "0"),
+            Map.entry(Knob.CHUNK_BYTES, "64"),
+            Map.entry(Knob.SEGMENT_BYTES, "256"));
+
+    private final PlanSource scenario;
+    private final String name;
+    private final boolean isGuided;
+    private final PrintWriter progress;
+
+    /**
+     * @param name the arguments that select the scenario
+     * @param progress receives the progress lines
+     */
+    public ScenarioRunner(
+            PlanSource scenario, String name, boolean isGuided, OutputFolder folder, PrintWriter progress) {
+        super(folder, Reproduction.of(scenario), Search.UNLIMITED);
+        this.scenario = scenario;
+        this.name = name;
+        this.isGuided = isGuided;
+        this.progress = progress;
+    }
+
+    @Override
+    protected RunResult play(Branch branch, Trace trace) {
+        if (branch.isOrdinary() && !isGuided) {
+            return perform(scenario.plan(branch.given().seed()), false, trace, Long.MAX_VALUE);
+        }
+        Plan plan = branch.given();
+        if (isGuided || branch.generatesFaults()) {
+            plan = scenario.plan(branch);
+        } else if (!branch.isReplay()) {
+            plan = scenario.plan(plan.seed()).withFaults(List.of());
+        }
+        return perform(plan, true, trace, Long.MAX_VALUE);
+    }
+
+    /** Runs a plan, and measures its processor time. An exception becomes a violation, so that its seed can be replayed like any other. */
+    private RunResult perform(Plan plan, boolean isGiven, Trace trace, long until) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long begun = threads.getCurrentThreadCpuTime();
+        Statistics counts = ScenarioStatistics.empty(scenario);
+        Sim sim;
+        Violation violation;
+        Throwable cause = null;
+        try {
+            RunReport report = TestedSystem.of(plan.scenario()).run(plan, trace, until);
+            report.counts().add(Count.CPU_MICROS, (threads.getCurrentThreadCpuTime() - begun) / 1_000);
+            ScenarioStatistics.add(scenario, report, counts);
+            sim = report.sim();
+            violation = report.violation();
+            sim.attach(HISTORY, () -> JepsenWriter.print(report.history()));
+            if (violation != null && violation.oracle().equals("Linearizability")) {
+                sim.attach(TracedRun.HISTORY_PAGE, () -> page(plan, report.history()));
+            }
+        } catch (RuntimeException | AssertionError e) {
+            UnsupportedPlatformException.throwIfCauseOf(e);
+            cause = e;
+            sim = Sim.play(empty -> {}, plan.seed(), Budget.USUAL, new Trace());
+            StackTraceElement[] stack = e.getStackTrace();
+            violation = new Violation("Simulator", 0, 0, e + (stack.length == 0 ? "" : " at " + stack[0]));
+        }
+        sim.planned(plan);
+        Signals signals = trace.signals();
+        if (signals != null && !plan.operations().isEmpty()) {
+            signals.faultsEnd(
+                    plan.operations().get(plan.operations().size() - 1).at());
+        }
+        SeedFailure failure = violation == null
+                ? null
+                : new SeedFailure(
+                        plan.seed(), trace.hashText(), violation.withoutNode(), new NoStack(violation.what(), cause));
+        return new RunResult(plan.seed(), isGiven ? plan : null, trace, sim, failure, counts);
+    }
+
+    /** Renders a history that is not linearizable. Returns an empty string if the checker cannot confirm that. */
+    private static String page(Plan plan, History history) {
+        Verdict verdict = LinearizabilityChecker.check(
+                Models.keyValue(), history, Limits.steps(CHECKER_STEPS_MAX).withOrder());
+        return verdict.answer() == Answer.NOT_LINEARIZABLE
+                ? Report.of(plan.scenario() + ", seed " + plan.seed(), "kv", Models.keyValue(), history, verdict)
+                        .html()
+                : "";
+    }
+
+    /** Ignores a plan that shrinking has made invalid, and abandons a run that does not fail soon enough. */
+    @Override
+    protected @Nullable RunResult trial(Plan plan, long failedAt) {
+        long until = failedAt + failedAt / 2 + LATER_NANOS;
+        RunResult run = perform(plan, true, new Trace(), until);
+        SeedFailure failure = run.failure();
+        boolean isUseless = failure != null
+                && (failure.violation().at() >= until
+                        || failure.where().getCause() instanceof IllegalArgumentException);
+        return isUseless ? null : run;
+    }
+
+    @Override
+    protected boolean hasCompletePlans() {
+        return true;
+    }
+
+    @Override
+    protected List<Plan> simplifications(Plan plan) {
+        return List.of(tightened(plan, TIGHT), tightened(plan, TIGHT.subList(0, 1)));
+    }
+
+    private static Plan tightened(Plan plan, List<Map.Entry<Knob, String>> settings) {
+        SortedMap<String, String> knobs = new TreeMap<>(plan.knobs());
+        settings.forEach(setting -> knobs.replace(setting.getKey().text(), setting.getValue()));
+        return plan.withKnobs(knobs);
+    }
+
+    @Override
+    protected String invariant(String check) {
+        return Promises.of(check);
+    }
+
+    @Override
+    protected String name() {
+        return name;
+    }
+
+    @Override
+    protected String version() {
+        return Reproduction.commit();
+    }
+
+    @Override
+    protected ProgressLine progress(long runs) {
+        return new ProgressLine(runs, progress);
+    }
+}
