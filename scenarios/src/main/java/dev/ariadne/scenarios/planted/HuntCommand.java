@@ -10,8 +10,8 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,9 +35,8 @@ public final class HuntCommand implements Callable<Integer> {
     @Option(names = "--ignore", split = ",", description = "Oracles whose failures are ignored.")
     private List<String> ignored = new ArrayList<>();
 
-    @Option(names = "--jobs", description = "Number of seeds to run in parallel (default: one per processor).")
-    @SuppressWarnings("UnusedVariable") // read through Options
-    private @Nullable Integer jobs;
+    @Mixin
+    private Batches batches = new Batches();
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli
@@ -45,7 +44,7 @@ public final class HuntCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Runner runner = Batches.runner(Arguments.scenario(scenario), scenario, false, spec);
+        Runner runner = batches.runner(Arguments.scenario(scenario), List.of(scenario));
         PrintWriter out = spec.commandLine().getOut();
         ProgressLine progress =
                 new ProgressLine(ranges * seeds, spec.commandLine().getErr());
@@ -59,7 +58,7 @@ public final class HuntCommand implements Callable<Integer> {
 
     private First first(Runner runner, long before, ProgressLine progress) {
         First[] first = {First.NONE};
-        Search.ofSeeds(runner, before + 1, seeds, Batches.options(spec).threads(), run -> {
+        Search.ofSeeds(runner, before + 1, seeds, batches.options().threads(), run -> {
             boolean isFailure =
                     run.failure() != null && !ignored.contains(run.violation().check());
             if (isFailure) {

@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.sim.batch.BuildTool;
 import dev.ariadne.sim.batch.Options;
@@ -17,16 +16,15 @@ import java.util.stream.Collectors;
 public final class Reproduction {
     private Reproduction() {}
 
-    /** Returns the command that replays a seed or a plan of a scenario, followed by the commit for which it is valid. */
-    public static ReplayLine of(PlanSource scenario) {
+    /** Returns the command that replays a seed or a plan, given the arguments that select the scenario. It ends with the commit for which it is valid. */
+    public static ReplayLine of(List<String> scenario) {
         return new ReplayLine(options -> line(scenario, options), Map.of());
     }
 
-    private static String line(PlanSource scenario, Map<String, String> options) {
+    private static String line(List<String> scenario, Map<String, String> options) {
         List<String> words = new ArrayList<>(List.of(Launcher.command(), "replay"));
         if (options.containsKey("sim.seed")) {
-            words.add(scenario.text());
-            words.addAll(TestedSystem.of(scenario.text()).options(scenario.plan(1)));
+            scenario.forEach(word -> words.add(BuildTool.quoted(word)));
         }
         options.forEach((name, value) -> words.add(Options.flag(name) + " " + BuildTool.quoted(value)));
         return String.join(" ", words) + "    # "
@@ -52,10 +50,8 @@ public final class Reproduction {
      * archive.
      */
     public static String commit() {
-        if (Launcher.isInstalled()) {
-            return Launcher.VERSION.replace(' ', '-');
-        }
-        String commit = BuildTool.commit();
-        return commit.isEmpty() ? "unknown" : commit;
+        return Launcher.isInstalled()
+                ? Launcher.VERSION.replace(' ', '-')
+                : BuildTool.commit().orElse("unknown");
     }
 }

@@ -59,25 +59,25 @@ public final class ScenarioRunner extends Runner {
             Map.entry(Knob.SEGMENT_BYTES, "256"));
 
     private final PlanSource scenario;
-    private final String name;
+    private final List<String> words;
     private final boolean isGuided;
     private final PrintWriter progress;
 
     /**
-     * @param name the arguments that select the scenario
+     * @param words the arguments that select the scenario
      * @param progress receives the progress lines
      */
     public ScenarioRunner(
-            PlanSource scenario, String name, boolean isGuided, OutputFolder folder, PrintWriter progress) {
-        super(folder, Reproduction.of(scenario), Search.UNLIMITED);
+            PlanSource scenario, List<String> words, boolean isGuided, OutputFolder folder, PrintWriter progress) {
+        super(folder, Reproduction.of(words), Search.UNLIMITED);
         this.scenario = scenario;
-        this.name = name;
+        this.words = words;
         this.isGuided = isGuided;
         this.progress = progress;
     }
 
     @Override
-    protected RunResult play(Branch branch, Trace trace) {
+    public RunResult play(Branch branch, Trace trace) {
         if (branch.isOrdinary() && !isGuided) {
             return perform(scenario.plan(branch.given().seed()), false, trace, Long.MAX_VALUE);
         }
@@ -172,13 +172,8 @@ public final class ScenarioRunner extends Runner {
     }
 
     @Override
-    protected String name() {
-        return name;
-    }
-
-    @Override
-    protected String version() {
-        return Reproduction.commit();
+    protected List<String> identity() {
+        return List.of(Reproduction.commit(), String.join(" ", words));
     }
 
     @Override

@@ -46,9 +46,4 @@ public interface TestedSystem {
 
     /** Downloads the libraries that the plan needs, unless they are cached. */
     default void prepare(Plan plan) throws IOException {}
-
-    /** Returns the options with which {@code replay} generates the plan again, in addition to its scenario and seed. */
-    default List<String> options(Plan plan) {
-        return List.of();
-    }
 }

@@ -7,7 +7,6 @@ import dev.ariadne.scenarios.zookeeper.ZooKeeperRun;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,16 +30,6 @@ final class ZooKeeperSystem implements TestedSystem {
         if (version != null) {
             Release.of(version);
         }
-    }
-
-    @Override
-    public List<String> options(Plan plan) {
-        List<String> options = new ArrayList<>();
-        if (plan.knobs().containsKey(VERSION)) {
-            options.add("--version " + plan.knobs().get(VERSION));
-        }
-        ZooKeeper.known(plan).forEach(text -> options.add("--known '" + text.replace("'", "'\\''") + "'"));
-        return options;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.sim.nemesis.Fault;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class ZooKeeperTest {
     private static final ZooKeeper USUAL = new ZooKeeper(ZooKeeper.USUAL_VERSION);
@@ -64,7 +66,9 @@ class ZooKeeperTest {
         Plan plan = new ZooKeeper(ZooKeeper.USUAL_VERSION, known).plan(3);
         assertThat(ZooKeeper.known(PlanText.read(PlanText.write(plan)))).isEqualTo(known);
         assertThat(ZooKeeper.known(USUAL.plan(3))).isEmpty();
-        assertThat(Reproduction.of(new ZooKeeper(ZooKeeper.USUAL_VERSION, known))
+        ScenarioChoice choice =
+                CommandLine.populateCommand(new ScenarioChoice(), "--known", known.get(0), "--known", known.get(1));
+        assertThat(Reproduction.of(choice.words(ZooKeeper.NAME))
                         .with("sim.seed", "3")
                         .text())
                 .contains("--known 'cached out of order' --known 'it'\\''s older' --seed 3");

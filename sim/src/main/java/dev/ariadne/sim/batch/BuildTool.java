@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The tool that runs the tests, and its syntax for running one test with options. */
@@ -99,8 +100,8 @@ public enum BuildTool {
         return top;
     }
 
-    /** Returns the current commit, marked as dirty if there are changes, or an empty string outside a Git checkout. */
-    public static String commit() {
+    /** Returns the current commit, marked as dirty if there are changes, or nothing outside a Git checkout. */
+    public static Optional<String> commit() {
         try {
             Process git = new ProcessBuilder("git", "describe", "--always", "--dirty", "--exclude", "*")
                     .directory(module().toFile())
@@ -109,13 +110,13 @@ public enum BuildTool {
             try (BufferedReader out =
                     new BufferedReader(new InputStreamReader(git.getInputStream(), StandardCharsets.UTF_8))) {
                 String commit = out.readLine();
-                return git.waitFor() == 0 && commit != null ? commit : "";
+                return Optional.ofNullable(git.waitFor() == 0 ? commit : null);
             }
         } catch (IOException e) {
-            return "";
+            return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return "";
+            return Optional.empty();
         }
     }
 }

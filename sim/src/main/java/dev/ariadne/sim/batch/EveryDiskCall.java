@@ -52,7 +52,7 @@ final class EveryDiskCall implements Strategy {
         if (all.isEmpty()) {
             throw new BadSettingException(option + ": no server used its disk while faults were allowed in seed "
                     + run.plan().seed()
-                    + ". Let the clients work inside sim.run(Faults.of(CRASH)), or after sim.faults.");
+                    + ". Let the clients work inside sim.run(Faults.of(CRASH)).");
         } else if (all.size() > CALLS_MAX) {
             throw new BadSettingException(option + ": seed " + run.plan().seed() + " makes " + all.size()
                     + " disk calls, but the limit is " + CALLS_MAX + ". Shorten the workload, or use a guided search.");

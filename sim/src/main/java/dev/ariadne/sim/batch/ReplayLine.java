@@ -25,8 +25,8 @@ public record ReplayLine(Function<Map<String, String>, String> format, Map<Strin
             return launcher + BuildTool.MAVEN.properties(options);
         }
         String line = BuildTool.current().line(testClass.getName(), nameOf(testClass), method, options);
-        String commit = BuildTool.commit();
-        return commit.isEmpty() ? line : line + "    # on commit " + commit;
+        return line
+                + BuildTool.commit().map(commit -> "    # on commit " + commit).orElse("");
     }
 
     public String text() {

@@ -91,15 +91,9 @@ public abstract class Runner {
         return "";
     }
 
-    /** Identifies the test or scenario in the results of shards. */
-    protected String name() {
-        return folder.test();
-    }
-
-    /** Identifies the code under test in the results of shards. */
-    protected String version() {
-        String commit = BuildTool.commit();
-        return commit.isEmpty() ? "unknown" : commit;
+    /** Returns the version of the code and the name of the test or scenario, which identify a batch in the results of its shards. */
+    protected List<String> identity() {
+        return List.of(BuildTool.commit().orElse("unknown"), folder.test());
     }
 
     protected ProgressLine progress(long runs) {

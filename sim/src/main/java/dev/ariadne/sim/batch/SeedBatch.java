@@ -197,7 +197,8 @@ public final class SeedBatch {
 
     private void save(BatchResults results) {
         if (resultFolder != null) {
-            List<String> batch = List.of(runner.version(), runner.name(), "" + from, "" + count, "" + shard.count());
+            List<String> batch = new ArrayList<>(runner.identity());
+            batch.addAll(List.of("" + from, "" + count, "" + shard.count()));
             Statistics totals = results.statistics();
             String hash = ShardResult.combine(results.hashes);
             new ShardResult(batch, shard, totals.runs(), hash, results.seconds, failures, totals.lines())

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit;
 
+import com.google.common.reflect.TypeToken;
 import dev.ariadne.sim.harness.Sim;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -95,14 +96,7 @@ final class TestShape {
 
     /** Returns a class with all its superclasses and interfaces. */
     static Set<Class<?>> hierarchy(Class<?> type) {
-        Set<Class<?>> all = new LinkedHashSet<>(List.of(type));
-        if (type.getSuperclass() != null) {
-            all.addAll(hierarchy(type.getSuperclass()));
-        }
-        for (Class<?> implemented : type.getInterfaces()) {
-            all.addAll(hierarchy(implemented));
-        }
-        return all;
+        return new LinkedHashSet<>(TypeToken.of(type).getTypes().rawTypes());
     }
 
     /** Returns whether an element has a JUnit annotation with one of the given names, directly or through a composed annotation. */

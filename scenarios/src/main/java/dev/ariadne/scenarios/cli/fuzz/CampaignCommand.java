@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -65,11 +66,8 @@ public final class CampaignCommand implements Callable<Integer> {
                     + " ${DEFAULT-VALUE}).")
     private long row;
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            description = "Number of seeds to run in parallel (default: one per processor).")
-    private @Nullable Integer jobs;
+    @Mixin
+    private Batches batches = new Batches();
 
     @Option(
             names = "--results",
@@ -99,14 +97,13 @@ public final class CampaignCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
         Arguments.require(row > 0, "--row must be at least 1, not " + row);
-        Arguments.require(jobs == null || jobs > 0, "--jobs must be at least 1, not " + jobs);
         PrintWriter out = spec.commandLine().getOut();
         String commit = Reproduction.commit();
         boolean isChanged = commit.endsWith("-dirty") || commit.equals("unknown");
         Arguments.require(
                 !noRun || !isChanged,
                 "--no-run needs a clean git checkout, because results are saved by commit; commit your changes first");
-        Shard shard = Batches.options(spec).shard();
+        Shard shard = batches.options().shard();
         String part = shard.equals(Shard.ALL) ? "" : "." + shard.index() + "-of-" + shard.count();
         Path file = isChanged ? null : results.resolve(commit + part + ".tsv");
         List<CampaignChunk> done = isChanged ? new ArrayList<>() : read(commit);
@@ -194,8 +191,8 @@ public final class CampaignCommand implements Callable<Integer> {
     }
 
     private CampaignChunk run(Scenario scenario, long from, long count, ProgressLine progress, PrintWriter out) {
-        int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-        Runner runner = Batches.runner(scenario, scenario.text(), false, spec);
+        int threads = batches.options().threads();
+        Runner runner = batches.runner(scenario, List.of(scenario.text()));
         Statistics totals = new Statistics();
         List<String> failures = new ArrayList<>();
         Search.ofSeeds(runner, from, count, threads, run -> {

@@ -80,11 +80,8 @@ public final class FuzzCommand implements Callable<Integer> {
             description = "First seed (default: ${DEFAULT-VALUE}).")
     private long from;
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            description = "Number of seeds to run in parallel (default: one per processor).")
-    private @Nullable Integer jobs;
+    @Mixin
+    private Batches batches = new Batches();
 
     @Option(
             names = "--time",
@@ -170,14 +167,14 @@ public final class FuzzCommand implements Callable<Integer> {
         Arguments.require(
                 !crashes || chosen instanceof Scenario,
                 "--crash-at-every-disk-call applies only to the scenarios of the store");
-        Options options = Batches.options(spec);
+        Options options = batches.options();
         Corpus saved = options.corpus(chosen.text());
         for (Plan plan : saved == null ? List.<Plan>of() : saved.read()) {
             Arguments.require(
                     plan.scenario().equals(chosen.text()),
                     "--corpus: the folder of " + chosen.text() + " has a plan of " + plan.scenario() + "; remove it");
         }
-        Runner runner = Batches.runner(chosen, String.join(" ", choice.words(scenario)), options.isGuided(false), spec);
+        Runner runner = batches.runner(chosen, choice.words(scenario));
         SeedBatch batch = new SeedBatch(runner, options, new SeedBatch.Settings(from, seeds));
         PrintWriter out = spec.commandLine().getOut();
         Shard shard = options.shard();

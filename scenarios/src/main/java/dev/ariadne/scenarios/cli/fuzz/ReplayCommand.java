@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
-import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
@@ -154,6 +153,9 @@ public final class ReplayCommand implements Callable<Integer> {
             description = "Port for the debugger (default: ${DEFAULT-VALUE}).")
     private int debugPort;
 
+    @Mixin
+    private Batches batches = new Batches();
+
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
@@ -171,9 +173,8 @@ public final class ReplayCommand implements Callable<Integer> {
                     .start());
         }
         Plan whole = choose();
-        Options options = Batches.options(spec);
-        PlanSource source = ScenarioChoice.of(whole);
-        Runner runner = Batches.runner(source, whole.scenario(), false, spec);
+        Options options = batches.options();
+        Runner runner = batches.runner(ScenarioChoice.of(whole), choice.words(whole.scenario()));
         Plan chosen = faults == null ? whole : FaultSelection.apply("--faults", faults, whole);
         if (shrink) {
             RunResult failed = checked(runner.run(chosen.seed(), chosen));
@@ -208,7 +209,7 @@ public final class ReplayCommand implements Callable<Integer> {
             out.println("again: "
                     + (kept == null
                             ? runner.command(run, null)
-                            : Reproduction.of(source)
+                            : Reproduction.of(List.of())
                                     .with("sim.plan", kept.toString())
                                     .text()));
             out.println(Reproduction.draw(run));

@@ -7,16 +7,29 @@ import dev.ariadne.sim.batch.Options;
 import dev.ariadne.sim.batch.OutputFolder;
 import dev.ariadne.sim.batch.Runner;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** Connects a command to the batch engine. */
+/** The mixin that connects a command to the batch engine. */
 public final class Batches {
-    private Batches() {}
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Number of seeds to run in parallel (default: one per processor).")
+    @SuppressWarnings("UnusedVariable") // read through Options
+    private @Nullable Integer jobs;
 
-    /** Returns the flags of a command as options. The command passes its seeds separately, because there may be billions of them. */
-    public static Options options(CommandSpec command) {
+    @Spec(Spec.Target.MIXEE)
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec command;
+
+    /** Returns the flags of the command as options. The command passes its seeds separately, because there may be billions of them. */
+    public Options options() {
         return new Options(
                 flag -> Optional.ofNullable(flag.equals("--seeds") ? null : command.findOption(flag))
                         .map(OptionSpec::<Object>getValue)
@@ -25,13 +38,16 @@ public final class Batches {
                 true);
     }
 
-    /** @param name the arguments that select the scenario */
-    public static Runner runner(PlanSource scenario, String name, boolean isGuided, CommandSpec command) {
-        String first = name.split(" ", 2)[0];
-        OutputFolder folder =
-                new OutputFolder(first, failures().resolve(first), Path.of("").toAbsolutePath());
+    /** @param words the scenario's name, followed by its own options */
+    public Runner runner(PlanSource scenario, List<String> words) {
+        OutputFolder folder = new OutputFolder(
+                words.get(0), failures().resolve(words.get(0)), Path.of("").toAbsolutePath());
         return new ScenarioRunner(
-                scenario, name, isGuided, folder, command.commandLine().getErr());
+                scenario,
+                words,
+                options().isGuided(false),
+                folder,
+                command.commandLine().getErr());
     }
 
     private static Path failures() {

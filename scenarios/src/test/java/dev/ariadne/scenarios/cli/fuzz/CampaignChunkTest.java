@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.cli.Main;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.oracle.Situation;
 import dev.ariadne.sim.batch.Runner;
@@ -12,6 +11,7 @@ import dev.ariadne.sim.batch.Statistics;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class CampaignChunkTest {
     @Test
@@ -30,11 +30,9 @@ class CampaignChunkTest {
 
     @Test
     void chunk_lists_only_reached_situations_and_effective_faults() {
-        Runner runner = Batches.runner(
-                Scenario.PARTITIONS,
-                "partitions",
-                false,
-                Main.commandLine("--version").getCommandSpec());
+        Batches batches =
+                (Batches) new CommandLine(new CampaignCommand()).getMixins().get("batches");
+        Runner runner = batches.runner(Scenario.PARTITIONS, List.of("partitions"));
         Statistics totals = new Statistics();
         totals.add(runner.run(1, null));
         totals.add(runner.run(2, null));

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.Main;
 import dev.ariadne.scenarios.cli.support.Batches;
+import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.scenarios.run.ScenarioRunner;
+import dev.ariadne.sim.batch.OutputFolder;
 import dev.ariadne.sim.batch.RunResult;
 import dev.ariadne.sim.batch.Runner;
+import dev.ariadne.sim.batch.Search;
 import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
@@ -114,15 +118,22 @@ class GuidedFuzzTest {
     @Test
     void crash_at_every_disk_call_follows_a_run_without_faults_with_runs_of_one_crash() {
         CommandLine fuzz = new CommandLine(new FuzzCommand());
-        fuzz.parseArgs("--crash-at-every-disk-call");
-        Runner runner = Batches.runner(Scenario.CRASHES, "crashes", false, fuzz.getCommandSpec());
-        SeedBatch batch = new SeedBatch(runner, Batches.options(fuzz.getCommandSpec()), new SeedBatch.Settings(1, 1));
+        fuzz.parseArgs("--crash-at-every-disk-call", "--jobs", "1");
+        Batches batches = (Batches) fuzz.getMixins().get("batches");
+        Runner runner = batches.runner(Scenario.CRASHES, List.of("crashes"));
+        // The batch has thousands of runs, so this runner ends it after the third.
         List<RunResult> runs = new ArrayList<>();
-        assertThatThrownBy(() -> batch.run((run, group) -> {
-                    if (runs.add(run) && runs.size() == 3) {
-                        throw new CancellationException();
-                    }
-                }))
+        Runner firstThree = new Runner(new OutputFolder("crashes"), Reproduction.of(List.of()), Search.UNLIMITED) {
+            @Override
+            protected RunResult play(Branch branch, Trace trace) {
+                if (runs.size() == 3) {
+                    throw new CancellationException();
+                }
+                runs.add(((ScenarioRunner) runner).play(branch, trace));
+                return runs.get(runs.size() - 1);
+            }
+        };
+        assertThatThrownBy(new SeedBatch(firstThree, batches.options(), new SeedBatch.Settings(1, 1))::groups)
                 .isInstanceOf(CancellationException.class);
         assertThat(runs).allMatch(run -> run.failure() == null);
         assertThat(runs)
