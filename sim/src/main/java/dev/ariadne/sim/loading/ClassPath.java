@@ -87,13 +87,13 @@ public final class ClassPath {
     }
 
     private static List<Path> entriesOf(@Nullable ClassLoader loader) {
-        if (loader == null) {
+        if (loader == null || loader instanceof ProgramParent) {
             return List.of();
         }
         if (loader instanceof ProgramSpace space) {
             return entriesOf(space.program().parent());
         }
-        List<Path> paths = new ArrayList<>(loader instanceof FileLoader ? List.of() : entriesOf(loader.getParent()));
+        List<Path> paths = new ArrayList<>(entriesOf(loader.getParent()));
         if (loader instanceof URLClassLoader urls) {
             for (URL url : urls.getURLs()) {
                 if (url.getProtocol().equals("file")) {

@@ -43,7 +43,8 @@ public final class LoaderCache {
                 .map(LoaderCache::checksum)
                 .toList();
         ClassLoader loader = LOADERS.computeIfAbsent(
-                new Key(entries, checksums, access, isIsolated), key -> FileLoader.of(entries, access, isIsolated));
+                new Key(entries, checksums, access, isIsolated),
+                key -> ProgramParent.newLoader(entries, access, isIsolated));
         if (LOADERS.size() > LOADERS_MAX) {
             LOADERS.remove(LOADERS.keySet().iterator().next());
         }

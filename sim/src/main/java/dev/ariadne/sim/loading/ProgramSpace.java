@@ -203,7 +203,7 @@ public final class ProgramSpace extends ClassLoader implements ProgramLoader {
         String type = "a class";
         try {
             type = ProgramClasses.nameOf(original);
-            FileLoader.accessOf(program.parent()).grantTo(definer);
+            ProgramParent.accessOf(program.parent()).grantTo(definer);
             DefinedClasses own = definition == Definition.HIDDEN ? null : launchers.classesOf(definer);
             byte[] file = own != null && own.isFromSource(type)
                     ? original

@@ -4,8 +4,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.agent.ModuleAccess;
 import dev.ariadne.sim.loading.ClassPath;
-import dev.ariadne.sim.loading.FileLoader;
 import dev.ariadne.sim.loading.LoaderCache;
+import dev.ariadne.sim.loading.ProgramParent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -129,7 +129,7 @@ record Installation(
         List<Path> entries = ClassPath.visibleEntries(loader).stream()
                 .filter(entry -> !FOR_TESTS.matcher(entry.toString()).find() && Files.exists(entry))
                 .toList();
-        ClassLoader main = LoaderCache.loader(entries, FileLoader.accessOf(loader));
+        ClassLoader main = LoaderCache.loader(entries, ProgramParent.accessOf(loader));
         checkArgument(
                 main.getResource(mainClass.replace('.', '/') + ".class") != null,
                 "%s is a test class, so withoutTestClasses() removes it. Move it to the main sources.",

@@ -4,7 +4,7 @@ import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.agent.References;
 import dev.ariadne.sim.hook.TestThreads;
-import dev.ariadne.sim.loading.FileLoader;
+import dev.ariadne.sim.loading.ProgramParent;
 import dev.ariadne.sim.loading.ProgramSource;
 import dev.ariadne.sim.loading.ProgramSpace;
 import java.io.IOException;
@@ -76,8 +76,8 @@ public final class TestClasses implements AutoCloseable {
 
     /** If the given loader belongs to one run, returns the loader from which all runs read the same classes. Otherwise returns the given loader. */
     public static ClassLoader origin(ClassLoader loader) {
-        if (loader instanceof FileLoader files) {
-            return files.forAllRuns();
+        if (loader instanceof ProgramFiles) {
+            return ProgramParent.forAllRuns(loader);
         }
         // ProgramSpace must not be loaded without the agent.
         return Agent.tryInstall() && loader instanceof ProgramSpace space
