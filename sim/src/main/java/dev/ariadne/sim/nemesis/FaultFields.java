@@ -25,8 +25,8 @@ final class FaultFields {
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
             if (word.startsWith(LAST + "=")) {
-                return fields.last(
-                        String.join(" ", words.subList(i, words.size())).substring(LAST.length() + 1));
+                return fields.put(
+                        LAST, String.join(" ", words.subList(i, words.size())).substring(LAST.length() + 1));
             }
             int equals = word.indexOf('=');
             checkArgument(equals > 0, "expected key=value, found '%s'", word);
@@ -48,42 +48,52 @@ final class FaultFields {
                 .collect(Collectors.joining());
     }
 
-    // Methods for writing fields.
-
+    /** Adds a component of a fault. A link quality has a field for each of its properties, and needs no key. */
     FaultFields put(String key, Object value) {
-        values.put(key, value.toString());
+        if (value instanceof LinkQuality quality) {
+            return put("latency", LatencyText.write(quality.latency()))
+                    .put("loss", quality.loss())
+                    .put("duplicate", quality.duplicate())
+                    .put("duplicate-after", quality.duplicateNanos())
+                    .put("corrupt", quality.corrupt())
+                    .put("bandwidth", quality.bytesPerSecond())
+                    .put("queue", quality.queueBytes())
+                    .put("in-order", quality.inOrder());
+        }
+        values.put(key, text(value));
         return this;
     }
 
-    FaultFields last(String text) {
-        return put(LAST, text);
+    private static String text(Object value) {
+        if (value instanceof List<?> list) {
+            String separator = list.get(0) instanceof List ? "|" : ",";
+            return list.stream().map(FaultFields::text).collect(Collectors.joining(separator));
+        } else if (value instanceof Direction link) {
+            return link.from() + ">" + link.to();
+        }
+        return value instanceof Fault fault ? FaultText.write(fault) : value.toString();
     }
 
-    FaultFields put(LinkQuality quality) {
-        return put("latency", LatencyText.write(quality.latency()))
-                .put("loss", quality.loss())
-                .put("duplicate", quality.duplicate())
-                .put("duplicate-after", quality.duplicateNanos())
-                .put("corrupt", quality.corrupt())
-                .put("bandwidth", quality.bytesPerSecond())
-                .put("queue", quality.queueBytes())
-                .put("in-order", quality.inOrder());
+    /** Removes and parses a component of a fault. */
+    Object take(String key, Class<?> type) {
+        if (type == int.class) {
+            return number(key);
+        } else if (type == long.class) {
+            return nanos(key);
+        } else if (type == boolean.class) {
+            return flag(key);
+        } else if (type == DiskCall.class) {
+            return take(key, "one of " + List.of(DiskCall.values()), DiskCall::valueOf);
+        } else if (type == Crash.class) {
+            return take(key, "one of " + List.of(Crash.values()), Crash::valueOf);
+        } else if (type == LinkQuality.class) {
+            return quality();
+        } else if (type == List.class) {
+            return key.equals("sides") ? sides(key) : links(key);
+        }
+        String text = take(key, "a word", word -> word);
+        return type == Fault.class ? FaultText.read(text) : text;
     }
-
-    FaultFields links(String key, List<Direction> links) {
-        return put(
-                key, links.stream().map(link -> link.from() + ">" + link.to()).collect(Collectors.joining(",")));
-    }
-
-    FaultFields sides(String key, List<List<Integer>> sides) {
-        return put(
-                key,
-                sides.stream()
-                        .map(side -> side.stream().map(String::valueOf).collect(Collectors.joining(",")))
-                        .collect(Collectors.joining("|")));
-    }
-
-    // Methods for reading fields.
 
     private <T> T take(String key, String expected, Function<String, T> parse) {
         String value = values.remove(key);
@@ -95,42 +105,26 @@ final class FaultFields {
         }
     }
 
-    int number(String key) {
+    private int number(String key) {
         return take(key, "a whole number", Integer::valueOf);
     }
 
-    long nanos(String key) {
+    private long nanos(String key) {
         return take(key, "a whole number", Long::valueOf);
     }
 
-    double chance(String key) {
+    private double chance(String key) {
         return take(key, "a number from 0 to 1", Double::valueOf);
     }
 
-    boolean flag(String key) {
+    private boolean flag(String key) {
         return take(key, "true or false", text -> {
             checkArgument(text.equals("true") || text.equals("false"));
             return text.equals("true");
         });
     }
 
-    String word(String key) {
-        return take(key, "a word", text -> text);
-    }
-
-    String last() {
-        return word(LAST);
-    }
-
-    DiskCall call(String key) {
-        return take(key, "one of " + List.of(DiskCall.values()), DiskCall::valueOf);
-    }
-
-    Crash crash(String key) {
-        return take(key, "one of " + List.of(Crash.values()), Crash::valueOf);
-    }
-
-    LinkQuality quality() {
+    private LinkQuality quality() {
         return new LinkQuality(
                 take("latency", "a latency as in uniform(100,300)", LatencyText::read),
                 chance("loss"),
@@ -142,7 +136,7 @@ final class FaultFields {
                 flag("in-order"));
     }
 
-    List<Direction> links(String key) {
+    private List<Direction> links(String key) {
         return take(key, "links as in 0>1,1>0", text -> {
             List<Direction> links = new ArrayList<>();
             for (String link : text.split(",", -1)) {
@@ -154,7 +148,7 @@ final class FaultFields {
         });
     }
 
-    List<List<Integer>> sides(String key) {
+    private List<List<Integer>> sides(String key) {
         return take(key, "sides as in 0,1|2", text -> {
             List<List<Integer>> sides = new ArrayList<>();
             for (String side : text.split("\\|", -1)) {

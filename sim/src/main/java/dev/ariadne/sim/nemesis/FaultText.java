@@ -1,16 +1,55 @@
 package dev.ariadne.sim.nemesis;
 
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads and writes a fault as a name followed by all its fields, as {@code key=value} in any order. */
 final class FaultText {
-    private static final List<Form<?>> FORMS = Stream.of(
-                    ProcessForms.ALL, NetworkForms.ALL, DiskForms.ALL, SiteForms.ALL)
-            .flatMap(List::stream)
-            .collect(Collectors.toUnmodifiableList());
+    private static final List<Form> FORMS = List.of(
+            // Process, clock and custom faults.
+            new Form("crash", Fault.Crash.class, "node kind down"),
+            new Form("crash-in-call", Fault.CrashInCall.class, "node call count permille kind down"),
+            new Form("crash-in-recovery", Fault.CrashInRecovery.class, "node count permille kind down"),
+            new Form("stop", Fault.Stop.class, "node down"),
+            new Form("stop-target", Fault.StopTarget.class, "target down"),
+            new Form("restart", Fault.Restart.class, "node"),
+            new Form("power-loss", Fault.PowerLoss.class, "down"),
+            new Form("rolling-restart", Fault.RollingRestart.class, "down gap"),
+            new Form("pause", Fault.Pause.class, "node for"),
+            new Form("slow-cpu", Fault.SlowCpu.class, "node factor event for"),
+            new Form("drift", Fault.Drift.class, "node ppm for"),
+            new Form("skip-clock", Fault.SkipClock.class, "node by"),
+            new Form("set-clock", Fault.SetClock.class, "node by"),
+            new Form("deploy", Fault.Deploy.class, "rollout node program back down gap"),
+            new Form("at-step", Fault.AtStep.class, "node step nth inject"),
+            new Form("custom", Fault.Custom.class, "name node for"),
+            // Network faults.
+            new Form("partition", Fault.Partition.class, "sides for"),
+            new Form("cut-link", Fault.CutLink.class, "from to for"),
+            new Form("cut", Fault.Cut.class, "links for"),
+            new Form("isolate", Fault.Isolate.class, "target for"),
+            new Form("hang", Fault.Hang.class, "target heard then for"),
+            new Form("clog", Fault.Clog.class, "links for"),
+            new Form("reset", Fault.Reset.class, "one other"),
+            new Form("network", Fault.Network.class, "quality for"),
+            new Form("bad-link", Fault.BadLink.class, "from to quality for"),
+            // Disk faults.
+            new Form("fail-disk", Fault.FailDisk.class, "node call times for"),
+            new Form("slow-disk", Fault.SlowDisk.class, "node factor for"),
+            new Form("stall-disk", Fault.StallDisk.class, "node for"),
+            new Form("fill-disk", Fault.FillDisk.class, "node room for"),
+            new Form("short-transfers", Fault.ShortTransfers.class, "node call times thrown for"),
+            new Form("bit-rot", Fault.BitRot.class, "node sectors"),
+            new Form("misdirected-write", Fault.MisdirectedWrite.class, "node"),
+            new Form("misdirected-reads", Fault.MisdirectedReads.class, "node times for"),
+            new Form("wipe", Fault.Wipe.class, "node down"),
+            // Lines that name a code site.
+            new Form("hold", Fault.Hold.class, "node site nth for"),
+            new Form("wake-up", Fault.WakeUp.class, "node site nth"),
+            new Form("at-site", Fault.AtSite.class, "node site nth inject"));
 
     private FaultText() {}
 
@@ -29,8 +68,8 @@ final class FaultText {
         return name;
     }
 
-    private static Form<?> formOf(Fault fault) {
-        for (Form<?> form : FORMS) {
+    private static Form formOf(Fault fault) {
+        for (Form form : FORMS) {
             if (form.type.isInstance(fault)) {
                 return form;
             }
@@ -41,10 +80,10 @@ final class FaultText {
     /** @throws IllegalArgumentException with the reason, if the text is invalid */
     static Fault read(String text) {
         String[] words = text.split(" ", -1);
-        for (Form<?> form : FORMS) {
+        for (Form form : FORMS) {
             if (form.name.equals(words[0])) {
                 FaultFields fields = FaultFields.parse(List.of(words).subList(1, words.length));
-                Fault fault = form.read.apply(fields);
+                Fault fault = form.read(fields);
                 fields.checkAllUsed();
                 return fault;
             }
@@ -53,11 +92,39 @@ final class FaultText {
         throw new IllegalArgumentException("there is no fault '" + words[0] + "', but " + known);
     }
 
-    /** The syntax of one kind of fault. */
-    record Form<F extends Fault>(
-            String name, Class<F> type, Function<F, FaultFields> write, Function<FaultFields, F> read) {
+    /** The syntax of one kind of fault: its name, and the key of each component of its record, in order. */
+    private record Form(String name, Class<? extends Fault> type, List<String> keys) {
+        Form(String name, Class<? extends Fault> type, String keys) {
+            this(name, type, List.of(keys.split(" ")));
+        }
+
         String write(Fault fault) {
-            return name + write.apply(type.cast(fault));
+            FaultFields fields = new FaultFields();
+            RecordComponent[] components = type.getRecordComponents();
+            try {
+                for (int i = 0; i < components.length; i++) {
+                    fields.put(keys.get(i), components[i].getAccessor().invoke(fault));
+                }
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError(name, e);
+            }
+            return name + fields;
+        }
+
+        Fault read(FaultFields fields) {
+            Class<?>[] types = Stream.of(type.getRecordComponents())
+                    .map(RecordComponent::getType)
+                    .toArray(Class<?>[]::new);
+            Object[] values = new Object[types.length];
+            Arrays.setAll(values, i -> fields.take(keys.get(i), types[i]));
+            try {
+                return type.getConstructor(types).newInstance(values);
+            } catch (ReflectiveOperationException e) {
+                if (e.getCause() instanceof IllegalArgumentException invalid) {
+                    throw invalid;
+                }
+                throw new LinkageError(name, e);
+            }
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.ariadne.sim.nemesis;
 import dev.ariadne.sim.nemesis.Fault.Direction;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /** Builds partitions of particular shapes from an ordered list of at least two nodes. */
@@ -11,14 +11,11 @@ final class PartitionShapes {
     private PartitionShapes() {}
 
     static List<Integer> shuffled(List<Integer> nodes, Draws draws) {
-        Integer[] order = nodes.toArray(Integer[]::new);
-        for (int i = order.length - 1; i > 0; i--) {
-            int other = draws.nextInt(i + 1);
-            Integer moved = order[i];
-            order[i] = order[other];
-            order[other] = moved;
+        List<Integer> order = new ArrayList<>(nodes);
+        for (int i = order.size() - 1; i > 0; i--) {
+            Collections.swap(order, i, draws.nextInt(i + 1));
         }
-        return Arrays.asList(order);
+        return order;
     }
 
     /** Separates the first {@code count} nodes from the others. */
