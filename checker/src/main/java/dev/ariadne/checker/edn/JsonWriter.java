@@ -1,5 +1,7 @@
 package dev.ariadne.checker.edn;
 
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.List;
@@ -36,6 +38,10 @@ public final class JsonWriter {
             EdnWriter.quote(string, out);
         } else if (value instanceof List<?> list) {
             array(list);
+        } else if (value instanceof int[] ints) {
+            array(Ints.asList(ints));
+        } else if (value instanceof long[] longs) {
+            array(Longs.asList(longs));
         } else if (value instanceof Map<?, ?> map && isObject(map)) {
             object(map);
         } else {

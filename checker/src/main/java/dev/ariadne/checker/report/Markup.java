@@ -1,12 +1,17 @@
 package dev.ariadne.checker.report;
 
+import dev.ariadne.checker.edn.JsonWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Escapes text for HTML and SVG, and loads the page's resources. */
+/** Escapes text and data for HTML and SVG, and loads the page's resources. */
 final class Markup {
+    private static final Pattern UNSAFE_IN_SCRIPT = Pattern.compile("[<>&]|[^ -~]");
+
     private Markup() {}
 
     /** Escapes text for element content or a quoted attribute. Characters that XML forbids become Unicode escapes. */
@@ -36,6 +41,14 @@ final class Markup {
             }
         }
         return out.toString();
+    }
+
+    /** Returns a value as JSON in ASCII without {@code <}, {@code >} or {@code &}, so it is safe inside a script element. */
+    static String json(@Nullable Object value) {
+        return UNSAFE_IN_SCRIPT
+                .matcher(JsonWriter.print(value))
+                .replaceAll(
+                        match -> String.format("\\\\u%04x", (int) match.group().charAt(0)));
     }
 
     /** Returns the content of a resource in this package. */

@@ -54,7 +54,7 @@ final class Page {
         }
         out.append(TIMELINE);
         out.append("<script type=\"application/json\" id=\"data\">");
-        out.append(Json.print(new ReportData(report).timeline(TIMELINE_MAX)));
+        out.append(Markup.json(new ReportData(report).timeline(TIMELINE_MAX)));
         out.append("</script>\n<script>\n").append(Markup.resource("page.js"));
         out.append("</script>\n</body>\n</html>\n");
         return out.toString();

@@ -198,7 +198,7 @@ public final class Report {
 
     /** Returns the verdict and its explanation as JSON. */
     public String json() {
-        return Json.print(new ReportData(this).explained()) + "\n";
+        return Markup.json(new ReportData(this).explained()) + "\n";
     }
 
     /** Returns a self-contained HTML page. */

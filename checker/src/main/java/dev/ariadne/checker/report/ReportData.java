@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a report into maps and lists for {@link Json}. */
+/** Converts a report into maps and lists for {@link Markup#json}. */
 final class ReportData {
     /** At most one in this many of an object's displayed operations may come after the failing event. */
     private static final int AFTERWARDS = 10;

@@ -10,13 +10,14 @@ import org.junit.jupiter.api.Test;
 class EscapingTest {
     @Test
     void json_is_ascii_without_anything_that_ends_a_script() {
-        assertThat(Json.print("</script>&\"\\\n\u0000\u007f\u2028\ud800é"))
-                .isEqualTo("\"\\u003c/script\\u003e\\u0026\\\"\\\\\\u000a\\u0000\\u007f\\u2028\\ud800\\u00e9\"");
+        assertThat(Markup.json("</script>&\"\\\n\u0000\u007f\u2028\ud800é"))
+                .isEqualTo("\"\\u003c/script\\u003e\\u0026\\\"\\\\\\n\\u0000\\u007f\\u2028\\ud800\\u00e9\"");
     }
 
     @Test
     void json_has_every_kind_of_value() {
-        assertThat(Json.print(Map.of("a", Arrays.asList(1, -2L, true, null, new int[] {1, 2}, new long[0], List.of()))))
+        assertThat(Markup.json(
+                        Map.of("a", Arrays.asList(1, -2L, true, null, new int[] {1, 2}, new long[0], List.of()))))
                 .isEqualTo("{\"a\":[1,-2,true,null,[1,2],[],[]]}");
     }
 

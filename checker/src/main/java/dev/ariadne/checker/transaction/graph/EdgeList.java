@@ -68,10 +68,6 @@ public final class EdgeList {
         return from.get(edge);
     }
 
-    int to(int edge) {
-        return to.get(edge) >>> KIND_BITS;
-    }
-
     int packed(int edge) {
         return to.get(edge);
     }

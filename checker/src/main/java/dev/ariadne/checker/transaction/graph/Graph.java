@@ -87,11 +87,6 @@ public final class Graph {
         return transactions;
     }
 
-    /** Returns the number of transactions and junctions. */
-    int nodes() {
-        return nodes;
-    }
-
     int start(int node) {
         return start[node];
     }

@@ -1,5 +1,7 @@
 package dev.ariadne.checker.transaction.history;
 
+import dev.ariadne.checker.Internal;
+import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.history.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -213,6 +215,18 @@ public final class TransactionHistory {
         int shorter = Math.min(elements[list], elements[other]);
         int differs = Arrays.mismatch(elements, list + 1, list + 1 + shorter, elements, other + 1, other + 1 + shorter);
         return differs < 0 ? shorter : differs;
+    }
+
+    /** Returns a step's key as messages show it. */
+    @Internal
+    public String keyText(int step) {
+        return EdnWriter.excerpt(keyName(key(step)));
+    }
+
+    /** Returns a step's {@link #argument} as messages show it. */
+    @Internal
+    public String valueText(int step) {
+        return EdnWriter.excerpt(argument(step));
     }
 
     /** Returns the value that a step read or wrote, as it was recorded. */

@@ -54,8 +54,8 @@ final class AppendIndex {
 
     private IllegalArgumentException duplicate(int first, int second) {
         return new IllegalArgumentException(place(first) + " and " + place(second) + " both append "
-                + EdnWriter.excerpt(history.argument(first)) + " to "
-                + EdnWriter.excerpt(history.keyName(history.key(first)))
+                + history.valueText(first) + " to "
+                + history.keyText(first)
                 + ", so reads are ambiguous; append each element to a key only once, even when retrying");
     }
 

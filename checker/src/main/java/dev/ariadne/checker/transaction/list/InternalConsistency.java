@@ -1,6 +1,5 @@
 package dev.ariadne.checker.transaction.list;
 
-import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.model.Phenomenon;
 
@@ -40,7 +39,7 @@ final class InternalConsistency {
                 sink.add(
                         Phenomenon.INTERNAL,
                         history.key(step),
-                        "%1$s read " + steps.key(step) + " as " + Lists.excerpt(history, step)
+                        "%1$s read " + history.keyText(step) + " as " + Lists.excerpt(history, step)
                                 + ", which is inconsistent with its own earlier reads and appends",
                         transaction);
             }
@@ -50,15 +49,11 @@ final class InternalConsistency {
                 sink.add(
                         Phenomenon.FUTURE_READ,
                         history.key(step),
-                        "%1$s read " + EdnWriter.excerpt(history.argument(early)) + " in " + steps.key(step)
+                        "%1$s read " + history.valueText(early) + " in " + history.keyText(step)
                                 + ", which it appended only afterwards",
                         transaction);
             }
         }
-    }
-
-    private String key(int step) {
-        return EdnWriter.excerpt(history.keyName(history.key(step)));
     }
 
     /**

@@ -76,10 +76,6 @@ final class ListAnomalies {
         return append >= 0 && history.failed(history.transactionOf(append));
     }
 
-    private String name(int step) {
-        return EdnWriter.excerpt(history.argument(step));
-    }
-
     private String key(int key) {
         return EdnWriter.excerpt(history.keyName(key));
     }
@@ -101,7 +97,8 @@ final class ListAnomalies {
                         add(
                                 Phenomenon.DIRTY_UPDATE,
                                 key,
-                                "%2$s appended " + name(append) + " to " + key(key) + " after " + name(aborted)
+                                "%2$s appended " + history.valueText(append) + " to " + key(key) + " after "
+                                        + history.valueText(aborted)
                                         + ", which %1$s had appended before it was aborted",
                                 history.transactionOf(aborted),
                                 history.transactionOf(append));
@@ -180,8 +177,8 @@ final class ListAnomalies {
             add(
                     Phenomenon.INCOMPATIBLE_ORDER,
                     key,
-                    "%2$s read " + name(second) + " in " + key(key) + " without " + name(first)
-                            + " before it, which %1$s had appended first",
+                    "%2$s read " + history.valueText(second) + " in " + key(key) + " without "
+                            + history.valueText(first) + " before it, which %1$s had appended first",
                     history.transactionOf(first),
                     history.transactionOf(versions.longestRead(key)));
         }
@@ -228,7 +225,7 @@ final class ListAnomalies {
         add(
                 Phenomenon.LOST_UPDATE,
                 history.key(read),
-                "%1$s and %2$s both read " + key(history.key(read)) + " as " + list(read) + " and then appended to it",
+                "%1$s and %2$s both read " + history.keyText(read) + " as " + list(read) + " and then appended to it",
                 other,
                 transaction);
     }
@@ -298,7 +295,7 @@ final class ListAnomalies {
         add(
                 Phenomenon.G1A,
                 history.key(read),
-                "%2$s read " + name(append) + " in " + key(history.key(read))
+                "%2$s read " + history.valueText(append) + " in " + history.keyText(read)
                         + ", which %1$s appended before it was aborted",
                 history.transactionOf(append),
                 history.transactionOf(read));
@@ -319,7 +316,7 @@ final class ListAnomalies {
             add(
                     Phenomenon.G1B,
                     history.key(read),
-                    "%2$s read " + key(history.key(read)) + " up to " + name(append)
+                    "%2$s read " + history.keyText(read) + " up to " + history.valueText(append)
                             + ", after which %1$s appended more to it",
                     history.transactionOf(append),
                     history.transactionOf(read));

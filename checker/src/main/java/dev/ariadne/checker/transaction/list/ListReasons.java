@@ -1,6 +1,5 @@
 package dev.ariadne.checker.transaction.list;
 
-import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.transaction.graph.Dependency;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.model.Reason;
@@ -43,12 +42,14 @@ final class ListReasons {
         String order = versions.place(append) == Versions.UNSEEN
                 ? ", which no read shows, after the last observed element, "
                 : " directly after ";
-        return reason(
+        return Reason.ofSteps(
+                history,
                 Dependency.WW,
                 writer,
                 append,
                 history.argument(writer),
-                "%2$s appended " + name(append) + " to " + key(append) + order + name(writer) + " of %1$s");
+                "%2$s appended " + history.valueText(append) + " to " + history.keyText(append) + order
+                        + history.valueText(writer) + " of %1$s");
     }
 
     private @Nullable Reason seen(int first, int read) {
@@ -56,12 +57,13 @@ final class ListReasons {
         if (writer < 0 || history.transactionOf(writer) != first) {
             return null;
         }
-        return reason(
+        return Reason.ofSteps(
+                history,
                 Dependency.WR,
                 writer,
                 read,
                 history.argument(writer),
-                "%2$s read " + key(read) + " as " + Lists.excerpt(history, read)
+                "%2$s read " + history.keyText(read) + " as " + Lists.excerpt(history, read)
                         + ", whose last element %1$s appended");
     }
 
@@ -74,34 +76,16 @@ final class ListReasons {
                     && history.value(step) >= 0
                     && versions.place(step) == version) {
                 int writer = versions.writer(version);
-                return reason(
+                return Reason.ofSteps(
+                        history,
                         Dependency.RW,
                         step,
                         append,
                         writer < 0 ? null : history.argument(writer),
-                        "%1$s read " + key(append) + " as " + Lists.excerpt(history, step) + ", without the "
-                                + name(append) + " that %2$s appended");
+                        "%1$s read " + history.keyText(append) + " as " + Lists.excerpt(history, step)
+                                + ", without the " + history.valueText(append) + " that %2$s appended");
             }
         }
         return null;
-    }
-
-    private Reason reason(Dependency kind, int first, int second, @Nullable Object value, String words) {
-        return new Reason(
-                kind,
-                history.keyName(history.key(second)),
-                value,
-                history.isRead(second) ? null : history.argument(second),
-                first - history.firstStep(history.transactionOf(first)),
-                second - history.firstStep(history.transactionOf(second)),
-                words);
-    }
-
-    private String name(int append) {
-        return EdnWriter.excerpt(history.argument(append));
-    }
-
-    private String key(int step) {
-        return EdnWriter.excerpt(history.keyName(history.key(step)));
     }
 }

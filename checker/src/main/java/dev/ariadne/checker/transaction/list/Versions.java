@@ -160,11 +160,6 @@ final class Versions {
         return last[key];
     }
 
-    /** Returns the total number of versions. */
-    int size() {
-        return writers.length;
-    }
-
     /** Returns the step that installed a version, or -1. */
     int writer(int version) {
         return writers[version];

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.model;
 
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Dependency;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,20 @@ public record Reason(
                 : "%1$s had ended at event " + history.ended(first) + ", before %2$s began at event "
                         + history.invoked(second);
         return new Reason(kind, null, null, null, -1, -1, words);
+    }
+
+    /** Returns the reason for a dependency between two steps of a history. */
+    @Internal
+    public static Reason ofSteps(
+            TransactionHistory history, Dependency kind, int first, int second, @Nullable Object value, String words) {
+        return new Reason(
+                kind,
+                history.keyName(history.key(second)),
+                value,
+                history.isRead(second) ? null : history.argument(second),
+                first - history.firstStep(history.transactionOf(first)),
+                second - history.firstStep(history.transactionOf(second)),
+                words);
     }
 
     /** Returns the explanation with the given names for the two transactions. */

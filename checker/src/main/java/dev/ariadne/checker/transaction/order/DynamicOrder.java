@@ -131,10 +131,6 @@ final class DynamicOrder {
         return way;
     }
 
-    int from(int edge) {
-        return from.get(edge);
-    }
-
     int to(int edge) {
         return to.get(edge);
     }

@@ -1,6 +1,5 @@
 package dev.ariadne.checker.transaction.register;
 
-import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.model.Occurrence;
 import dev.ariadne.checker.transaction.model.Phenomenon;
@@ -67,7 +66,7 @@ final class RegisterAnomalies {
 
     private void read(int reader, int step) {
         int write = writers.of(step);
-        String what = key(step) + " as " + value(step);
+        String what = history.keyText(step) + " as " + history.valueText(step);
         if (write == WriterIndex.UNWRITTEN) {
             add(
                     Phenomenon.THIN_AIR_READ,
@@ -123,8 +122,8 @@ final class RegisterAnomalies {
                     add(
                             Phenomenon.INTERNAL,
                             key,
-                            "%1$s read " + key(step) + " as " + value(step) + ", after it had "
-                                    + (history.isRead(last) ? "read " : "written ") + value(last),
+                            "%1$s read " + history.keyText(step) + " as " + history.valueText(step) + ", after it had "
+                                    + (history.isRead(last) ? "read " : "written ") + history.valueText(last),
                             transaction);
                 }
             } else if (history.isRead(last) && external.outerRead(last) && firstTouch(last)) {
@@ -158,17 +157,10 @@ final class RegisterAnomalies {
             add(
                     Phenomenon.LOST_UPDATE,
                     history.key(read),
-                    "%1$s and %2$s both read " + key(read) + " as " + value(read) + " and then wrote it",
+                    "%1$s and %2$s both read " + history.keyText(read) + " as " + history.valueText(read)
+                            + " and then wrote it",
                     other,
                     transaction);
         }
-    }
-
-    private String key(int step) {
-        return EdnWriter.excerpt(history.keyName(history.key(step)));
-    }
-
-    private String value(int step) {
-        return EdnWriter.excerpt(history.argument(step));
     }
 }

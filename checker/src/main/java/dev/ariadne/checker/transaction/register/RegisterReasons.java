@@ -72,16 +72,18 @@ final class RegisterReasons {
             }
             boolean read = history.isRead(step);
             if (!read || (external.outerRead(step) && writers.of(step) != write)) {
-                return reason(
+                return Reason.ofSteps(
+                        history,
                         kind,
                         step,
                         write,
                         history.argument(step),
                         "%1$s "
                                 + (read
-                                        ? "read " + key(step) + " as " + value(step)
-                                        : "wrote " + value(step) + " to " + key(step))
-                                + " before %2$s wrote " + value(write) + ", or some read would have no explanation");
+                                        ? "read " + history.keyText(step) + " as " + history.valueText(step)
+                                        : "wrote " + history.valueText(step) + " to " + history.keyText(step))
+                                + " before %2$s wrote " + history.valueText(write)
+                                + ", or some read would have no explanation");
             }
         }
         return new Reason(kind, null, null, null, -1, -1, "in the opposite order, some read would have no explanation");
@@ -91,13 +93,14 @@ final class RegisterReasons {
     private Reason overlooked(Contradiction found) {
         int read = step(found.reader(), found.key(), true);
         int write = step(found.way().get(0), found.key(), false);
-        String key = key(read);
+        String key = history.keyText(read);
         String words = found.source() < 0
-                ? "%1$s found nothing in " + key + ", where %2$s wrote " + value(write)
-                : "%1$s read " + key + " as " + value(read) + ", which process "
+                ? "%1$s found nothing in " + key + ", where %2$s wrote " + history.valueText(write)
+                : "%1$s read " + key + " as " + history.valueText(read) + ", which process "
                         + EdnWriter.excerpt(history.processName(found.source())) + " wrote at event "
-                        + history.invoked(found.source()) + ", before %2$s wrote " + value(write);
-        return reason(Dependency.RW, read, write, found.source() < 0 ? null : history.argument(read), words);
+                        + history.invoked(found.source()) + ", before %2$s wrote " + history.valueText(write);
+        return Reason.ofSteps(
+                history, Dependency.RW, read, write, found.source() < 0 ? null : history.argument(read), words);
     }
 
     private int step(int transaction, int key, boolean read) {
@@ -116,12 +119,13 @@ final class RegisterReasons {
         if (write < 0 || history.transactionOf(write) != first) {
             return null;
         }
-        return reason(
+        return Reason.ofSteps(
+                history,
                 Dependency.WR,
                 write,
                 read,
                 history.argument(write),
-                "%2$s read " + key(read) + " as " + value(read) + ", which %1$s wrote");
+                "%2$s read " + history.keyText(read) + " as " + history.valueText(read) + ", which %1$s wrote");
     }
 
     /** Explains that the first transaction read a version that {@code write} replaced, directly or later. */
@@ -135,21 +139,24 @@ final class RegisterReasons {
             }
             int seen = writers.of(step);
             if (seen == WriterIndex.INITIAL) {
-                return reason(
+                return Reason.ofSteps(
+                        history,
                         Dependency.RW,
                         step,
                         write,
                         null,
-                        "%1$s found nothing in " + key(write) + ", where %2$s wrote " + value(write));
+                        "%1$s found nothing in " + history.keyText(write) + ", where %2$s wrote "
+                                + history.valueText(write));
             }
             if (seen >= 0 && readBefore(write, seen)) {
-                return reason(
+                return Reason.ofSteps(
+                        history,
                         Dependency.RW,
                         step,
                         write,
                         history.argument(step),
-                        "%1$s read " + key(write) + " as " + value(step) + ", which %2$s read too and replaced with "
-                                + value(write));
+                        "%1$s read " + history.keyText(write) + " as " + history.valueText(step)
+                                + ", which %2$s read too and replaced with " + history.valueText(write));
             }
         }
         return null;
@@ -162,24 +169,5 @@ final class RegisterReasons {
             }
         }
         return false;
-    }
-
-    private Reason reason(Dependency kind, int first, int second, @Nullable Object value, String words) {
-        return new Reason(
-                kind,
-                history.keyName(history.key(second)),
-                value,
-                history.isRead(second) ? null : history.argument(second),
-                first - history.firstStep(history.transactionOf(first)),
-                second - history.firstStep(history.transactionOf(second)),
-                words);
-    }
-
-    private String value(int step) {
-        return EdnWriter.excerpt(history.argument(step));
-    }
-
-    private String key(int step) {
-        return EdnWriter.excerpt(history.keyName(history.key(step)));
     }
 }

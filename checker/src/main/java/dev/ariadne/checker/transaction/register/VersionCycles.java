@@ -85,16 +85,12 @@ final class VersionCycles {
                     .append('%')
                     .append(i + 1)
                     .append("$s read ")
-                    .append(value(before[written] - 1))
+                    .append(history.valueText(before[written] - 1))
                     .append(" and then wrote ")
-                    .append(value(written));
+                    .append(history.valueText(written));
         }
         Object key = history.keyName(history.key(first));
         words.append(" to ").append(EdnWriter.excerpt(key));
         return new Occurrence(Phenomenon.CYCLIC_VERSIONS, transactions, List.of(), key, words.toString());
-    }
-
-    private String value(int write) {
-        return EdnWriter.excerpt(history.argument(write));
     }
 }

@@ -80,7 +80,7 @@ final class WriterIndex {
         if (again[slot] != 0 && history.ok(history.transactionOf(read))) {
             throw new IllegalArgumentException(place(slots[slot] - 1) + " and " + place(again[slot] - 1)
                     + " both write "
-                    + EdnWriter.excerpt(history.argument(read)) + " to " + EdnWriter.excerpt(history.keyName(key))
+                    + history.valueText(read) + " to " + EdnWriter.excerpt(history.keyName(key))
                     + ", and "
                     + place(read) + " read it, which is ambiguous; write each value to a key only once");
         }

@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.report;
 
+import com.google.common.html.HtmlEscapers;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
 import dev.ariadne.checker.transaction.model.Decision;
 import dev.ariadne.checker.transaction.model.Occurrence;
@@ -133,17 +134,7 @@ final class IsolationPage {
     }
 
     static String escape(String text) {
-        StringBuilder escaped = new StringBuilder();
-        text.chars().forEach(c -> {
-            switch (c) {
-                case '<' -> escaped.append("&lt;");
-                case '>' -> escaped.append("&gt;");
-                case '&' -> escaped.append("&amp;");
-                case '"' -> escaped.append("&quot;");
-                default -> escaped.append((char) c);
-            }
-        });
-        return escaped.toString();
+        return HtmlEscapers.htmlEscaper().escape(text);
     }
 
     private static String style() {

@@ -106,17 +106,17 @@ final class TransactionText {
     }
 
     private String step(int step) {
-        String key = EdnWriter.excerpt(history.keyName(history.key(step)));
+        String key = history.keyText(step);
         if (!history.isRead(step)) {
             String verb = history.kind() == ObjectKind.LIST_APPEND ? "append " : "write ";
-            return verb + EdnWriter.excerpt(history.argument(step)) + " to " + key;
+            return verb + history.valueText(step) + " to " + key;
         }
         return "read " + key + (history.value(step) == TransactionHistory.UNKNOWN ? "" : " -> " + answer(step));
     }
 
     private String answer(int read) {
         if (history.kind() == ObjectKind.RW_REGISTER) {
-            return EdnWriter.excerpt(history.argument(read));
+            return history.valueText(read);
         }
         int list = history.value(read);
         int length = history.length(list);
