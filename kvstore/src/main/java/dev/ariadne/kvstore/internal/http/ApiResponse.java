@@ -51,6 +51,11 @@ record ApiResponse(
         return new ApiResponse(status, TEXT, Bytes.utf8(text + "\n"), Map.of());
     }
 
+    /** Returns a 503 response that invites the client to retry. */
+    static ApiResponse unavailable(String reason) {
+        return line(503, reason).with("Retry-After", "1");
+    }
+
     static ApiResponse notAllowed(String allowed) {
         return line(405, "the allowed methods are " + allowed).with("Allow", allowed);
     }

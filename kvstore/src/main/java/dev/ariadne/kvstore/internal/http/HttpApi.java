@@ -180,8 +180,8 @@ public final class HttpApi {
         Bytes key = Bytes.utf8(target);
         boolean isNode = NODE_ID.matcher(target).matches();
         return switch (method) {
-            case "GET" -> execute(new Get(key));
-            case "PUT" -> execute(new Put(key, body));
+            case "GET" -> OutcomeResponses.execute(backend, new Get(key));
+            case "PUT" -> OutcomeResponses.execute(backend, new Put(key, body));
             case "POST" ->
                 isNode
                         ? members.add(MembersApi.id(target.substring(1)), body, true)
@@ -197,9 +197,5 @@ public final class HttpApi {
                                 .atOnce();
             default -> ApiResponse.notAllowed("PUT, GET, POST, DELETE").atOnce();
         };
-    }
-
-    private CompletableFuture<ApiResponse> execute(Operation operation) {
-        return backend.execute(operation).thenApply(outcome -> OutcomeResponses.of(operation, outcome));
     }
 }

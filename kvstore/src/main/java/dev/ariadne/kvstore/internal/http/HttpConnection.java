@@ -123,8 +123,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (connections > 2 * limits.connectionsMax()) {
             close(context); // far over the limit: do not spend resources on a response
         } else if (connections > limits.connectionsMax()) {
-            connectionRejection = ApiResponse.line(503, "too many connections: the limit is " + limits.connectionsMax())
-                    .with("Retry-After", "1");
+            connectionRejection =
+                    ApiResponse.unavailable("too many connections: the limit is " + limits.connectionsMax());
         }
     }
 

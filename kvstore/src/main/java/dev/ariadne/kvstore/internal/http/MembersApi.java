@@ -2,7 +2,6 @@ package dev.ariadne.kvstore.internal.http;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.kvstore.command.Administration;
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.kvstore.command.Administration.Promote;
 import dev.ariadne.kvstore.command.Administration.TransferLeadership;
@@ -90,14 +89,16 @@ final class MembersApi {
             if (!now.configuration().members().contains(id)) {
                 return notMember(id);
             }
-            return now.configuration().isVoter(id) ? ApiResponse.NO_CONTENT.atOnce() : execute(new Promote(id));
+            return now.configuration().isVoter(id)
+                    ? ApiResponse.NO_CONTENT.atOnce()
+                    : OutcomeResponses.execute(backend, new Promote(id));
         });
     }
 
     /** Asks the leader to transfer leadership to the given voter. */
     CompletableFuture<ApiResponse> lead(NodeId id) {
         return knowing(now -> now.configuration().isVoter(id)
-                ? execute(new TransferLeadership(id))
+                ? OutcomeResponses.execute(backend, new TransferLeadership(id))
                 : ApiResponse.line(409, "node " + id + " is not a voter, so it cannot become the leader")
                         .atOnce());
     }
@@ -118,10 +119,9 @@ final class MembersApi {
     private CompletableFuture<ApiResponse> told(Function<Membership, CompletableFuture<ApiResponse>> answer) {
         return backend.membership()
                 .thenCompose(known -> known.map(answer)
-                        .orElseGet(
-                                () -> ApiResponse.line(503, "this node does not currently know the cluster membership")
-                                        .with("Retry-After", "1")
-                                        .atOnce()));
+                        .orElseGet(() -> ApiResponse.unavailable(
+                                        "this node does not currently know the cluster membership")
+                                .atOnce()));
     }
 
     private static JsonObject describe(Membership now) {
@@ -144,11 +144,8 @@ final class MembersApi {
 
     private CompletableFuture<ApiResponse> change(Kind kind, NodeId id, @Nullable Contact contact) {
         AddressBook contacts = contact == null ? AddressBook.EMPTY : AddressBook.of(id, contact);
-        return execute(new ChangeMembers(Transition.AUTO, List.of(new Single(kind, id)), contacts));
-    }
-
-    private CompletableFuture<ApiResponse> execute(Administration asked) {
-        return backend.execute(asked).thenApply(outcome -> OutcomeResponses.of(asked, outcome));
+        return OutcomeResponses.execute(
+                backend, new ChangeMembers(Transition.AUTO, List.of(new Single(kind, id)), contacts));
     }
 
     private static CompletableFuture<ApiResponse> notMember(NodeId id) {

@@ -55,10 +55,10 @@ final class OperationsApi {
 
     private static ApiResponse health(Optional<NodeSample> sample) {
         if (sample.isEmpty()) {
-            return unavailable("this node is not responding");
+            return ApiResponse.unavailable("this node is not responding");
         }
         String failure = sample.get().failure();
-        return failure == null ? ApiResponse.line(200, "ok") : unavailable(failure);
+        return failure == null ? ApiResponse.line(200, "ok") : ApiResponse.unavailable(failure);
     }
 
     private CompletableFuture<ApiResponse> ready(Optional<NodeSample> sample) {
@@ -67,16 +67,13 @@ final class OperationsApi {
         }
         NodeId leader = sample.get().status().leader();
         if (leader == null) {
-            return unavailable("this node has no leader").atOnce();
+            return ApiResponse.unavailable("this node has no leader").atOnce();
         } else if (sample.get().behind() > BEHIND_MAX) {
-            return unavailable("this node still has to apply " + sample.get().behind() + " entries")
+            return ApiResponse.unavailable(
+                            "this node still has to apply " + sample.get().behind() + " entries")
                     .atOnce();
         }
         return backend.distrust(leader)
-                .thenApply(trouble -> trouble.map(OperationsApi::unavailable).orElse(ApiResponse.line(200, "ready")));
-    }
-
-    private static ApiResponse unavailable(String why) {
-        return ApiResponse.line(503, why).with("Retry-After", "1");
+                .thenApply(trouble -> trouble.map(ApiResponse::unavailable).orElse(ApiResponse.line(200, "ready")));
     }
 }

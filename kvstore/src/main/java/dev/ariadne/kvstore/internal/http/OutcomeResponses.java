@@ -8,6 +8,7 @@ import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +18,17 @@ final class OutcomeResponses {
 
     private OutcomeResponses() {}
 
+    static CompletableFuture<ApiResponse> execute(HttpApi.Backend backend, Operation operation) {
+        return backend.execute(operation).thenApply(outcome -> of(operation, outcome));
+    }
+
     static ApiResponse of(Operation operation, Outcome outcome) {
         if (outcome instanceof Outcome.Done done) {
             return of(done.result());
         } else if (outcome instanceof Outcome.Refused refused) {
             return refused.last() == KvReply.Reason.CHANGE_REFUSED
                     ? ApiResponse.line(409, reason(refused.last()))
-                    : ApiResponse.line(503, "nothing was done: " + reason(refused.last()))
-                            .with("Retry-After", "1");
+                    : ApiResponse.unavailable("nothing was done: " + reason(refused.last()));
         } else if (outcome instanceof Outcome.Unknown) {
             return ApiResponse.line(
                     504,

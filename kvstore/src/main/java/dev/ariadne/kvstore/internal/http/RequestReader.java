@@ -116,8 +116,8 @@ final class RequestReader {
         } else if (!hold(part.readableBytes())) {
             return refused(
                     begun,
-                    ApiResponse.line(503, "nothing was done: the total size of pending request bodies is at its limit")
-                            .with("Retry-After", "1"));
+                    ApiResponse.unavailable(
+                            "nothing was done: the total size of pending request bodies is at its limit"));
         } else if (content instanceof LastHttpContent) {
             return complete(begun, part);
         }

@@ -14,7 +14,6 @@ import dev.ariadne.kvstore.command.KvOperation.IfRevision;
 import dev.ariadne.kvstore.command.KvOperation.Put;
 import dev.ariadne.kvstore.command.KvOperation.Update;
 import dev.ariadne.kvstore.command.KvRequest;
-import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.kvstore.internal.http.AccessControl.AccessLevel;
 import dev.ariadne.raft.codec.CodecException;
@@ -167,11 +166,13 @@ public final class V1Api {
     private CompletableFuture<ApiResponse> update(Update update, Query query) {
         checkArgument(query.has("session") == query.has("sequence"), "session and sequence must be used together");
         return query.has("session")
-                ? execute(new InSession(
-                        query.number("session", 0, 1, Long.MAX_VALUE),
-                        query.number("sequence", 0, 1, Long.MAX_VALUE),
-                        update))
-                : execute(update);
+                ? OutcomeResponses.execute(
+                        backend,
+                        new InSession(
+                                query.number("session", 0, 1, Long.MAX_VALUE),
+                                query.number("sequence", 0, 1, Long.MAX_VALUE),
+                                update))
+                : OutcomeResponses.execute(backend, update);
     }
 
     private CompletableFuture<ApiResponse> openSession(String query) {
@@ -219,18 +220,15 @@ public final class V1Api {
         return backend.snapshot()
                 .thenApply(found -> found.map(download -> ApiResponse.parts(download.parts())
                                 .with("Revision", Long.toString(download.revision())))
-                        .orElseGet(() -> ApiResponse.line(
-                                        503,
-                                        "this node cannot confirm the commit index, or is serving too many snapshots")
-                                .with("Retry-After", "1")));
+                        .orElseGet(() -> ApiResponse.unavailable(
+                                "this node cannot confirm the commit index, or is serving too many snapshots")));
     }
 
     private CompletableFuture<ApiResponse> status(String query) {
         Query.none(query);
         return backend.status()
                 .thenApply(status -> status.map(ApiResponse::json)
-                        .orElseGet(() -> ApiResponse.line(503, "this node is not responding")
-                                .with("Retry-After", "1")));
+                        .orElseGet(() -> ApiResponse.unavailable("this node is not responding")));
     }
 
     private CompletableFuture<ApiResponse> rpc(
@@ -249,9 +247,5 @@ public final class V1Api {
             return ApiResponse.line(400, "the body is not a valid request: " + e.getMessage())
                     .atOnce();
         }
-    }
-
-    private CompletableFuture<ApiResponse> execute(Operation operation) {
-        return backend.execute(operation).thenApply(outcome -> OutcomeResponses.of(operation, outcome));
     }
 }
