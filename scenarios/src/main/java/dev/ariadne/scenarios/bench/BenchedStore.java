@@ -12,39 +12,47 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-/** A running three-node store under benchmark, with one process per node. */
-interface BenchedStore extends Closeable {
-    int NODES = 3;
-    int KEYS = 1_000;
+/**
+ * A running three-node store under benchmark, with one process per node.
+ *
+ * @param operations the supported operations by name, in measurement order; puts come first
+ * @param stop stops the processes
+ */
+record BenchedStore(
+        String name, Map<String, Operation> operations, Leader leader, Supplier<List<Long>> pids, Runnable stop)
+        implements Closeable {
+    static final int NODES = 3;
+    static final int KEYS = 1_000;
 
-    String OURS = "ariadne";
-    String OUR_JAVA = "our Java";
-    String ETCD_GRPC = "etcd gRPC";
-    String JETCD = "jetcd";
+    static final String OURS = "ariadne";
+    static final String OUR_JAVA = "our Java";
+    static final String ETCD_GRPC = "etcd gRPC";
+    static final String JETCD = "jetcd";
 
-    String name();
+    interface Leader {
+        /** Returns the leader's client address, or empty if there is no leader. */
+        Optional<Address> find() throws InterruptedException;
+    }
 
-    /** Returns the leader's client address, or empty if there is no leader. */
-    Optional<Address> leader() throws IOException, InterruptedException;
-
-    List<Long> pids();
-
-    /** Returns the supported operations by name, in measurement order. Puts come first. */
-    Map<String, Operation> operations();
+    @Override
+    public void close() {
+        stop.run();
+    }
 
     /** Waits for a leader and returns its client address. */
-    default Address awaitLeader(Duration max) throws IOException, InterruptedException {
+    Address awaitLeader(Duration max) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        Optional<Address> leader = leader();
-        while (leader.isEmpty()) {
+        Optional<Address> found = leader.find();
+        while (found.isEmpty()) {
             if (System.nanoTime() - start > max.toNanos()) {
-                throw new IOException(name() + " has no leader after " + max.toSeconds() + " s");
+                throw new IOException(name + " has no leader after " + max.toSeconds() + " s");
             }
             TimeUnit.MILLISECONDS.sleep(20);
-            leader = leader();
+            found = leader.find();
         }
-        return leader.get();
+        return found.get();
     }
 
     /** Starts our store, accessed over HTTP, with its data in a subdirectory of {@code directory}. */
@@ -79,32 +87,8 @@ interface BenchedStore extends Closeable {
             Path directory, String nodeMain, String name, Map<String, Operation> operations) throws IOException {
         LiveCluster cluster = new LiveCluster(directory.resolve(name), NODES, nodeMain, ServerJvm.OPTIONS);
         cluster.startAll();
-        return new BenchedStore() {
-            @Override
-            public String name() {
-                return name;
-            }
-
-            @Override
-            public Optional<Address> leader() throws InterruptedException {
-                return cluster.leader().map(cluster.servers()::get);
-            }
-
-            @Override
-            public List<Long> pids() {
-                return cluster.pids();
-            }
-
-            @Override
-            public Map<String, Operation> operations() {
-                return operations;
-            }
-
-            @Override
-            public void close() {
-                cluster.close();
-            }
-        };
+        return new BenchedStore(
+                name, operations, () -> cluster.leader().map(cluster.servers()::get), cluster::pids, cluster::close);
     }
 
     /** Starts the etcd on the PATH with its default settings, accessed through its JSON gateway. */
@@ -136,31 +120,7 @@ interface BenchedStore extends Closeable {
 
     private static BenchedStore etcdWith(Path directory, String name, Operation put, Operation get) throws IOException {
         EtcdCluster cluster = new EtcdCluster(directory.resolve(name));
-        return new BenchedStore() {
-            @Override
-            public String name() {
-                return name;
-            }
-
-            @Override
-            public Optional<Address> leader() throws InterruptedException {
-                return cluster.leader();
-            }
-
-            @Override
-            public List<Long> pids() {
-                return cluster.pids();
-            }
-
-            @Override
-            public Map<String, Operation> operations() {
-                return ImmutableMap.of("put", put, "get", get);
-            }
-
-            @Override
-            public void close() {
-                cluster.close();
-            }
-        };
+        return new BenchedStore(
+                name, ImmutableMap.of("put", put, "get", get), cluster::leader, cluster::pids, cluster::close);
     }
 }

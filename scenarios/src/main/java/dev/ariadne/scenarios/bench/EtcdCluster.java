@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.bench;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.scenarios.live.ClusterFile;
 import dev.ariadne.scenarios.live.ClusterFile.Place;
+import dev.ariadne.scenarios.live.LiveCluster;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +26,6 @@ import java.util.stream.IntStream;
 /** Three etcd processes on loopback with default settings, as a baseline for benchmarks. */
 final class EtcdCluster implements Closeable {
     private static final int NODES = 3;
-    private static final long TERMINATION_MILLIS = 3_000;
     private static final Pattern MEMBER = Pattern.compile("\"member_id\":\"(\\d+)\"");
     private static final Pattern LEADER = Pattern.compile("\"leader\":\"(\\d+)\"");
 
@@ -108,16 +107,6 @@ final class EtcdCluster implements Closeable {
 
     @Override
     public void close() {
-        processes.forEach(Process::destroy);
-        for (Process process : processes) {
-            try {
-                if (!process.waitFor(TERMINATION_MILLIS, TimeUnit.MILLISECONDS)) {
-                    process.destroyForcibly();
-                }
-            } catch (InterruptedException e) {
-                process.destroyForcibly();
-                Thread.currentThread().interrupt();
-            }
-        }
+        LiveCluster.terminate(processes);
     }
 }

@@ -235,8 +235,8 @@ public final class StoreBench {
     private static Measured turn(BenchedStore store, BenchClients clients, long nanos)
             throws IOException, InterruptedException {
         clients.run(LEAD_IN_NANOS);
-        ProcessCost before = ProcessCost.of(store.pids());
+        ProcessCost before = ProcessCost.of(store.pids().get());
         Load load = clients.run(nanos);
-        return new Measured(load, ProcessCost.of(store.pids()).since(before));
+        return new Measured(load, ProcessCost.of(store.pids().get()).since(before));
     }
 }

@@ -1,5 +1,7 @@
 package dev.ariadne.scenarios.guest;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.sim.machine.ProgramFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,11 +113,7 @@ public record Guest(String name, String title, String dependencies, List<String>
 
     private static void delete(Path directory) throws IOException {
         if (Files.exists(directory)) {
-            try (Stream<Path> all = Files.walk(directory)) {
-                for (Path file : all.sorted((a, b) -> b.compareTo(a)).toList()) {
-                    Files.delete(file);
-                }
-            }
+            MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
         }
     }
 

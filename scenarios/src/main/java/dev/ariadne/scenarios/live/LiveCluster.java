@@ -328,6 +328,14 @@ public final class LiveCluster implements Closeable {
             }
             all = List.copyOf(processes.values());
         }
+        terminate(all);
+        if (proxy != null) {
+            proxy.close();
+        }
+    }
+
+    /** Asks processes to stop, and kills those that do not. */
+    public static void terminate(List<Process> all) {
         all.forEach(Process::destroy);
         for (Process process : all) {
             try {
@@ -338,9 +346,6 @@ public final class LiveCluster implements Closeable {
                 process.destroyForcibly();
                 Thread.currentThread().interrupt();
             }
-        }
-        if (proxy != null) {
-            proxy.close();
         }
     }
 }

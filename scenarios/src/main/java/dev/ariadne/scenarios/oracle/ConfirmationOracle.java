@@ -104,13 +104,7 @@ final class ConfirmationOracle {
     }
 
     private void updateConfirmed(Pending read) {
-        var configuration = view.node(read.leader).configuration;
-        read.confirmed |= isMajority(configuration.voters(), read)
-                && (!configuration.isJoint() || isMajority(configuration.votersOutgoing(), read));
-    }
-
-    private static boolean isMajority(List<NodeId> voters, Pending read) {
-        return 2 * voters.stream().filter(read.heard::contains).count() > voters.size();
+        read.confirmed |= Quorums.isQuorum(view.node(read.leader).configuration, read.heard::contains);
     }
 
     void sending(int node, Message message) {

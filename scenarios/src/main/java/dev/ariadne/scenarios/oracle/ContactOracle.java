@@ -5,7 +5,6 @@ import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -97,9 +96,9 @@ final class ContactOracle {
         if (contacts.since > limit) {
             return;
         }
-        var configuration = view.node(node).configuration;
-        boolean heard = hears(node, contacts, limit, configuration.voters())
-                && (!configuration.isJoint() || hears(node, contacts, limit, configuration.votersOutgoing()));
+        boolean heard = Quorums.isQuorum(
+                view.node(node).configuration,
+                voter -> voter.value() == node || contacts.heard.getOrDefault(voter, -1L) >= limit);
         view.require(
                 heard,
                 "CheckQuorum",
@@ -108,13 +107,5 @@ final class ContactOracle {
                 view.node(node).term,
                 contacts.ticks,
                 contacts.heard);
-    }
-
-    private static boolean hears(int node, Contacts contacts, long limit, List<NodeId> voters) {
-        int count = 0;
-        for (NodeId voter : voters) {
-            count += voter.value() == node || contacts.heard.getOrDefault(voter, -1L) >= limit ? 1 : 0;
-        }
-        return count > voters.size() / 2;
     }
 }

@@ -138,10 +138,8 @@ final class ElectionOracle {
             NodeId candidate = NodeId.of(node);
             Set<NodeId> granted = electors(preElectors, term, candidate);
             granted.add(candidate);
-            long count =
-                    configuration.voters().stream().filter(granted::contains).count();
             view.require(
-                    2 * count > configuration.voters().size(),
+                    Quorums.isMajority(configuration.voters(), granted::contains),
                     "PreVote",
                     node,
                     "campaigns in term %s, in which only %s of %s would vote for it",

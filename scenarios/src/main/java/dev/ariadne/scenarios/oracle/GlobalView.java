@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +81,10 @@ final class GlobalView {
         return cluster;
     }
 
+    DurableImages durable() {
+        return Objects.requireNonNull(durable, "no cluster to watch");
+    }
+
     NodeView node(int node) {
         return nodes.get(node - 1);
     }
@@ -108,34 +113,17 @@ final class GlobalView {
     /** Called before an older copy replaces the node's disk. */
     void oldDisk(int node) {
         try {
-            if (durable != null) {
-                durable.oldDisk(node);
-            }
+            durable().oldDisk(node);
         } catch (IOException e) {
             cannotRecover(node, e);
-        }
-    }
-
-    void oldDiskInUse(int node) {
-        if (durable != null) {
-            durable.oldDiskInUse(node);
-        }
-    }
-
-    void oldDiskRefused(int node) {
-        if (durable != null) {
-            durable.oldDiskRefused(node);
         }
     }
 
     /** Like {@link #image(int)}, for a given incarnation. Also returns null if that disk was never inspected. */
     @Nullable
     Image image(int node, long incarnation) {
-        if (durable == null) {
-            return null;
-        }
         try {
-            return durable.of(node, incarnation);
+            return durable().of(node, incarnation);
         } catch (IOException e) {
             cannotRecover(node, e);
             return null;
@@ -145,12 +133,9 @@ final class GlobalView {
     /** Like {@link #image(int)}, but runs a full recovery, and checks that a second power failure changes nothing. */
     @Nullable
     Image recover(int node) {
-        if (durable == null) {
-            return null;
-        }
         try {
-            Image once = durable.recover(node);
-            Image twice = durable.recoverTwice(node);
+            Image once = durable().recover(node);
+            Image twice = durable().recoverTwice(node);
             require(
                     once.equals(twice),
                     "Recovery",

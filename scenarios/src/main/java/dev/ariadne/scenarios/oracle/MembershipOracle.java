@@ -128,8 +128,8 @@ final class MembershipOracle {
      */
     boolean isCore(List<Integer> nodes) {
         List<NodeId> ids = nodes.stream().map(NodeId::of).toList();
-        int all = (1 << ids.size()) - 1;
-        return possibleConfigurations().stream().allMatch(configuration -> isQuorum(configuration, ids, all));
+        return possibleConfigurations().stream()
+                .allMatch(configuration -> Quorums.isQuorum(configuration, ids::contains));
     }
 
     /**
@@ -237,16 +237,7 @@ final class MembershipOracle {
     }
 
     private static boolean isQuorum(Configuration configuration, List<NodeId> nodes, int chosen) {
-        return isMajority(configuration.voters(), nodes, chosen)
-                && (!configuration.isJoint() || isMajority(configuration.votersOutgoing(), nodes, chosen));
-    }
-
-    private static boolean isMajority(List<NodeId> voters, List<NodeId> nodes, int chosen) {
-        int count = 0;
-        for (NodeId voter : voters) {
-            int place = nodes.indexOf(voter);
-            count += place >= 0 && (chosen >> place & 1) == 1 ? 1 : 0;
-        }
-        return count > voters.size() / 2;
+        return Quorums.isQuorum(
+                configuration, voter -> nodes.contains(voter) && (chosen >> nodes.indexOf(voter) & 1) == 1);
     }
 }

@@ -272,7 +272,7 @@ public final class Oracles implements ClusterListener {
     @Override
     public void wiping(int node) {
         counter.wiping();
-        view.oldDiskRefused(node);
+        view.durable().oldDiskRefused(node);
         forget(node);
     }
 
@@ -296,14 +296,14 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void takesPart(int node) {
-        view.oldDiskInUse(node);
+        view.durable().oldDiskInUse(node);
     }
 
     @Override
     public void refused(int node) {
         counter.refused();
         down(node);
-        view.oldDiskRefused(node);
+        view.durable().oldDiskRefused(node);
     }
 
     // ---- events from the Raft core

@@ -4,6 +4,7 @@ import dev.ariadne.raft.membership.ConfChange.Kind;
 import dev.ariadne.raft.membership.ConfChange.Single;
 import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.scenarios.workload.PlannedChange.Verb;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
@@ -47,18 +48,18 @@ public final class ChangeMix {
 
     /** Returns a request to transfer leadership to the given node. */
     public static TimedOperation transfer(long at, int to) {
-        return new TimedOperation(at, PlannedChange.write(new PlannedChange.Transfer(to)));
+        return new TimedOperation(at, PlannedChange.write(Verb.TRANSFER.of(to)));
     }
 
     private List<PlannedChange> next() {
         int share = draws.nextInt(100);
         if (share < 25) {
-            PlannedChange transfer = new PlannedChange.Transfer(any(voters));
-            return draws.nextInt(3) == 0 ? List.of(new PlannedChange.Rush(any(voters)), transfer) : List.of(transfer);
+            PlannedChange transfer = Verb.TRANSFER.of(any(voters));
+            return draws.nextInt(3) == 0 ? List.of(Verb.RUSH.of(any(voters)), transfer) : List.of(transfer);
         } else if (share < 30) {
-            return List.of(new PlannedChange.Forget(any(voters)));
+            return List.of(Verb.FORGET.of(any(voters)));
         } else if (share < 40 && voters.size() >= 3) {
-            return List.of(new PlannedChange.Replace(any(voters)));
+            return List.of(Verb.REPLACE.of(any(voters)));
         } else if (share < 65) {
             return List.of(new PlannedChange.Change(Transition.AUTO, List.of(single())));
         }
@@ -77,7 +78,7 @@ public final class ChangeMix {
         planned.add(
                 new PlannedChange.Change(explicit ? Transition.JOINT_EXPLICIT : Transition.JOINT_IMPLICIT, changes));
         if (draws.nextInt(3) == 0) {
-            planned.add(new PlannedChange.Rush(any(voters)));
+            planned.add(Verb.RUSH.of(any(voters)));
         }
         if (explicit) {
             planned.add(new PlannedChange.Change(Transition.AUTO, List.of()));

@@ -23,6 +23,7 @@ import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.workload.PlannedChange.Verb;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.process.SimProcess;
 import java.nio.ByteBuffer;
@@ -114,20 +115,23 @@ final class Operator {
     }
 
     void add(PlannedChange change) {
-        if (change instanceof PlannedChange.Rush rush) {
-            rush(NodeId.of(rush.node()));
-        } else if (change instanceof PlannedChange.CopyDisk copy) {
-            copyDisk(copy.node());
-        } else if (change instanceof PlannedChange.BackUp backUp) {
-            successors.backUp(backUp.node());
-        } else if (change instanceof PlannedChange.Restore restore) {
-            successors.restore(restore.members());
-        } else if (change instanceof PlannedChange.Renew renew) {
-            successors.renew(renew.members());
+        if (change instanceof PlannedChange.Action action) {
+            switch (action.verb()) {
+                case RUSH -> rush(NodeId.of(action.number()));
+                case COPY_DISK -> copyDisk(action.number());
+                case BACKUP -> successors.backUp(action.number());
+                case RESTORE -> successors.restore(action.number());
+                case RENEW -> successors.renew(action.number());
+                default -> enqueue(change);
+            }
         } else {
-            planned.add(change);
-            next();
+            enqueue(change);
         }
+    }
+
+    private void enqueue(PlannedChange change) {
+        planned.add(change);
+        next();
     }
 
     /**
@@ -186,28 +190,24 @@ final class Operator {
     }
 
     private void plan(PlannedChange change) {
-        if (change instanceof PlannedChange.Transfer transfer) {
-            steps.add(new Step(new TransferLeadership(NodeId.of(transfer.to())), false, () -> {}));
-        } else if (change instanceof PlannedChange.Forget forget) {
-            cluster.forgetLeader(forget.node());
-        } else if (change instanceof PlannedChange.Change c) {
+        if (change instanceof PlannedChange.Change c) {
             steps.add(change(c.transition(), c.changes(), false, () -> retire(c.changes())));
             if (c.changes().isEmpty() || c.transition() != Transition.JOINT_EXPLICIT) {
                 steps.add(settled(() -> {}));
             }
-        } else if (change instanceof PlannedChange.Replace replace) {
-            NodeId node = NodeId.of(replace.node());
-            steps.add(settled(() -> replace(node)));
-        } else if (change instanceof PlannedChange.Add add) {
-            steps.add(add(add.node(), add.comes()));
-        } else if (change instanceof PlannedChange.Promote promote) {
-            steps.add(new Step(new Administration.Promote(NodeId.of(promote.node())), false, () -> {}));
-        } else if (change instanceof PlannedChange.Lose lose) {
-            lose(lose.node());
-        } else if (change instanceof PlannedChange.PutBack putBack) {
-            putBack(putBack.node());
-        } else {
-            throw new AssertionError(change);
+            return;
+        }
+        PlannedChange.Action action = (PlannedChange.Action) change;
+        int node = action.number();
+        switch (action.verb()) {
+            case TRANSFER -> steps.add(new Step(new TransferLeadership(NodeId.of(node)), false, () -> {}));
+            case FORGET -> cluster.forgetLeader(node);
+            case REPLACE -> steps.add(settled(() -> replace(NodeId.of(node))));
+            case ADD, ADD_ABSENT -> steps.add(add(node, action.verb() == Verb.ADD));
+            case PROMOTE -> steps.add(new Step(new Administration.Promote(NodeId.of(node)), false, () -> {}));
+            case LOSE -> lose(node);
+            case PUT_BACK -> putBack(node);
+            default -> throw new AssertionError(change);
         }
     }
 
@@ -284,7 +284,7 @@ final class Operator {
             turnTo(null);
         }
         if (!stopped) {
-            planned.add(new PlannedChange.Replace(node));
+            planned.add(Verb.REPLACE.of(node));
             next();
         }
     }

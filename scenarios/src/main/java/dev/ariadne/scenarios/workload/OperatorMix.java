@@ -4,6 +4,7 @@ import dev.ariadne.raft.membership.ConfChange.Kind;
 import dev.ariadne.raft.membership.ConfChange.Single;
 import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.scenarios.workload.PlannedChange.Verb;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
@@ -43,8 +44,8 @@ public final class OperatorMix {
             int node = 1 + draws.nextInt(nodes);
             long copied = draws.nextLong(durationNanos);
             long back = copied + PUT_BACK_NANOS_MIN + draws.nextLong(durationNanos >> draws.nextInt(6));
-            operations.add(new TimedOperation(copied, PlannedChange.write(new PlannedChange.CopyDisk(node))));
-            operations.add(new TimedOperation(back, PlannedChange.write(new PlannedChange.PutBack(node))));
+            operations.add(new TimedOperation(copied, PlannedChange.write(Verb.COPY_DISK.of(node))));
+            operations.add(new TimedOperation(back, PlannedChange.write(Verb.PUT_BACK.of(node))));
         }
         return operations;
     }
@@ -54,27 +55,27 @@ public final class OperatorMix {
         Draws draws = Draws.of(seed, "operators.successors");
         long first = draws.nextLong(durationNanos / 2);
         long then = first + draws.nextLong(durationNanos / 4);
-        PlannedChange backUp = new PlannedChange.BackUp(1 + draws.nextInt(nodes));
+        PlannedChange backUp = Verb.BACKUP.of(1 + draws.nextInt(nodes));
         int members = 1 + draws.nextInt(nodes);
         return switch (draws.nextInt(3)) {
             case 0 ->
                 List.of(
                         new TimedOperation(first, PlannedChange.write(backUp)),
-                        new TimedOperation(then, PlannedChange.write(new PlannedChange.Restore(members))));
-            case 1 -> List.of(new TimedOperation(then, PlannedChange.write(new PlannedChange.Renew(members))));
+                        new TimedOperation(then, PlannedChange.write(Verb.RESTORE.of(members))));
+            case 1 -> List.of(new TimedOperation(then, PlannedChange.write(Verb.RENEW.of(members))));
             default -> List.of();
         };
     }
 
     private static PlannedChange next(Draws draws, int node) {
         return switch (draws.nextInt(10)) {
-            case 0, 1 -> new PlannedChange.Add(node, true);
-            case 2 -> new PlannedChange.Add(node, false);
-            case 3 -> new PlannedChange.Promote(node);
+            case 0, 1 -> Verb.ADD.of(node);
+            case 2 -> Verb.ADD_ABSENT.of(node);
+            case 3 -> Verb.PROMOTE.of(node);
             case 4 -> change(Kind.ADD_VOTER, node); // the Java API can add a voter without a learner phase
             case 5, 6, 7 -> change(Kind.REMOVE, node);
-            case 8 -> new PlannedChange.Lose(node);
-            default -> new PlannedChange.Transfer(node);
+            case 8 -> Verb.LOSE.of(node);
+            default -> Verb.TRANSFER.of(node);
         };
     }
 

@@ -9,6 +9,7 @@ import dev.ariadne.raft.membership.ConfChange.V2;
 import dev.ariadne.raft.membership.ConfChangeException;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.scenarios.workload.PlannedChange.Verb;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -31,16 +32,11 @@ class ChangeMixTest {
                     configuration = after(configuration, change);
                     assertThat(configuration.members())
                             .allSatisfy(node -> assertThat(node.value()).isBetween(1L, (long) size + spares));
-                } else if (planned instanceof PlannedChange.Transfer transfer) {
-                    assertThat(configuration.voters()).contains(NodeId.of(transfer.to()));
-                } else if (planned instanceof PlannedChange.Replace replace) {
+                } else if (planned instanceof PlannedChange.Action action) {
+                    assertThat(action.verb()).isIn(Verb.TRANSFER, Verb.REPLACE, Verb.FORGET, Verb.RUSH);
                     assertThat(configuration.voters())
-                            .contains(NodeId.of(replace.node()))
-                            .hasSizeGreaterThanOrEqualTo(3);
-                } else if (planned instanceof PlannedChange.Forget forget) {
-                    assertThat(configuration.isVoter(NodeId.of(forget.node()))).isTrue();
-                } else if (planned instanceof PlannedChange.Rush rush) {
-                    assertThat(configuration.isVoter(NodeId.of(rush.node()))).isTrue();
+                            .contains(NodeId.of(action.number()))
+                            .hasSizeGreaterThanOrEqualTo(action.verb() == Verb.REPLACE ? 3 : 1);
                 } else {
                     throw new AssertionError(planned);
                 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /** Schedules the backends of a cluster. One runs at a time, and the seed chooses among those that have work. */
 final class Backends {
@@ -33,11 +32,6 @@ final class Backends {
         running.put(backend.pid, backend);
         backend.start(random.nextLong(), clock.get(), this::wake);
         return backend;
-    }
-
-    @Nullable
-    Backend find(int pid) {
-        return running.get(pid);
     }
 
     /** Runs the backends in turns until all of them are waiting. */
