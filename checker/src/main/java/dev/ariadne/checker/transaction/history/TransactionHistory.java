@@ -217,6 +217,17 @@ public final class TransactionHistory {
         return differs < 0 ? shorter : differs;
     }
 
+    /** Returns whether a step's transaction later writes to the same key. */
+    @Internal
+    public boolean writesLater(int step) {
+        for (int later = step + 1; later < stepsEnd(transactionOf(step)); later++) {
+            if (!isRead(later) && key(later) == key(step)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns a step's key as messages show it. */
     @Internal
     public String keyText(int step) {

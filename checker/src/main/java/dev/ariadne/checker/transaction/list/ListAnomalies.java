@@ -301,18 +301,10 @@ final class ListAnomalies {
                 history.transactionOf(read));
     }
 
-    /** Returns whether an append's transaction later appended to the same key again. */
-    private boolean isReplaced(int append) {
-        for (int step = append + 1; step < history.stepsEnd(history.transactionOf(append)); step++) {
-            if (!history.isRead(step) && history.key(step) == history.key(append)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     private void intermediate(int read, int append) {
-        if (append >= 0 && isReplaced(append) && history.transactionOf(append) != history.transactionOf(read)) {
+        if (append >= 0
+                && history.writesLater(append)
+                && history.transactionOf(append) != history.transactionOf(read)) {
             add(
                     Phenomenon.G1B,
                     history.key(read),

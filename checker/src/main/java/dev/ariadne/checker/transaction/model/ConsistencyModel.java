@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /**
  * The isolation levels that a database may guarantee, weakest first: no model implies a later one. The names and
@@ -136,29 +137,19 @@ public enum ConsistencyModel {
 
     /** Returns each of the given models that is not implied by another given model. */
     public static Set<ConsistencyModel> strongest(Collection<ConsistencyModel> models) {
-        Set<ConsistencyModel> strongest = EnumSet.noneOf(ConsistencyModel.class);
-        strongest.addAll(models);
-        for (ConsistencyModel model : models) {
-            for (ConsistencyModel other : models) {
-                if (other != model && other.implies(model)) {
-                    strongest.remove(model);
-                }
-            }
-        }
-        return strongest;
+        return unsurpassed(models, (model, other) -> other.implies(model));
     }
 
     /** Returns each of the given models that does not imply another given model. */
     public static Set<ConsistencyModel> weakest(Collection<ConsistencyModel> models) {
-        Set<ConsistencyModel> weakest = EnumSet.noneOf(ConsistencyModel.class);
-        weakest.addAll(models);
-        for (ConsistencyModel model : models) {
-            for (ConsistencyModel other : models) {
-                if (other != model && model.implies(other)) {
-                    weakest.remove(model);
-                }
-            }
-        }
-        return weakest;
+        return unsurpassed(models, ConsistencyModel::implies);
+    }
+
+    private static Set<ConsistencyModel> unsurpassed(
+            Collection<ConsistencyModel> models, BiPredicate<ConsistencyModel, ConsistencyModel> yieldsTo) {
+        Set<ConsistencyModel> kept = EnumSet.noneOf(ConsistencyModel.class);
+        kept.addAll(models);
+        kept.removeIf(model -> models.stream().anyMatch(other -> other != model && yieldsTo.test(model, other)));
+        return kept;
     }
 }

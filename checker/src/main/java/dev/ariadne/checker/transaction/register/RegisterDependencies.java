@@ -53,22 +53,12 @@ final class RegisterDependencies {
             }
             for (int step = history.firstStep(transaction); step < history.stepsEnd(transaction); step++) {
                 int write = history.isRead(step) ? writers.of(step) : WriterIndex.UNKNOWN;
-                if (write >= 0 && counts(step) && writesLater(step)) {
+                if (write >= 0 && counts(step) && history.writesLater(step)) {
                     nextReplacer[step] = replacers[write];
                     replacers[write] = step + 1;
                 }
             }
         }
-    }
-
-    private boolean writesLater(int read) {
-        int transaction = history.transactionOf(read);
-        for (int step = read + 1; step < history.stepsEnd(transaction); step++) {
-            if (!history.isRead(step) && history.key(step) == history.key(read)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private void reads() {
