@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.bench;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.bench.SimBench.Measured;
 import dev.ariadne.scenarios.bench.SimBench.Size;
 import dev.ariadne.scenarios.cli.support.Arguments;
@@ -15,10 +16,8 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Measures the speed of the simulator, the checker or the real store. */
 @Command(
@@ -44,7 +43,7 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 measured, 1 a run found a violation or an engine gave a wrong verdict, 2 usage" + " error.",
             ""
         })
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends BaseCommand implements Callable<Integer> {
     enum What {
         sim,
         machines,
@@ -114,10 +113,6 @@ public final class BenchCommand implements Callable<Integer> {
             description = "For checker: directory with recorded histories and their expected.tsv.")
     private @Nullable Path histories;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     private final Figures figures = new Figures();
     private boolean violated;
 
@@ -134,13 +129,13 @@ public final class BenchCommand implements Callable<Integer> {
         }
         machines();
         if (against != null) {
-            figures.compare(against, spec.commandLine().getOut());
+            figures.compare(against, out());
         }
         return violated ? 1 : 0;
     }
 
     private int checker() throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         new TransactionTable(out).print(quick ? QUICK_LENGTH : Integer.MAX_VALUE);
         new FacadeTable(out).print(); // measure this first, before anything else has started Clojure
         CheckerTable table = new CheckerTable(out);
@@ -157,7 +152,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private void machines() {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         MachineBench bench;
         try {
             bench = new MachineBench();
@@ -181,7 +176,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     private void sim() {
         Arguments.require(simulate > 0, "--simulate must be at least 1, not " + simulate);
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         SimBench bench = new SimBench(this::violated);
         bench.measure(Size.STANDARD, Math.max(1, warmUp / Size.STANDARD.seconds()), 1);
         out.printf(
@@ -219,10 +214,8 @@ public final class BenchCommand implements Callable<Integer> {
 
     private void violated(RunReport report) {
         violated = true;
-        spec.commandLine()
-                .getErr()
-                .println("the figures include an incomplete run: seed "
-                        + report.sim().seed() + " FAILED " + report.violation());
+        err().println("the figures include an incomplete run: seed "
+                + report.sim().seed() + " FAILED " + report.violation());
     }
 
     private static void print(PrintWriter out, Measured measured) {

@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.bench;
 
 import static com.google.common.base.Verify.verify;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
@@ -16,9 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Measures how often the scheduler finds the races of {@link RaceProgram}. */
 @Command(
@@ -34,7 +33,7 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 success, 1 the program without a race failed, 2 usage error.",
             ""
         })
-final class BenchSearchCommand implements Callable<Integer> {
+final class BenchSearchCommand extends BaseCommand implements Callable<Integer> {
     private static final String ROW = "%-26s %18s %18s%n";
 
     @Option(
@@ -43,14 +42,10 @@ final class BenchSearchCommand implements Callable<Integer> {
             description = "Number of seeds to run for each test program (default: ${DEFAULT-VALUE}).")
     private int seeds;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         out.printf(Locale.ROOT, ROW, "failing seeds of " + seeds, "default", "legacy");
         boolean hasFalseAlarm = false;
         for (String program : RaceProgram.NAMES) {

@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.bench;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.cli.support.Arguments;
@@ -14,9 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Measures the real store: three processes on loopback, each with its own directory. */
 @Command(
@@ -37,7 +36,7 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 measured, 1 the measurement failed, 2 usage error.",
             ""
         })
-final class BenchStoreCommand implements Callable<Integer> {
+final class BenchStoreCommand extends BaseCommand implements Callable<Integer> {
     private static final int DELETIONS_MAX = 20;
     private static final long PAUSE_NANOS = 200_000_000;
     private static final List<Integer> CLIENTS = List.of(1, 16, 64, 256);
@@ -76,10 +75,6 @@ final class BenchStoreCommand implements Callable<Integer> {
             description = "Parent directory for the nodes' temporary data. Default: the system's temporary directory.")
     private @Nullable Path data;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws InterruptedException {
         Arguments.require(puts >= 0, "--puts must not be negative, but is " + puts);
@@ -98,13 +93,12 @@ final class BenchStoreCommand implements Callable<Integer> {
                 delete(directory);
             }
         } catch (IOException e) {
-            spec.commandLine().getErr().println("ariadne: " + FileErrors.line(e));
-            return 1;
+            return complain(FileErrors.line(e), 1);
         }
     }
 
     private void measure(Path directory) throws IOException, InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         String nodeMain = NodeCommand.class.getName();
         if (puts > 0) {
             new StoreSoak(new StoreSoak.Options(directory, puts, oneDown, jvm), nodeMain, out).run();

@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.cli;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.checker.history.JepsenWriter;
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.live.Demo;
@@ -19,9 +20,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Starts a local cluster of the key-value store, with a web page to inject faults. */
 @Command(
@@ -42,7 +41,7 @@ import picocli.CommandLine.Spec;
             "  0 the history is linearizable, 1 it is not (both after --tour --no-page);",
             "  2 usage error, or the cluster cannot run on this computer."
         })
-public class DemoCommand implements Callable<Integer> {
+public class DemoCommand extends BaseCommand implements Callable<Integer> {
     private static final int NODES_MAX = 7;
 
     @Option(
@@ -82,10 +81,6 @@ public class DemoCommand implements Callable<Integer> {
                     + "--plan'.")
     private @Nullable Path export;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (nodes < 1 || nodes > NODES_MAX) {
@@ -103,7 +98,7 @@ public class DemoCommand implements Callable<Integer> {
     }
 
     private int run(LiveCluster cluster, Demo demo) throws IOException, InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         demo.start();
         explain(cluster, out);
         if (noPage) {
@@ -152,9 +147,7 @@ public class DemoCommand implements Callable<Integer> {
                 MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
             }
         } catch (IOException e) {
-            PrintWriter err = spec.commandLine().getErr();
-            err.println("ariadne: during shutdown: " + e.getMessage());
-            err.flush();
+            warn("during shutdown: " + e.getMessage());
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.cli;
 
 import dev.ariadne.kvstore.cli.BackupCommand;
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.CommandLines;
 import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.kvstore.cli.RestoreCommand;
@@ -28,7 +29,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 
 /** The command line. */
 @Command(
@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit codes: 0 passed, 1 a failure was found, 2 usage error or unreadable input, 3 undecided or incomplete."
         })
-public class Main implements Runnable {
+public class Main extends BaseCommand implements Runnable {
     /** The name of each command is derived from its class name. */
     private static final List<Class<?>> COMMANDS = List.of(
             TourCommand.class,
@@ -75,10 +75,6 @@ public class Main implements Runnable {
             WalCommand.class,
             SnapshotCommand.class,
             HelpCommand.class);
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
 
     /** Runs a command and exits with its status. */
     public static void main(String[] args) {
@@ -148,6 +144,6 @@ public class Main implements Runnable {
 
     @Override
     public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut());
+        spec.commandLine().usage(out());
     }
 }

@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.cli;
 
 import com.google.common.collect.ImmutableList;
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.UsageException;
@@ -18,9 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs a cluster of real processes under faults, and checks the history of its clients. */
 @Command(
@@ -37,7 +36,7 @@ import picocli.CommandLine.Spec;
         },
         footerHeading = "%nExit codes:%n",
         footer = "  0 passed, 1 a check failed, 2 usage error or the cluster cannot run on this computer.")
-final class TortureCommand implements Callable<Integer> {
+final class TortureCommand extends BaseCommand implements Callable<Integer> {
     /**
      * The system property that says whether the output is a terminal. The launcher sets it, because Java cannot detect
      * a terminal reliably before version 22.
@@ -85,10 +84,6 @@ final class TortureCommand implements Callable<Integer> {
                     + "shows how the checks detect lost writes.")
     private boolean plant;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     /** The time of the last progress line. */
     private long shown = System.nanoTime();
 
@@ -105,7 +100,7 @@ final class TortureCommand implements Callable<Integer> {
                     kinds.contains(kind),
                     "--only: unknown fault kind '" + kind + "'; the kinds are " + String.join(", ", kinds));
         }
-        PrintWriter to = spec.commandLine().getOut();
+        PrintWriter to = out();
         try {
             requireEmpty(directory);
             Torture.Options options =

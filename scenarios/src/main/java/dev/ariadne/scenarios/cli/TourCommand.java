@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.run.Launcher;
 import java.io.BufferedReader;
@@ -13,9 +14,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs the test of the project template, which finds a bug in a small server. */
 @Command(
@@ -31,7 +30,7 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 the test ran, whether or not it found a bug; 2 usage error, or the test could not run.",
             ""
         })
-final class TourCommand implements Callable<Integer> {
+final class TourCommand extends BaseCommand implements Callable<Integer> {
     private static final Path DEFAULT_DIRECTORY = Path.of("target", "tour");
 
     @Option(
@@ -49,13 +48,9 @@ final class TourCommand implements Callable<Integer> {
                     + " and -Dsim.seeds=500 runs more seeds.")
     private Map<String, String> properties = new LinkedHashMap<>();
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // Set by picocli.
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         TourProject project = TourProject.in(directory);
         out.println("Testing a small server under simulated faults.");
         out.println("  Server: " + project.server());

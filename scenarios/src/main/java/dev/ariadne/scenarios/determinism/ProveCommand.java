@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.determinism;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
@@ -15,10 +16,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Checks that seeds are deterministic, and shows where two runs diverge. */
 @Command(
@@ -35,7 +34,7 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 all runs match, 1 some differ, 2 usage error.",
             ""
         })
-public final class ProveCommand implements Callable<Integer> {
+public final class ProveCommand extends BaseCommand implements Callable<Integer> {
     @Mixin
     private ScenarioChoice choice = new ScenarioChoice();
 
@@ -73,19 +72,14 @@ public final class ProveCommand implements Callable<Integer> {
             description = "Also run the seeds on the JDK in this directory, and compare the trace hashes.")
     private @Nullable Path jvm;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         PlanSource chosen = choice.find(scenario);
         int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
         Arguments.require(threads > 0, "--jobs must be at least 1, not " + threads);
         Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
-        PrintWriter out = spec.commandLine().getOut();
-        ProgressLine progress = new ProgressLine(
-                seeds * (jvm == null ? 4 : 5), spec.commandLine().getErr());
+        PrintWriter out = out();
+        ProgressLine progress = new ProgressLine(seeds * (jvm == null ? 4 : 5), err());
         Path home = Path.of(System.getProperty("java.home"));
         List<String> hashesAlike = List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2");
         try (RunEnvironment here = here(chosen);

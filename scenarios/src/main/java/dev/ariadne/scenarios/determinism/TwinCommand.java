@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.determinism;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Stretch;
@@ -12,13 +13,11 @@ import java.util.HexFormat;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The child process of a {@link ChildJvm}. It reads one request per line until its input ends. */
 @Command(name = "twin", hidden = true)
-public final class TwinCommand implements Callable<Integer> {
+public final class TwinCommand extends BaseCommand implements Callable<Integer> {
     @Mixin
     private ScenarioChoice choice = new ScenarioChoice();
 
@@ -26,14 +25,10 @@ public final class TwinCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String scenario;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         ProcessHandle.current().parent().ifPresent(TwinCommand::endWith);
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         RunEnvironment here = ProveCommand.here(choice.find(scenario));
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {

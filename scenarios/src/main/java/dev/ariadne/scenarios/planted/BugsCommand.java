@@ -1,13 +1,13 @@
 package dev.ariadne.scenarios.planted;
 
 import com.google.common.base.Joiner;
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.planted.PlantedBug.Kind;
 import dev.ariadne.scenarios.planted.PlantedBugResult.First;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,10 +15,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Plants known bugs one at a time, and shows which oracle finds each. */
 @Command(
@@ -35,7 +33,7 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 all results are as expected, 1 some are not, 2 usage error.",
             ""
         })
-public final class BugsCommand implements Callable<Integer> {
+public final class BugsCommand extends BaseCommand implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "NAME", description = "Names of the patches to apply (default: all).")
     private List<String> names = new ArrayList<>();
 
@@ -83,10 +81,6 @@ public final class BugsCommand implements Callable<Integer> {
 
     @Option(names = "--save-plans", description = "Save a shrunk plan for each bug that is found and has no plan yet.")
     private boolean savePlans;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException {
@@ -148,9 +142,7 @@ public final class BugsCommand implements Callable<Integer> {
         boolean isChanged = commit.endsWith("-dirty");
         BugResults kept = isChanged ? BugResults.ofChangedTree() : BugResults.of(folder(checkout), commit);
         if (isChanged) {
-            spec.commandLine()
-                    .getErr()
-                    .println("ariadne: results will not be saved, because the working tree has uncommitted changes");
+            warn("results will not be saved, because the working tree has uncommitted changes");
         }
         List<PlantedBugResult> all = new ArrayList<>();
         int broken = 0;
@@ -162,7 +154,7 @@ public final class BugsCommand implements Callable<Integer> {
                 }
             } catch (UsageException e) {
                 broken++; // Continue with the remaining bugs.
-                spec.commandLine().getErr().println("ariadne: " + e.getMessage());
+                warn(String.valueOf(e.getMessage()));
             }
         }
         out().println();
@@ -231,9 +223,5 @@ public final class BugsCommand implements Callable<Integer> {
         out().println();
         out().println("On " + commit + ": " + BugTable.sum(all) + ".");
         return 0;
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
     }
 }

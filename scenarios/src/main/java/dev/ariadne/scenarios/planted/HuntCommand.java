@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.planted;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.planted.PlantedBugResult.First;
@@ -12,14 +13,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the first failing seed of each of several ranges. {@link BugsCommand} runs it with each bug planted. */
 @Command(name = "hunt", hidden = true, description = "Finds the first failing seed of each of several ranges.")
-public final class HuntCommand implements Callable<Integer> {
+public final class HuntCommand extends BaseCommand implements Callable<Integer> {
     /** The prefix of each result line. */
     static final String ANSWER = "range: ";
 
@@ -38,16 +37,11 @@ public final class HuntCommand implements Callable<Integer> {
     @Mixin
     private Batches batches = new Batches();
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         Runner runner = batches.runner(Arguments.scenario(scenario), List.of(scenario));
-        PrintWriter out = spec.commandLine().getOut();
-        ProgressLine progress =
-                new ProgressLine(ranges * seeds, spec.commandLine().getErr());
+        PrintWriter out = out();
+        ProgressLine progress = new ProgressLine(ranges * seeds, err());
         for (int range = 0; range < ranges; range++) {
             out.println(ANSWER + first(runner, range * seeds, progress));
             out.flush();

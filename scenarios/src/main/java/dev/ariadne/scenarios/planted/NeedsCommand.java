@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.planted;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.run.Run;
@@ -10,9 +11,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Runs a plan once with all its faults and once without each fault, and prints the oracle that fails in each run.
@@ -22,7 +21,7 @@ import picocli.CommandLine.Spec;
         name = "needs",
         hidden = true,
         description = "Prints the oracle that a plan violates, and the result without each of its faults.")
-public final class NeedsCommand implements Callable<Integer> {
+public final class NeedsCommand extends BaseCommand implements Callable<Integer> {
     /**
      * The prefix of each result line. The first line is for the whole plan, and each further line omits one fault, in
      * order.
@@ -31,10 +30,6 @@ public final class NeedsCommand implements Callable<Integer> {
 
     @Parameters(description = "The plan.")
     private Path file = Path.of("");
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException {
@@ -47,7 +42,7 @@ public final class NeedsCommand implements Callable<Integer> {
     }
 
     private void say(Plan plan) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         Violation violation = Run.of(plan, new Trace()).violation();
         out.println(ANSWER + (violation == null ? "" : violation.oracle()));
         out.flush();

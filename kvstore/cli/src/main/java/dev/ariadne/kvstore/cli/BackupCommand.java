@@ -12,10 +12,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Writes a consistent backup of a running cluster to a file. */
 @Command(
@@ -30,7 +28,7 @@ import picocli.CommandLine.Spec;
             ""
         },
         footer = {"", "Exit codes: 0 written and verified, 1 the backup failed, 2 usage error."})
-public class BackupCommand implements Callable<Integer> {
+public class BackupCommand extends BaseCommand implements Callable<Integer> {
     private static final String HTTPS = "https://";
 
     @Parameters(paramLabel = "FILE", description = "Backup file to create. It must not exist.")
@@ -50,10 +48,6 @@ public class BackupCommand implements Callable<Integer> {
     @Option(names = "--token-file", description = "File whose first line is an administrator's token.")
     private @Nullable Path tokens;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         Address node;
@@ -68,14 +62,13 @@ public class BackupCommand implements Callable<Integer> {
         }
         try {
             Backup backup = BackupCall.to(node, Access.of(authority, tokens)).into(file);
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             out.println(file + ": keys " + backup.state().map().size() + ", revision "
                     + backup.snapshot().index());
             out.flush();
             return CommandLine.ExitCode.OK;
         } catch (IOException e) {
-            spec.commandLine().getErr().println("ariadne: " + FileErrors.line(e));
-            return CommandLine.ExitCode.SOFTWARE;
+            return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);
         }
     }
 }

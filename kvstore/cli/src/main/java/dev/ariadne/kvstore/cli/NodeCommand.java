@@ -19,9 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs one node of the replicated key-value store. */
 @Command(
@@ -50,7 +48,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit codes: 0 stopped, 1 failed or could not start, 2 usage error."
         })
-public class NodeCommand implements Callable<Integer> {
+public class NodeCommand extends BaseCommand implements Callable<Integer> {
     @Option(
             names = {"--cluster", "-cluster"},
             defaultValue = "http://127.0.0.1:9021",
@@ -153,10 +151,6 @@ public class NodeCommand implements Callable<Integer> {
     @Option(names = "--clock", hidden = true, description = "Control file that makes this node's clock drift or skip.")
     private @Nullable Path clock;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     private final Map<String, String> environment;
 
     /** Completes with the reason for a failure, or with null if the node was asked to stop. */
@@ -188,7 +182,7 @@ public class NodeCommand implements Callable<Integer> {
             return complain(String.valueOf(e.getMessage()), CommandLine.ExitCode.USAGE);
         }
         if (printConfig) {
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             Settings.print(spec).forEach(out::println);
             out.flush();
             return CommandLine.ExitCode.OK;
@@ -240,7 +234,7 @@ public class NodeCommand implements Callable<Integer> {
     }
 
     private void announce(KvNodeConfig config, KvNode node) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         out.println("node " + id + " serves clients at " + node.url() + ", other nodes at " + config.listen()
                 + "; its data is in " + config.data());
         out.flush();
@@ -289,7 +283,7 @@ public class NodeCommand implements Callable<Integer> {
         @Override
         public void failed(String reason, @Nullable Throwable bug) {
             if (bug != null) {
-                bug.printStackTrace(spec.commandLine().getErr());
+                bug.printStackTrace(err());
             }
             end.complete("the node has failed: " + reason);
         }
@@ -303,16 +297,5 @@ public class NodeCommand implements Callable<Integer> {
             warn("node " + id + " was removed from the cluster, and stops");
             end.complete(null);
         }
-    }
-
-    private void warn(String line) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("ariadne: " + line);
-        err.flush();
-    }
-
-    private int complain(String line, int exitCode) {
-        warn(line);
-        return exitCode;
     }
 }

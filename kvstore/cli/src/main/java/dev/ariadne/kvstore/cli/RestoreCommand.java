@@ -12,10 +12,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Creates the data directory for one node of a new cluster from a backup. */
 @Command(
@@ -32,7 +30,7 @@ import picocli.CommandLine.Spec;
             ""
         },
         footer = {"", "Exit codes: 0 restored, 1 corrupt backup or unusable directory, 2 usage error."})
-public class RestoreCommand implements Callable<Integer> {
+public class RestoreCommand extends BaseCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
             description = "Backup file, or the data directory of a stopped node. It is not modified.")
@@ -73,10 +71,6 @@ public class RestoreCommand implements Callable<Integer> {
                     + " already records this setting. Default: ${DEFAULT-VALUE}.")
     private int sessions;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         List<Address> addresses;
@@ -93,15 +87,14 @@ public class RestoreCommand implements Callable<Integer> {
         try {
             Backup backup = Files.isDirectory(file) ? Backup.ofNode(file, sessions) : Backup.read(file);
             backup.restore(id, addresses, name, directory);
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             out.println("node " + id + " is restored in " + directory + ": keys "
                     + backup.state().map().size() + ", revision "
                     + backup.firstRevision());
             out.flush();
             return CommandLine.ExitCode.OK;
         } catch (IOException e) {
-            spec.commandLine().getErr().println("ariadne: " + FileErrors.line(e));
-            return CommandLine.ExitCode.SOFTWARE;
+            return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);
         }
     }
 }

@@ -7,9 +7,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Inspects a snapshot or a backup. Both have the same format. */
 @Command(
@@ -17,17 +15,13 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {"Inspects a snapshot or a backup. Both have the same format.", ""},
         footer = {"", "Exit codes: 0 intact, 1 corrupt, 2 usage error or missing file."})
-public class SnapshotCommand implements Runnable {
+public class SnapshotCommand extends BaseCommand implements Runnable {
     /** Longest part of a key or value that is shown. */
     private static final int SHOWN_MAX = 60;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut());
+        spec.commandLine().usage(out());
     }
 
     @Command(name = "dump", description = "Verifies a snapshot or backup file, and prints its keys and sessions.")
@@ -36,10 +30,11 @@ public class SnapshotCommand implements Runnable {
         try {
             backup = Backup.read(file);
         } catch (IOException e) {
-            spec.commandLine().getErr().println("ariadne: " + FileErrors.line(e));
-            return file.toFile().isFile() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.USAGE;
+            return complain(
+                    FileErrors.line(e),
+                    file.toFile().isFile() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.USAGE);
         }
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         var state = backup.state();
         out.println("cluster " + backup.clusterId() + ", up to entry "
                 + backup.snapshot().last() + ", members "

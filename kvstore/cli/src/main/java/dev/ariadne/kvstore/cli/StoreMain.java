@@ -3,8 +3,6 @@ package dev.ariadne.kvstore.cli;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The entry point of the store's command line. */
 @Command(
@@ -21,11 +19,7 @@ import picocli.CommandLine.Spec;
             SnapshotCommand.class,
             HelpCommand.class
         })
-public final class StoreMain implements Runnable {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
+public final class StoreMain extends BaseCommand implements Runnable {
     /** Runs a command and exits with its status. */
     public static void main(String[] args) {
         CommandLines.runAndExit(() -> commandLine().execute(args));
@@ -37,6 +31,6 @@ public final class StoreMain implements Runnable {
 
     @Override
     public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut());
+        spec.commandLine().usage(out());
     }
 }

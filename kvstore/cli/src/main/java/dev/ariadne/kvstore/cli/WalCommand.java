@@ -18,9 +18,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Inspects the write-ahead log of a stopped node, without changing it. */
 @Command(
@@ -28,31 +26,27 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {"Inspects the write-ahead log of a stopped node, without changing it.", ""},
         footer = {"", "Exit codes: 0 intact, 1 corrupt, 2 usage error or unreadable directory."})
-public class WalCommand implements Runnable {
+public class WalCommand extends BaseCommand implements Runnable {
     /** Longest part of a command that is shown. */
     private static final int SHOWN_MAX = 120;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public void run() {
-        spec.commandLine().usage(spec.commandLine().getOut());
+        spec.commandLine().usage(out());
     }
 
     @Command(name = "dump", description = "Prints every frame of the log: file, offset, hard state and entries.")
     int dump(@Parameters(paramLabel = "DIR", description = "Data directory of the node.") Path directory) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         try (ReadOnlyDirectory disk = ReadOnlyDirectory.ofStoppedNode(directory)) {
             LogFrames.walk(disk, found -> print(out, found));
             out.flush();
             Recovered.inspect(disk); // Distinguishes corruption from a tail that was torn by a power failure.
             return CommandLine.ExitCode.OK;
         } catch (CorruptException e) {
-            return complain(e, CommandLine.ExitCode.SOFTWARE);
+            return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);
         } catch (IOException e) {
-            return complain(e, CommandLine.ExitCode.USAGE);
+            return complain(FileErrors.line(e), CommandLine.ExitCode.USAGE);
         }
     }
 
@@ -72,22 +66,21 @@ public class WalCommand implements Runnable {
             }
             long committed = CommittedMark.read(directory, image.identity());
             if (image.last().index() < committed) {
-                spec.commandLine()
-                        .getErr()
-                        .println("ariadne: the last records of the log are missing: it ends at entry " + image.last()
-                                + ", but entries up to " + committed + " were committed");
-                return CommandLine.ExitCode.SOFTWARE;
+                return complain(
+                        "the last records of the log are missing: it ends at entry " + image.last()
+                                + ", but entries up to " + committed + " were committed",
+                        CommandLine.ExitCode.SOFTWARE);
             }
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             out.println("intact: " + image.identity() + ", " + text(image.hardState()) + ", entries after "
                     + image.before() + " to " + image.last() + ", snapshots " + snapshots + ", the newest to "
                     + image.snapshot().last());
             out.flush();
             return CommandLine.ExitCode.OK;
         } catch (CorruptException e) {
-            return complain(e, CommandLine.ExitCode.SOFTWARE);
+            return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);
         } catch (IOException e) {
-            return complain(e, CommandLine.ExitCode.USAGE);
+            return complain(FileErrors.line(e), CommandLine.ExitCode.USAGE);
         }
     }
 
@@ -139,10 +132,5 @@ public class WalCommand implements Runnable {
         }
         return (command.length() > SHOWN_MAX ? command.substring(0, SHOWN_MAX) + "…" : command) + "  ("
                 + entry.data().length() + " bytes)";
-    }
-
-    private int complain(IOException e, int exitCode) {
-        spec.commandLine().getErr().println("ariadne: " + FileErrors.line(e));
-        return exitCode;
     }
 }

@@ -24,6 +24,7 @@ import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.search.Verdict;
 import dev.ariadne.checker.transaction.model.Decision;
 import dev.ariadne.checker.transaction.report.TransactionReport;
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import java.io.IOException;
@@ -42,10 +43,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ariadne check}: prints the verdict on recorded histories and returns it as the exit code. */
 @Command(
@@ -59,7 +58,7 @@ import picocli.CommandLine.Spec;
             "3:unknown, for example because the step budget ran out",
             "0:linearizable, or the isolation level holds"
         })
-public class CheckCommand implements Callable<Integer> {
+public class CheckCommand extends BaseCommand implements Callable<Integer> {
     /**
      * The minimum of the default step budget. Longer histories get a budget in proportion to their number of
      * operations, because one indeterminate operation can take dozens of steps.
@@ -88,6 +87,14 @@ public class CheckCommand implements Callable<Integer> {
         End(int exitCode) {
             this.exitCode = exitCode;
         }
+
+        static End of(Decision decision) {
+            return switch (decision) {
+                case HOLDS -> LINEARIZABLE;
+                case BROKEN -> NOT_LINEARIZABLE;
+                case UNKNOWN -> UNKNOWN;
+            };
+        }
     }
 
     /** The values of {@code --model}. */
@@ -98,9 +105,6 @@ public class CheckCommand implements Callable<Integer> {
                     .iterator();
         }
     }
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "The history files. Use - for standard input.")
     private List<String> files = new ArrayList<>();
@@ -237,15 +241,10 @@ public class CheckCommand implements Callable<Integer> {
         return all(file -> guarded(HistoryInput.name(file), () -> {
             TransactionReport report = check.check(file);
             String prefix = files.size() == 1 ? "" : HistoryInput.name(file) + ": ";
-            TransactionCheck.print(
-                    prefix, report, !noCertificate, spec.commandLine().getOut());
+            TransactionCheck.print(prefix, report, !noCertificate, out());
             write(html, () -> report.html(HistoryInput.name(file)));
             write(json, report::json);
-            return switch (report.decision()) {
-                case HOLDS -> End.LINEARIZABLE;
-                case BROKEN -> End.NOT_LINEARIZABLE;
-                case UNKNOWN -> End.UNKNOWN;
-            };
+            return End.of(report.decision());
         }));
     }
 
@@ -264,17 +263,9 @@ public class CheckCommand implements Callable<Integer> {
                 return refuse(HistoryInput.name(file) + NOTHING);
             }
             String prefix = files.size() == 1 ? "" : HistoryInput.name(file) + ": ";
-            Decision decision = wanted.check(
-                    prefix,
-                    recording.history(),
-                    !noCertificate,
-                    spec.commandLine().getOut());
+            Decision decision = wanted.check(prefix, recording.history(), !noCertificate, out());
             recording.remarks().forEach(this::println);
-            return switch (decision) {
-                case HOLDS -> End.LINEARIZABLE;
-                case BROKEN -> End.NOT_LINEARIZABLE;
-                case UNKNOWN -> End.UNKNOWN;
-            };
+            return End.of(decision);
         }));
     }
 
@@ -314,8 +305,8 @@ public class CheckCommand implements Callable<Integer> {
         }
         Report report = Report.of(name, modelName, model, recording, verdict);
         if (!noCertificate && !report.text().isEmpty()) {
-            spec.commandLine().getOut().println();
-            spec.commandLine().getOut().println(report.text().stripTrailing());
+            out().println();
+            out().println(report.text().stripTrailing());
         }
         write(html, report::html);
         write(svg, report::svg);
@@ -356,8 +347,7 @@ public class CheckCommand implements Callable<Integer> {
             Recording recording;
             History history;
             EngineVerdicts verdicts;
-            try (CheckProgress progress =
-                    new CheckProgress(name, spec.commandLine().getErr())) {
+            try (CheckProgress progress = new CheckProgress(name, err())) {
                 recording = new HistoryInput(independent, byTime).read(file, model.keyed(), first);
                 history = recording.history();
                 if (history.operations().isEmpty()) {
@@ -444,12 +434,12 @@ public class CheckCommand implements Callable<Integer> {
     }
 
     private End refuse(String cause) {
-        spec.commandLine().getErr().println(cause);
+        err().println(cause);
         return End.REFUSED;
     }
 
     private void println(String line) {
-        spec.commandLine().getOut().println(line);
+        out().println(line);
     }
 
     private End print(String name, History history, EngineVerdicts verdicts, ModelOptions options) {

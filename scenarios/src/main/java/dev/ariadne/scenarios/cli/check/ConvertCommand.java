@@ -4,6 +4,7 @@ import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenWriter;
 import dev.ariadne.checker.history.JsonLinesWriter;
 import dev.ariadne.checker.history.PorcupineWriter;
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import java.io.IOException;
@@ -11,10 +12,8 @@ import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ariadne convert}: writes a history in another checker's format. */
 @Command(
@@ -28,15 +27,12 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {"0:the history was written", "2:usage error, or the history cannot be read or converted"})
-public final class ConvertCommand implements Callable<Integer> {
+public final class ConvertCommand extends BaseCommand implements Callable<Integer> {
     enum Notation {
         edn,
         json,
         porcupine
     }
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "FILE", description = "The history file. Use - for standard input.")
     private String file = "";
@@ -63,7 +59,7 @@ public final class ConvertCommand implements Callable<Integer> {
         try {
             boolean keyed = independent || to == Notation.porcupine;
             History history = new HistoryInput(keyed, byTime).read(file, keyed).history();
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             switch (to) {
                 case edn -> JepsenWriter.write(history.withClientsRenumbered(), out);
                 case json -> JsonLinesWriter.write(history, out);

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.Batches;
@@ -28,9 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs many seeds of all scenarios, and resumes after an interruption. */
 @Command(
@@ -50,7 +49,7 @@ import picocli.CommandLine.Spec;
                     + " table.",
             ""
         })
-public final class CampaignCommand implements Callable<Integer> {
+public final class CampaignCommand extends BaseCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "N",
@@ -89,15 +88,11 @@ public final class CampaignCommand implements Callable<Integer> {
             description = "Run nothing. Print the saved results, and report the batches that are still missing.")
     private boolean noRun;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
         Arguments.require(row > 0, "--row must be at least 1, not " + row);
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         String commit = Reproduction.commit();
         boolean isChanged = commit.endsWith("-dirty") || commit.equals("unknown");
         Arguments.require(
@@ -180,8 +175,7 @@ public final class CampaignCommand implements Callable<Integer> {
     private void run(List<Row> missing, List<CampaignChunk> done, @Nullable Path file, PrintWriter out)
             throws IOException {
         long left = missing.stream().mapToLong(Row::count).sum();
-        ProgressLine progress =
-                new ProgressLine(Math.max(1, left), spec.commandLine().getErr());
+        ProgressLine progress = new ProgressLine(Math.max(1, left), err());
         for (Row next : missing) {
             CampaignChunk chunk = run(next.scenario(), next.from(), next.count(), progress, out);
             done.add(chunk);

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
@@ -25,10 +26,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Runs seeds of a scenario and reports the failures. */
 @Command(
@@ -48,7 +47,7 @@ import picocli.CommandLine.Spec;
             ""
         })
 @SuppressWarnings("UnusedVariable") // the engine reads most flags through Options
-public final class FuzzCommand implements Callable<Integer> {
+public final class FuzzCommand extends BaseCommand implements Callable<Integer> {
     private static final int SHOWN_OF_A_KIND = 3;
     private static final int TEXT_SHOWN = 240;
 
@@ -156,10 +155,6 @@ public final class FuzzCommand implements Callable<Integer> {
             description = "Find out when each explained failure became inevitable, as 'replay' does.")
     private @Nullable Integer inevitableRuns;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         PlanSource chosen = choice.find(scenario);
@@ -176,7 +171,7 @@ public final class FuzzCommand implements Callable<Integer> {
         }
         Runner runner = batches.runner(chosen, choice.words(scenario));
         SeedBatch batch = new SeedBatch(runner, options, new SeedBatch.Settings(from, seeds));
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         Shard shard = options.shard();
         if (!shard.equals(Shard.ALL)) {
             out.println("shard " + shard + ": " + shard.share(seeds) + " of " + seeds + " seeds, from "

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
@@ -18,10 +19,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Combines the results of shards into one report, and lists the missing shards. */
 @Command(
@@ -33,7 +32,7 @@ import picocli.CommandLine.Spec;
             "Write the results with 'fuzz --shard I/N --results DIR', or with -Dsim.shard and -Dsim.results in a test.",
             ""
         })
-public final class MergeCommand implements Callable<Integer> {
+public final class MergeCommand extends BaseCommand implements Callable<Integer> {
     private static final int FAILURES_SHOWN = 10;
     private static final int INCOMPLETE = 3;
 
@@ -45,10 +44,6 @@ public final class MergeCommand implements Callable<Integer> {
             description = "Print statistics of all runs, including the faults that had no effect and the tracked"
                     + " situations that no run reached.")
     private boolean stats;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException {
@@ -95,7 +90,7 @@ public final class MergeCommand implements Callable<Integer> {
 
     /** Prints the combined result, and returns true if the batch passed. */
     private boolean report(List<ShardResult> shards) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         List<String> names = shards.get(0).batch();
         String name = names.get(1).split(" ", 2)[0];
         // The name of a test is CLASS.METHOD. A test checks for itself that its runs did useful work.

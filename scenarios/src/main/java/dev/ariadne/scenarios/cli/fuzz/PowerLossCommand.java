@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.embedded.EmbeddedStore;
 import dev.ariadne.scenarios.embedded.PowerLoss;
@@ -15,10 +16,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Checks whether embedded stores keep their acknowledged commits through a power loss. */
 @Command(
@@ -33,7 +32,7 @@ import picocli.CommandLine.Spec;
             ""
         },
         footer = {"", "Exit codes: 0 no data was lost, 1 data was lost, 2 usage error or failed download."})
-public final class PowerLossCommand implements Callable<Integer> {
+public final class PowerLossCommand extends BaseCommand implements Callable<Integer> {
     /** Lists the stores in the help. */
     static final class StoreNames implements Iterable<String> {
         @Override
@@ -74,23 +73,18 @@ public final class PowerLossCommand implements Callable<Integer> {
             description = "The disk model (default: each seed chooses ext4 or xfs).")
     private @Nullable String filesystem;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
         boolean isLost = false;
         DiskModel model = diskModel();
         for (EmbeddedStore each : stores()) {
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = out();
             PowerLoss runs = new PowerLoss(each);
             out.println(each.title() + ", " + each.setting() + ": " + each.promise());
             out.flush();
             long first = seed == null ? from : seed;
             long last = seed == null ? from + seeds - 1 : seed;
-            ProgressLine progress =
-                    new ProgressLine(last - first + 1, spec.commandLine().getErr());
+            ProgressLine progress = new ProgressLine(last - first + 1, err());
             String arguments = each.text() + (model == null ? "" : " --filesystem " + model.label());
             LostSeeds lost = new LostSeeds(arguments, number -> loss(runs.play(number, model, new Trace())), progress);
             isLost |= !lost.run(first, last, keepGoing, out);

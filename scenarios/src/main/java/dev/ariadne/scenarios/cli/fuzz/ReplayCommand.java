@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
@@ -39,10 +40,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Replays one seed or a saved plan, and prints its main events. */
 @Command(
@@ -55,7 +54,7 @@ import picocli.CommandLine.Spec;
             ""
         })
 @SuppressWarnings("UnusedVariable") // the engine reads some flags through Options
-public final class ReplayCommand implements Callable<Integer> {
+public final class ReplayCommand extends BaseCommand implements Callable<Integer> {
     /** The kinds of trace records that are printed. The trace file gets all kinds. */
     private static final List<String> TOLD = List.of("nemesis", "crash", "halt", "fail", "boot-fail", "role", "heal");
 
@@ -156,13 +155,9 @@ public final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private Batches batches = new Batches();
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         Arguments.require(
                 inevitableRuns == null || inevitableRuns >= Inevitability.RUNS_MIN,
                 "--inevitable needs at least " + Inevitability.RUNS_MIN + " runs, not " + inevitableRuns);
