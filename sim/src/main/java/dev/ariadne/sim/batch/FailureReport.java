@@ -54,14 +54,15 @@ public final class FailureReport {
         return this;
     }
 
-    /** Adds the likely cause, or the last events if no cause is known. */
+    /** Adds the likely cause, or the last events if no cause is known. The violation of a scenario's oracle always gets the events. */
     FailureReport cause(TracedRun run) {
         Chronicle chronicle = run.chronicle();
         List<Cause> causes = run.causes();
-        if (!causes.isEmpty()) {
+        boolean isOfOracle = failure.where() instanceof FailureKind.NoStack;
+        if (!causes.isEmpty() && !isOfOracle) {
             section("Likely cause:", causes.get(0).lines().stream());
             causes.stream().skip(1).forEach(this::addOtherCause);
-        } else if (chronicle.activities().isEmpty()) {
+        } else if (isOfOracle || chronicle.activities().isEmpty()) {
             List<String> events = new Explanation(chronicle).eventLines();
             if (!events.isEmpty()) {
                 section("Last events that led to the failure (times in ms):", events.stream());

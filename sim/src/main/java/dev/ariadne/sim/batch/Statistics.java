@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * The totals of some runs, which show whether the runs did useful work. A total has a name and a few numbers, so the totals of different runs
- * and shards can be added up without knowing what they mean.
+ * and shards can all be added up in the same way.
  */
 public final class Statistics {
     /** The total whose first two numbers are the runs and the failed runs. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
@@ -24,15 +25,29 @@ class DiagnosisTest {
         assertThat(areAllFaultsSuspects(Duration.ZERO)).isFalse();
     }
 
-    /** Diagnoses a given plan, as a guided search does. */
-    private boolean areAllFaultsSuspects(Duration shrinkTime) {
-        suspects.clear();
-        SeedRunner runner = new SeedRunner(
+    @Test
+    void violation_of_an_oracle_shows_the_events_even_if_the_run_has_machines() {
+        TracedRun run = TracedRun.of(runner(), 1, null, false, line -> {});
+        SeedFailure failure =
+                new SeedFailure(1, "", run.result().violation(), new FailureKind.NoStack("three starts", null));
+        assertThat(run.chronicle().activities()).isNotEmpty();
+        assertThat(new FailureReport(failure).cause(run).lines()).anyMatch(line -> line.contains("BROKEN few starts"));
+    }
+
+    private SeedRunner runner() {
+        ReplayLine replay = ReplayLine.ofTest(DiagnosisTest.class, "test");
+        return new SeedRunner(
                 new FailsAfterTwoCrashes(),
                 Budget.USUAL,
                 Duration.ofMinutes(5),
                 new OutputFolder("DiagnosisTest"),
-                ReplayLine.ofTest(DiagnosisTest.class, "test"));
+                replay);
+    }
+
+    /** Diagnoses a given plan, as a guided search does. */
+    private boolean areAllFaultsSuspects(Duration shrinkTime) {
+        suspects.clear();
+        SeedRunner runner = runner();
         Plan plan = runner.run(1, null).plan();
         Diagnosis diagnosis = new Diagnosis(runner, shrinkTime, new Options(name -> Optional.empty()));
         assertThat(diagnosis.ofBatch(runner.run(1, plan), List.of())).hasMessageContaining("few starts");
