@@ -2,7 +2,6 @@ package dev.ariadne.sim.lockstep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ariadne.sim.lockstep.ServerException.Reason;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,8 +63,7 @@ public final class NativeCode {
     private static Path build(Class<?> owner, String sourceName, String suffix, List<String> options)
             throws IOException {
         if (!System.getProperty("os.name").equals("Linux")) {
-            throw new ServerException(
-                    Reason.UNAVAILABLE, "Real servers run only on Linux, so run this test in a Linux container.");
+            throw ServerException.unavailable("Real servers run only on Linux, so run this test in a Linux container.");
         }
         byte[] source;
         try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(sourceName), sourceName)) {
@@ -90,18 +88,15 @@ public final class NativeCode {
     private static void createCache() throws ServerException {
         Path folder = cache();
         if (!folder.toFile().mkdirs() && !(Files.isDirectory(folder) && Files.isWritable(folder))) {
-            throw new ServerException(
-                    Reason.UNAVAILABLE,
-                    "Ariadne cannot write its native code to " + folder + ", so name a writable folder with -D"
-                            + CACHE_PROPERTY + ".");
+            throw ServerException.unavailable("Ariadne cannot write its native code to " + folder
+                    + ", so name a writable folder with -D" + CACHE_PROPERTY + ".");
         }
     }
 
     private static void compile(String sourceName, byte[] source, List<String> options, Path result)
             throws IOException {
         Path compiler = findProgram("cc", "gcc", "clang")
-                .orElseThrow(() -> new ServerException(
-                        Reason.UNAVAILABLE,
+                .orElseThrow(() -> ServerException.unavailable(
                         "Ariadne compiles a small native library to control real servers, so install a C compiler"
                                 + " (apt-get install gcc libc6-dev)."));
         // Another JVM may compile the same file at the same time.
@@ -122,10 +117,8 @@ public final class NativeCode {
                         .filter(line -> line.contains("error"))
                         .findFirst()
                         .orElse(output.strip());
-                throw new ServerException(
-                        Reason.UNAVAILABLE,
-                        compiler + " cannot compile Ariadne's " + sourceName + " (" + error
-                                + "), so install the headers of the GNU C library (apt-get install libc6-dev).");
+                throw ServerException.unavailable(compiler + " cannot compile Ariadne's " + sourceName + " (" + error
+                        + "), so install the headers of the GNU C library (apt-get install libc6-dev).");
             }
             Files.move(partial, result, StandardCopyOption.ATOMIC_MOVE);
         } finally {

@@ -31,6 +31,11 @@ public final class ServerException extends IOException {
         this.reason = reason;
     }
 
+    /** Returns an exception for a missing prerequisite. The message says what to install or configure. */
+    public static ServerException unavailable(String message) {
+        return new ServerException(Reason.UNAVAILABLE, message);
+    }
+
     public Reason reason() {
         return reason;
     }

@@ -2,22 +2,19 @@ package dev.ariadne.sim.lockstep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ariadne.sim.lockstep.ServerException.Reason;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.nio.file.FileVisitResult;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A private temporary folder, and the processes that run in it. Closing it kills the processes and deletes the folder. If the JVM ends first,
@@ -65,10 +62,8 @@ public final class ServerFolder implements Closeable {
         boolean fitsInMemory = Files.isWritable(MEMORY) && MEMORY.toFile().getTotalSpace() >= MEMORY_BYTES_MIN;
         Path parent = configuredOr(fitsInMemory ? MEMORY.toString() : System.getProperty("java.io.tmpdir"));
         if (parent.toString().getBytes(UTF_8).length > PARENT_LENGTH_MAX) {
-            throw new ServerException(
-                    Reason.UNAVAILABLE,
-                    "The path " + parent + " is too long for Unix sockets, so name a shorter one with -D"
-                            + PARENT_PROPERTY + ".");
+            throw ServerException.unavailable("The path " + parent
+                    + " is too long for Unix sockets, so name a shorter one with -D" + PARENT_PROPERTY + ".");
         }
         return parent;
     }
@@ -91,10 +86,8 @@ public final class ServerFolder implements Closeable {
                     .start();
             String line = new BufferedReader(new InputStreamReader(keeper.getInputStream(), UTF_8)).readLine();
             if (line == null || !line.startsWith("/")) {
-                throw new ServerException(
-                        Reason.UNAVAILABLE,
-                        "Ariadne " + line + ". Name a folder that the server's user can write to with -D"
-                                + PARENT_PROPERTY + ".");
+                throw ServerException.unavailable("Ariadne " + line
+                        + ". Name a folder that the server's user can write to with -D" + PARENT_PROPERTY + ".");
             }
             root = new Root(Path.of(line), program, keeper);
             roots.put(parent, root);
@@ -153,18 +146,13 @@ public final class ServerFolder implements Closeable {
 
     /** Deletes a folder and its contents, without following symbolic links. */
     public static void deleteTree(Path top) throws IOException {
-        Files.walkFileTree(top, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.delete(file);
-                return FileVisitResult.CONTINUE;
+        if (Files.isDirectory(top, LinkOption.NOFOLLOW_LINKS)) {
+            try (DirectoryStream<Path> children = Files.newDirectoryStream(top)) {
+                for (Path child : children) {
+                    deleteTree(child);
+                }
             }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure) throws IOException {
-                Files.delete(folder);
-                return FileVisitResult.CONTINUE;
-            }
-        });
+        }
+        Files.delete(top);
     }
 }

@@ -54,11 +54,7 @@ final class Backends {
     }
 
     long deadline() {
-        long first = RealServer.NEVER;
-        for (Backend backend : running.values()) {
-            first = Math.min(first, backend.deadline());
-        }
-        return first;
+        return running.values().stream().mapToLong(Backend::deadline).min().orElse(RealServer.NEVER);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.postgres;
 
+import static dev.ariadne.sim.lockstep.ServerException.unavailable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ariadne.sim.lockstep.NativeCode;
@@ -92,9 +93,5 @@ record Installation(Path bin, int majorVersion) {
     private static String output(String... command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         return new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-    }
-
-    static ServerException unavailable(String sentence) {
-        return new ServerException(ServerException.Reason.UNAVAILABLE, sentence);
     }
 }

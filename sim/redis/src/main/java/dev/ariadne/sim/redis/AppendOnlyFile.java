@@ -64,8 +64,7 @@ final class AppendOnlyFile {
 
     void requireFile() throws ServerException {
         if (!Files.exists(path)) {
-            throw new ServerException(
-                    ServerException.Reason.UNAVAILABLE,
+            throw ServerException.unavailable(
                     "The server did not create " + path.getFileName() + ", so install Redis 7 or later, or Valkey.");
         }
     }

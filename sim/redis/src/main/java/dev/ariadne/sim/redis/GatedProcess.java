@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One process of the real server, with {@code redis-gate.c} preloaded, and the real connections to it. The process runs only inside the methods
@@ -150,7 +149,7 @@ final class GatedProcess implements Closeable {
     private long readOutput() throws IOException {
         long total = 0;
         // One selection can return fewer channels than are ready.
-        while (selector.selectNow(GatedProcess::markReadable) > 0) {
+        while (selector.selectNow(key -> ((Connection) key.attachment()).isReadable = true) > 0) {
             for (Connection connection : connections) {
                 if (connection.isReadable) {
                     connection.isReadable = false;
@@ -160,13 +159,6 @@ final class GatedProcess implements Closeable {
         }
         connections.removeIf(connection -> !connection.isOpen());
         return total;
-    }
-
-    private static void markReadable(SelectionKey key) {
-        @Nullable Object attachment = key.attachment();
-        if (attachment instanceof Connection connection) {
-            connection.isReadable = true;
-        }
     }
 
     private int read(Connection connection) throws IOException {

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.redis;
 
+import static dev.ariadne.sim.lockstep.ServerException.unavailable;
+
 import dev.ariadne.sim.lockstep.NativeCode;
 import dev.ariadne.sim.lockstep.ServerException;
 import java.nio.file.Files;
@@ -31,9 +33,5 @@ final class ServerProgram {
         return program.map(Path::toAbsolutePath)
                 .orElseThrow(() -> unavailable("-D" + PROPERTY + " must name redis-server or valkey-server, but "
                         + configured + " is not an executable file."));
-    }
-
-    private static ServerException unavailable(String message) {
-        return new ServerException(ServerException.Reason.UNAVAILABLE, message);
     }
 }
