@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.oracle;
 
-import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.Message.ReadIndex;
 import dev.ariadne.raft.core.Message.ReadIndexResponse;
@@ -8,7 +7,6 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,17 +58,8 @@ final class ConfirmationOracle {
     /** The contexts of all ReadIndex requests sent so far. */
     private final Set<Bytes> names = new LinkedHashSet<>();
 
-    /** Records a client's read request. */
-    void asked(int node, RequestId read) {
-        begin(node, read);
-    }
-
-    /** Records a follower's ReadIndex request. */
-    private void asked(int node, Bytes context) {
-        begin(node, context);
-    }
-
-    private void begin(int node, Object read) {
+    /** Records a read, which is identified by a client's request ID or by the context of a follower's ReadIndex request. */
+    void asked(int node, Object read) {
         NodeView seen = view.node(node);
         if (applies && seen.leads()) {
             Pending fresh = pending.computeIfAbsent(read, r -> new Pending(node, seen.term));
@@ -94,13 +83,9 @@ final class ConfirmationOracle {
 
     private List<Pending> waitingFor(int leader, long term) {
         pending.values().removeIf(read -> read.leader == leader && read.term < term);
-        List<Pending> reads = new ArrayList<>();
-        for (Pending read : pending.values()) {
-            if (read.leader == leader && read.term == term && !read.confirmed) {
-                reads.add(read);
-            }
-        }
-        return reads;
+        return pending.values().stream()
+                .filter(read -> read.leader == leader && read.term == term && !read.confirmed)
+                .toList();
     }
 
     private void updateConfirmed(Pending read) {
@@ -116,15 +101,11 @@ final class ConfirmationOracle {
                     "reuses the ReadIndex context %s",
                     question.context());
         } else if (message instanceof ReadIndexResponse answer) {
-            answered(node, answer.context());
+            served(node, answer.context());
         }
     }
 
-    void served(int node, RequestId read) {
-        answered(node, read);
-    }
-
-    private void answered(int node, Object read) {
+    void served(int node, Object read) {
         @Nullable Pending known = pending.remove(read);
         if (known == null || known.leader != node || known.term != view.node(node).term) {
             return;

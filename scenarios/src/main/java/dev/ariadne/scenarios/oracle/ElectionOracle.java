@@ -155,7 +155,7 @@ final class ElectionOracle {
      */
     private void checkElected(int leader, Configuration configuration, long term) {
         NodeId candidate = NodeId.of(leader);
-        Set<NodeId> cast = electors(term, candidate);
+        Set<NodeId> cast = electors(electors, term, candidate);
         Image image = view.image(leader);
         if (image != null
                 && image.hardState().term() == term
@@ -181,10 +181,6 @@ final class ElectionOracle {
                 voters);
     }
 
-    private Set<NodeId> electors(long term, NodeId candidate) {
-        return electors(electors, term, candidate);
-    }
-
     private static Set<NodeId> electors(Map<Long, Map<NodeId, Set<NodeId>>> all, long term, NodeId candidate) {
         return all.computeIfAbsent(term, t -> new TreeMap<>()).computeIfAbsent(candidate, c -> new TreeSet<>());
     }
@@ -208,7 +204,7 @@ final class ElectionOracle {
 
     /** Called when a candidate receives a granted vote. */
     void voted(int candidate, RequestVoteResponse vote) {
-        electors(vote.term(), NodeId.of(candidate)).add(vote.from());
+        electors(electors, vote.term(), NodeId.of(candidate)).add(vote.from());
     }
 
     /** Called when a pre-candidate receives a granted pre-vote. */

@@ -13,18 +13,6 @@ final class EventCounter {
         this.view = view;
     }
 
-    void up() {
-        count(Count.STARTS);
-    }
-
-    void crashed() {
-        count(Count.CRASHES);
-    }
-
-    void stopped() {
-        count(Count.FAIL_STOPS);
-    }
-
     /** @param recovering whether the node went down before it finished starting */
     void down(boolean recovering) {
         view.met(Situation.RECOVERY_CRASHED, recovering);
@@ -40,14 +28,6 @@ final class EventCounter {
     void wiping() {
         count(Count.MACHINES_REPLACED);
         view.met(Situation.MACHINE_REPLACED);
-    }
-
-    void puttingBack() {
-        count(Count.DISKS_PUT_BACK);
-    }
-
-    void refused() {
-        count(Count.OLD_DISKS_REFUSED);
     }
 
     void event(int node, RaftEvent event) {
@@ -86,7 +66,7 @@ final class EventCounter {
         }
     }
 
-    private void count(Count what) {
+    void count(Count what) {
         view.counts().add(what, 1);
     }
 

@@ -75,10 +75,7 @@ final class GlobalView {
     }
 
     KvCluster cluster() {
-        if (cluster == null) {
-            throw new IllegalStateException("no cluster to watch");
-        }
-        return cluster;
+        return Objects.requireNonNull(cluster, "no cluster to watch");
     }
 
     DurableImages durable() {

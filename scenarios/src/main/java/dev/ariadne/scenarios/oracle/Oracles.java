@@ -227,7 +227,7 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void up(int node, KvServer server) {
-        counter.up();
+        counter.count(Count.STARTS);
         Status status = server.node().status();
         applied.set(node - 1, -1L);
         elections.up(node, status.hardState(), status.role());
@@ -242,7 +242,7 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void crashed(int node, Crash kind) {
-        counter.crashed();
+        counter.count(Count.CRASHES);
         down(node);
         durability.crashed(node);
         snapshots.check(node);
@@ -250,7 +250,7 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void stopped(int node, String reason) {
-        counter.stopped();
+        counter.count(Count.FAIL_STOPS);
         down(node);
         view.require(mayStop.test(node), "NoCrash", node, "%s", reason);
     }
@@ -289,7 +289,7 @@ public final class Oracles implements ClusterListener {
      */
     @Override
     public void puttingBack(int node) {
-        counter.puttingBack();
+        counter.count(Count.DISKS_PUT_BACK);
         forget(node);
         view.oldDisk(node);
     }
@@ -301,7 +301,7 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void refused(int node) {
-        counter.refused();
+        counter.count(Count.OLD_DISKS_REFUSED);
         down(node);
         view.durable().oldDiskRefused(node);
     }

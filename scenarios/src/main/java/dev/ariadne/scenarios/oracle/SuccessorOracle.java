@@ -1,11 +1,11 @@
 package dev.ariadne.scenarios.oracle;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterators;
 import dev.ariadne.kvstore.machine.KvState;
 import dev.ariadne.kvstore.machine.NewCluster;
 import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.codec.CodecException;
-import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.AddressBook;
@@ -209,16 +209,11 @@ final class SuccessorOracle {
         Image image = Recovered.inspect(disk);
         KvState back = NewCluster.state(disk, image, image.last().index(), sessionsMax);
         view.require(
-                pieces(back).equals(pieces(state.movedTo(beginning.index()))),
+                Iterators.elementsEqual(
+                        back.pieces(), state.movedTo(beginning.index()).pieces()),
                 oracle,
                 node,
                 "the state restored at entry %s differs when it is read back",
                 state.applied());
-    }
-
-    private static List<Bytes> pieces(KvState state) {
-        List<Bytes> pieces = new ArrayList<>();
-        state.pieces().forEachRemaining(pieces::add);
-        return pieces;
     }
 }

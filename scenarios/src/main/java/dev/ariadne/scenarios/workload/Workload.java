@@ -438,7 +438,7 @@ public final class Workload {
      * Returns the output that the model compares: null for a put, the value for a get, and the previous state for a
      * delete or a compare-and-set.
      */
-    private static @Nullable Object output(Result result) {
+    public static @Nullable Object output(Result result) {
         if (result instanceof Result.Written) {
             return null;
         } else if (result instanceof Result.Value read) {

@@ -116,35 +116,24 @@ final class Caller implements UnaryOperator<List<Object>> {
         String path = "/" + call.node();
         String value = call.value() == null ? "" : call.value();
         switch (call.kind()) {
-            case CREATE -> {
-                id = begin("cas", Arrays.asList(null, value));
-                return List.of("create", path, value);
-            }
-            case SET -> {
-                id = begin("put", value);
-                return List.of("set", path, value, -1L);
-            }
-            case CAS -> {
-                id = begin("put", value);
-                return List.of("set", path, value, expected == null ? -1L : expected.version());
-            }
-            case DELETE -> {
-                id = begin("delete", null);
-                return List.of("delete", path);
-            }
-            case READ -> {
-                id = begin("get", null);
-                return List.of("read", path);
-            }
-            case LOOK -> {
-                return List.of("look", path);
-            }
+            case CREATE -> begin(call, "cas", Arrays.asList(null, value));
+            case SET, CAS -> begin(call, "put", value);
+            case DELETE -> begin(call, "delete", null);
+            case READ -> begin(call, "get", null);
+            case LOOK -> {}
         }
-        throw new AssertionError(call);
+        return switch (call.kind()) {
+            case CREATE -> List.of("create", path, value);
+            case SET -> List.of("set", path, value, -1L);
+            case CAS -> List.of("set", path, value, expected == null ? -1L : expected.version());
+            case DELETE -> List.of("delete", path);
+            case READ -> List.of("read", path);
+            case LOOK -> List.of("look", path);
+        };
     }
 
-    private int begin(String function, @Nullable Object input) {
-        return ledger.begin(client, current == null ? "" : current.node(), function, input, now.getAsLong());
+    private void begin(PlannedCall call, String function, @Nullable Object input) {
+        id = ledger.begin(client, call.node(), function, input, now.getAsLong());
     }
 
     private void take(PlannedCall call, List<Object> answer) {

@@ -93,14 +93,9 @@ public final class ZooKeeperRun {
      * @throws IllegalArgumentException if the plan is invalid for an ensemble
      */
     public static ZooKeeperRun of(Plan plan, Trace trace, long until) {
-        warmUp(plan);
+        String version = EnsembleSettings.fromText(plan.knobs()).version();
+        release(version).warmUp(() -> once(new ZooKeeper(version).plan(0), new Trace(), Long.MAX_VALUE));
         return once(plan, trace, until);
-    }
-
-    private static void warmUp(Plan plan) {
-        ZooKeeper version =
-                new ZooKeeper(EnsembleSettings.fromText(plan.knobs()).version());
-        release(version.version()).warmUp(() -> once(version.plan(0), new Trace(), Long.MAX_VALUE));
     }
 
     /** Runs a plan without a warm-up run. The first run in a JVM may have a different trace than later ones. */
