@@ -171,7 +171,6 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
     private void print(PrintWriter out, String what, double figure) {
         figures.add(what, figure);
         out.printf(Locale.ROOT, "%-52s %,12.0f%n", what, figure);
-        out.flush();
     }
 
     private void sim() {
@@ -233,6 +232,5 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
                 measured.heapPeak() == 0
                         ? "-"
                         : String.format(Locale.ROOT, "%,.1f", measured.heapPeak() / (double) (1 << 20)));
-        out.flush();
     }
 }

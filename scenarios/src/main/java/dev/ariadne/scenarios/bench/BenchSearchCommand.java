@@ -52,7 +52,6 @@ final class BenchSearchCommand extends BaseCommand implements Callable<Integer> 
             List<Integer> failing = failingSeeds(program, Scheduling.RANDOM);
             out.printf(
                     Locale.ROOT, ROW, program, describe(failing), describe(failingSeeds(program, Scheduling.LEGACY)));
-            out.flush();
             hasFalseAlarm |= program.equals(RaceProgram.CONTROL) && !failing.isEmpty();
         }
         return hasFalseAlarm ? 1 : 0;

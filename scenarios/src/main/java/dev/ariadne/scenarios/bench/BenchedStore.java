@@ -31,6 +31,8 @@ record BenchedStore(
     static final String ETCD_GRPC = "etcd gRPC";
     static final String JETCD = "jetcd";
 
+    private static final Duration START_MAX = Duration.ofSeconds(30);
+
     interface Leader {
         /** Returns the leader's client address, or empty if there is no leader. */
         Optional<Address> find() throws InterruptedException;
@@ -41,18 +43,18 @@ record BenchedStore(
         stop.run();
     }
 
-    /** Waits for a leader and returns its client address. */
-    Address awaitLeader(Duration max) throws IOException, InterruptedException {
+    /** Waits for a leader, and connects the given number of clients to it. */
+    BenchClients connect(int clients, Operation operation) throws IOException, InterruptedException {
         long start = System.nanoTime();
         Optional<Address> found = leader.find();
         while (found.isEmpty()) {
-            if (System.nanoTime() - start > max.toNanos()) {
-                throw new IOException(name + " has no leader after " + max.toSeconds() + " s");
+            if (System.nanoTime() - start > START_MAX.toNanos()) {
+                throw new IOException(name + " has no leader after " + START_MAX.toSeconds() + " s");
             }
             TimeUnit.MILLISECONDS.sleep(20);
             found = leader.find();
         }
-        return found.get();
+        return operation.connect(found.get(), clients);
     }
 
     /** Starts our store, accessed over HTTP, with its data in a subdirectory of {@code directory}. */

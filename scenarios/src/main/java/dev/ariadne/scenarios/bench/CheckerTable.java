@@ -158,7 +158,6 @@ final class CheckerTable {
             row.add(measured);
         }
         out.println();
-        out.flush();
         return row;
     }
 

@@ -1,5 +1,7 @@
 package dev.ariadne.scenarios.bench;
 
+import static com.google.common.util.concurrent.Uninterruptibles.awaitUninterruptibly;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,12 +73,8 @@ final class DirectoryWatch implements Closeable {
     }
 
     private void run() {
-        try {
-            while (!closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
-                look();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        while (!awaitUninterruptibly(closed, PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
+            look();
         }
     }
 

@@ -47,7 +47,6 @@ final class FacadeTable {
         print("knossos-wgl", Knossos::wgl);
         print("knossos (both)", Knossos::competition);
         out.println();
-        out.flush();
     }
 
     private void print(String name, Supplier<Engine> search) {

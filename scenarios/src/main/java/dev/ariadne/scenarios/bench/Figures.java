@@ -60,6 +60,5 @@ final class Figures {
                 out.printf(Locale.ROOT, "%-40s %,14.1f %,14.1f %+7.1f%%%n", name, then, now, 100 * (now - then) / then);
             }
         });
-        out.flush();
     }
 }

@@ -95,7 +95,6 @@ final class OnlineTable {
                 judged,
                 samples[SAMPLES / 2],
                 judged < events.size() ? "  (then undecided)" : "");
-        out.flush();
     }
 
     private void printRemembered() {
@@ -112,7 +111,6 @@ final class OnlineTable {
                 "memory, 10 clients, keys: 10, unique values",
                 events.size(),
                 (after - before) / 1024.0);
-        out.flush();
     }
 
     private static long heapUsed() {

@@ -23,15 +23,14 @@ record ProcessCost(double cpuSeconds, long writtenBytes) {
         for (long pid : pids) {
             Path process = Path.of("/proc", Long.toString(pid));
             seconds += cpuSeconds(Files.readString(process.resolve("stat")));
-            written += writtenBytes(process.resolve("io"));
+            written += number(process.resolve("io"), "write_bytes: (\\d+)");
         }
         return new ProcessCost(seconds, written);
     }
 
     /** Returns the process's peak resident memory, including the heap, or zero if the system does not report it. */
     static long residentBytesMax(long pid) throws IOException {
-        Path status = Path.of("/proc", Long.toString(pid), "status");
-        return Files.isReadable(status) ? number(status, "VmHWM:\\s+(\\d+) kB") << 10 : 0;
+        return number(Path.of("/proc", Long.toString(pid), "status"), "VmHWM:\\s+(\\d+) kB") << 10;
     }
 
     ProcessCost plus(ProcessCost other) {
@@ -51,13 +50,10 @@ record ProcessCost(double cpuSeconds, long writtenBytes) {
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
     }
 
-    private static long writtenBytes(Path io) throws IOException {
-        return Files.isReadable(io) ? number(io, "write_bytes: (\\d+)") : 0;
-    }
-
-    /** Returns the number in the pattern's first group on a matching line of the file, or zero if no line matches. */
+    /** Returns the number in the pattern's first group on a matching line of the file, or zero if no line matches or the file is unreadable. */
     private static long number(Path file, String line) throws IOException {
-        Matcher matcher = Pattern.compile("(?m)^" + line + "$").matcher(Files.readString(file));
+        Matcher matcher =
+                Pattern.compile("(?m)^" + line + "$").matcher(Files.isReadable(file) ? Files.readString(file) : "");
         return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
     }
 }

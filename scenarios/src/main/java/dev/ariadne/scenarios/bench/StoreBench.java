@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Closed-loop clients, each with a connection to the leader, write and read 16-byte keys with 100-byte values. The raw
  * disk and network performance is measured first.
  */
-public final class StoreBench {
+public class StoreBench {
     /**
      * The benchmark's settings.
      *
@@ -66,15 +65,6 @@ public final class StoreBench {
      * work.
      */
     private static final long LEAD_IN_NANOS = 150_000_000;
-
-    private static final Duration START_MAX = Duration.ofSeconds(30);
-
-    /** A warmed-up store, with its operations by name. */
-    private record Running(BenchedStore store, Map<String, Operation> operations) {
-        BenchClients clients(int count, Operation asked) throws IOException, InterruptedException {
-            return asked.connect(store.awaitLeader(START_MAX), count);
-        }
-    }
 
     private final Options options;
     private final String nodeMain;
@@ -166,8 +156,8 @@ public final class StoreBench {
     private void round(int round, boolean withEtcd) throws IOException, InterruptedException {
         Path directory = Files.createDirectory(options.directory.resolve("round-" + round));
         try (Closer open = Closer.create()) {
-            Running ours = warmUp(open.register(BenchedStore.ariadne(directory, nodeMain)));
-            List<Running> all = new ArrayList<>(List.of(ours));
+            BenchedStore ours = warmUp(open.register(BenchedStore.ariadne(directory, nodeMain)));
+            List<BenchedStore> all = new ArrayList<>(List.of(ours));
             if (withEtcd) {
                 all.add(warmUp(open.register(BenchedStore.etcdOverGrpc(directory))));
                 all.add(warmUp(open.register(BenchedStore.etcd(directory))));
@@ -177,7 +167,7 @@ public final class StoreBench {
                 all.add(warmUp(open.register(BenchedStore.ariadneFromJava(directory, nodeMain))));
             }
             disk(round);
-            for (String operation : ours.operations.keySet()) {
+            for (String operation : ours.operations().keySet()) {
                 for (int clients : options.clients) {
                     measure(all, operation, clients);
                 }
@@ -188,36 +178,35 @@ public final class StoreBench {
     }
 
     /** Warms up the cases in reverse order, so that the warm-up ends with the case that is measured first. */
-    private Running warmUp(BenchedStore store) throws IOException, InterruptedException {
-        store.awaitLeader(START_MAX);
-        Running running = new Running(store, store.operations());
-        List<Operation> operations = List.copyOf(running.operations.values());
-        try (BenchClients most = running.clients(Collections.max(options.clients), operations.get(0))) {
+    private BenchedStore warmUp(BenchedStore store) throws IOException, InterruptedException {
+        List<Operation> operations = List.copyOf(store.operations().values());
+        try (BenchClients most = store.connect(Collections.max(options.clients), operations.get(0))) {
             most.run(WARM_UP_NANOS);
         }
         for (Operation each : Lists.reverse(operations)) {
             for (int count : Lists.reverse(options.clients)) {
-                try (BenchClients clients = running.clients(count, each)) {
+                try (BenchClients clients = store.connect(count, each)) {
                     clients.run(MORE_WARM_UP_NANOS);
                 }
             }
         }
-        return running;
+        return store;
     }
 
     /**
      * Measures the stores in alternating one-second turns, because a virtual machine's speed can suddenly change by
      * 50%.
      */
-    private void measure(List<Running> all, String operation, int clients) throws IOException, InterruptedException {
+    private void measure(List<BenchedStore> all, String operation, int clients)
+            throws IOException, InterruptedException {
         try (Closer open = Closer.create()) {
             Map<BenchedStore, BenchClients> asking = new LinkedHashMap<>();
-            for (Running each : all) {
-                Operation asked = each.operations.get(operation);
+            for (BenchedStore each : all) {
+                Operation asked = each.operations().get(operation);
                 if (asked != null) {
-                    BenchClients connected = open.register(each.clients(clients, asked));
+                    BenchClients connected = open.register(each.connect(clients, asked));
                     connected.run(options.nanos() / 4);
-                    asking.put(each.store, connected);
+                    asking.put(each, connected);
                 }
             }
             Map<Case, Measured> sums = new LinkedHashMap<>();

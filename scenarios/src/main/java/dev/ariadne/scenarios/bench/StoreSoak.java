@@ -25,7 +25,7 @@ import org.HdrHistogram.Histogram;
  * memory usage, the disk usage, and the latency during snapshots. It then kills all three processes and reports how
  * long they take to restart.
  */
-public final class StoreSoak {
+public class StoreSoak {
     /**
      * The soak test's settings.
      *

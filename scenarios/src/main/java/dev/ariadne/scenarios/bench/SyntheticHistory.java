@@ -63,6 +63,7 @@ record SyntheticHistory(
         private final Random random;
         private final Recorder recorder = new Recorder();
         private final @Nullable Call[] open = new Call[clients];
+        private final @Nullable Effect[] effects = new Effect[clients];
 
         /** The current value of each key. */
         private final @Nullable Object[] value = new Object[keys];
@@ -90,13 +91,14 @@ record SyntheticHistory(
             while (asked < operations || busy > 0) {
                 int client = random.nextInt(clients);
                 Call call = open[client];
+                Effect effect = effects[client];
                 if (call == null) {
                     if (asked < operations) {
                         open[client] = invoke(client);
                         busy++;
                     }
-                } else if (!call.applied) {
-                    apply(call);
+                } else if (effect == null) {
+                    effects[client] = apply(call);
                 } else {
                     if (call.crashes) {
                         crashed++;
@@ -104,9 +106,10 @@ record SyntheticHistory(
                             recorder.complete(call.id, Outcome.UNKNOWN, null, 0);
                         }
                     } else {
-                        complete(call);
+                        complete(call, effect);
                     }
                     open[client] = null;
+                    effects[client] = null;
                     busy--;
                 }
             }
@@ -149,80 +152,53 @@ record SyntheticHistory(
             return named() ? "v" + number : (Object) number;
         }
 
-        private void apply(Call call) {
-            call.applied = true;
+        private Effect apply(Call call) {
             Object found = value[call.key];
             boolean applies = !call.function.equals("get") && !(call.crashes && random.nextBoolean());
             boolean swaps = !call.function.equals("cas") || Objects.equals(found, call.expected);
             if (applies && swaps) {
                 value[call.key] = call.written;
             }
-            call.learned = applies && swaps ? call.written : found;
-            call.answer = switch (call.function) {
+            Object answer = switch (call.function) {
                 case "get" -> found;
                 case "delete" -> found != null;
                 case "cas" -> swaps ? (Object) true : Arrays.asList(false, found);
                 default -> null;
             };
+            return new Effect(answer, applies && swaps ? call.written : found);
         }
 
-        private void complete(Call call) {
-            seen[call.key * clients + call.client] = call.learned;
+        private void complete(Call call, Effect effect) {
+            seen[call.key * clients + call.client] = effect.learned;
             if (call.written != null) {
                 replaced[call.key] = call.earlier;
                 written[call.key] = call.written;
-                recorder.complete(call.id, Outcome.OK, call.answer, 0);
+                recorder.complete(call.id, Outcome.OK, effect.answer, 0);
                 return;
             }
             boolean lies = !stale && asked > staleAfter && call.earlier != null;
             stale |= lies;
-            recorder.complete(call.id, Outcome.OK, lies ? call.earlier : call.answer, 0);
+            recorder.complete(call.id, Outcome.OK, lies ? call.earlier : effect.answer, 0);
         }
     }
 
-    private static final class Call {
-        final int id;
-        final String function;
-        final int client;
-        final int key;
+    /**
+     * An operation in flight.
+     *
+     * @param expected the expected value of a compare-and-set
+     * @param written the value to write; null for a read or a delete
+     * @param earlier a value that was written before this operation began. For a read, it had also been overwritten by then.
+     */
+    private record Call(
+            int id,
+            String function,
+            int client,
+            int key,
+            @Nullable Object expected,
+            @Nullable Object written,
+            @Nullable Object earlier,
+            boolean crashes) {}
 
-        /** The expected value of a compare-and-set. */
-        final @Nullable Object expected;
-
-        /** The value to write; null for a read or a delete. */
-        final @Nullable Object written;
-
-        /** A value that was written before this operation began. For a read, it had also been overwritten by then. */
-        final @Nullable Object earlier;
-
-        final boolean crashes;
-
-        boolean applied;
-
-        /** The value that the client knows after this operation has taken effect. */
-        @Nullable
-        Object learned;
-
-        @Nullable
-        Object answer;
-
-        Call(
-                int id,
-                String function,
-                int client,
-                int key,
-                @Nullable Object expected,
-                @Nullable Object written,
-                @Nullable Object earlier,
-                boolean crashes) {
-            this.id = id;
-            this.function = function;
-            this.client = client;
-            this.key = key;
-            this.expected = expected;
-            this.written = written;
-            this.earlier = earlier;
-            this.crashes = crashes;
-        }
-    }
+    /** The result of a call that has taken effect, and the value that the client then knows. */
+    private record Effect(@Nullable Object answer, @Nullable Object learned) {}
 }

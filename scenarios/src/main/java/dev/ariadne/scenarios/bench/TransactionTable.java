@@ -89,7 +89,6 @@ final class TransactionTable {
                 median / 1e6,
                 Double.isNaN(before) ? "" : String.format(Locale.ROOT, "x %.1f", median / before),
                 skew ? size.elleSkew : size.elleValid);
-        out.flush();
     }
 
     static TransactionHistory history(SyntheticTransactions shape) {

@@ -5,7 +5,8 @@ import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.checker.history.JepsenWriter;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.NodeCommand;
-import dev.ariadne.scenarios.cli.support.UsageException;
+import dev.ariadne.kvstore.cli.UsageException;
+import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.live.Demo;
 import dev.ariadne.scenarios.live.DemoServer;
 import dev.ariadne.scenarios.live.DemoTerminal;
@@ -83,9 +84,8 @@ public class DemoCommand extends BaseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (nodes < 1 || nodes > NODES_MAX) {
-            throw new UsageException("--nodes must be between 1 and " + NODES_MAX + ", not " + nodes);
-        }
+        Arguments.require(
+                nodes >= 1 && nodes <= NODES_MAX, "--nodes must be between 1 and " + NODES_MAX + ", not " + nodes);
         Path directory = data == null ? Files.createTempDirectory("ariadne-demo-") : data;
         try {
             LiveCluster cluster = new LiveCluster(directory, nodes, NodeCommand.class.getName());
@@ -102,13 +102,11 @@ public class DemoCommand extends BaseCommand implements Callable<Integer> {
         demo.start();
         explain(cluster, out);
         if (noPage) {
-            out.flush();
             DemoTerminal.open(demo, System.in, out);
         } else {
             DemoServer server = new DemoServer(demo, port);
             out.println();
             out.println("  " + server.url() + "   ← open this in a browser; Ctrl-C here stops the cluster");
-            out.flush();
         }
         if (tour) {
             demo.act("tour");

@@ -20,7 +20,6 @@ import dev.ariadne.scenarios.determinism.TwinCommand;
 import dev.ariadne.scenarios.planted.BugsCommand;
 import dev.ariadne.scenarios.planted.HuntCommand;
 import dev.ariadne.scenarios.planted.NeedsCommand;
-import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.sim.agent.UnsupportedPlatformException;
 import dev.ariadne.sim.batch.BadSettingException;
 import java.util.List;
@@ -34,7 +33,7 @@ import picocli.CommandLine.ParseResult;
 @Command(
         name = "ariadne",
         mixinStandardHelpOptions = true,
-        version = Launcher.VERSION,
+        version = CommandLines.VERSION,
         description = {
             "Deterministic simulation testing for distributed systems on the JVM. Programs run on a "
                     + "simulated clock, network and disk, with faults that are generated from a seed.",
@@ -43,10 +42,10 @@ import picocli.CommandLine.ParseResult;
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  " + Launcher.VARIABLE + " tour",
-            "  " + Launcher.VARIABLE + " fuzz swarm --seeds 2000",
-            "  " + Launcher.VARIABLE + " replay swarm --seed 17 --trace trace.txt",
-            "  " + Launcher.VARIABLE + " bugs",
+            "  " + CommandLines.LAUNCHER + " tour",
+            "  " + CommandLines.LAUNCHER + " fuzz swarm --seeds 2000",
+            "  " + CommandLines.LAUNCHER + " replay swarm --seed 17 --trace trace.txt",
+            "  " + CommandLines.LAUNCHER + " bugs",
             "",
             "Exit codes: 0 passed, 1 a failure was found, 2 usage error or unreadable input, 3 undecided or incomplete."
         })
@@ -118,8 +117,8 @@ public class Main extends BaseCommand implements Runnable {
             command = command.subcommand();
         }
         Object version = command.matchedOptionValue("--version", (Object) "");
-        if (Launcher.VERSION.equals(version)) {
-            command.commandSpec().commandLine().getOut().println(Launcher.VERSION);
+        if (CommandLines.VERSION.equals(version)) {
+            command.commandSpec().commandLine().getOut().println(CommandLines.VERSION);
             return CommandLine.ExitCode.OK;
         }
         try {

@@ -1,8 +1,8 @@
 package dev.ariadne.scenarios.cli;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
-import dev.ariadne.scenarios.cli.support.UsageException;
-import dev.ariadne.scenarios.run.Launcher;
+import dev.ariadne.kvstore.cli.CommandLines;
+import dev.ariadne.kvstore.cli.UsageException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -56,7 +56,6 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
         out.println("  Server: " + project.server());
         out.println("  Test:   " + project.test());
         out.println();
-        out.flush();
         int status = runTest(project.compile(), out);
         if (status != TourRunner.PASSED && status != TourRunner.FAILED) {
             throw new UsageException("the test in " + directory + " could not run; see the message above");
@@ -69,8 +68,7 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
             out.println("  - To get the bug back, delete " + directory + " and run: " + command());
         }
         out.println("  - " + directory + " is a Maven and Gradle project. See docs/install.md to start from it.");
-        out.println("  - Test the replicated key-value store: " + Launcher.command() + " fuzz --seeds 50");
-        out.flush();
+        out.println("  - Test the replicated key-value store: " + CommandLines.launcher() + " fuzz --seeds 50");
         return CommandLine.ExitCode.OK;
     }
 
@@ -89,10 +87,7 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
         java.addAll(List.of("-cp", classPath, TourRunner.class.getName(), TourProject.TEST_CLASS));
         Process process = new ProcessBuilder(java).redirectErrorStream(true).start();
         try (BufferedReader output = process.inputReader()) {
-            for (String line = output.readLine(); line != null; line = output.readLine()) {
-                out.println(line);
-                out.flush();
-            }
+            output.lines().forEach(out::println);
             return process.waitFor();
         } finally {
             process.destroy();
@@ -102,6 +97,6 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
     /** Returns the shell command that runs the tour again on the same copy of the template. */
     private String command() {
         String quoted = "'" + directory.toString().replace("'", "'\\''") + "'";
-        return Launcher.command() + " tour" + (directory.equals(DEFAULT_DIRECTORY) ? "" : " --dir " + quoted);
+        return CommandLines.launcher() + " tour" + (directory.equals(DEFAULT_DIRECTORY) ? "" : " --dir " + quoted);
     }
 }

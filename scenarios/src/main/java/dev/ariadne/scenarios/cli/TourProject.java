@@ -2,8 +2,8 @@ package dev.ariadne.scenarios.cli;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
-import dev.ariadne.scenarios.cli.support.UsageException;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -25,14 +25,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /** An editable copy of the project template. The build packages the template as resources. */
-final class TourProject {
+record TourProject(Path directory) {
     static final String TEST_CLASS = "notes.NoteServerTest";
-
-    private final Path directory;
-
-    private TourProject(Path directory) {
-        this.directory = directory;
-    }
 
     /** Opens the copy in a directory, and creates it first if the directory is missing or empty. */
     static TourProject in(Path directory) throws IOException {

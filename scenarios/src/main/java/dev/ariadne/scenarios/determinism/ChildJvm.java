@@ -1,6 +1,6 @@
 package dev.ariadne.scenarios.determinism;
 
-import dev.ariadne.scenarios.cli.support.UsageException;
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Stretch;

@@ -13,17 +13,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Runs seeds in this JVM. */
-final class CurrentJvm implements RunEnvironment {
+record CurrentJvm(Runner runner) implements RunEnvironment {
     /** Runs one seed, records its events in the trace, and returns the run's verdict. */
     @FunctionalInterface
     interface Runner {
         String run(long seed, Trace trace);
-    }
-
-    private final Runner runner;
-
-    CurrentJvm(Runner runner) {
-        this.runner = runner;
     }
 
     @Override

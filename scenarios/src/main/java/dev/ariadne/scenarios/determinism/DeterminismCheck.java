@@ -98,6 +98,5 @@ final class DeterminismCheck {
 
     private void say(String format, Object... arguments) {
         out.printf(Locale.ROOT, format + "%n", arguments);
-        out.flush();
     }
 }

@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.determinism;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.determinism.RunEnvironment.Seeds;
 import dev.ariadne.scenarios.run.Run;
@@ -60,11 +61,8 @@ public final class ProveCommand extends BaseCommand implements Callable<Integer>
             description = "First seed (default: ${DEFAULT-VALUE}).")
     private long from;
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            description = "Number of seeds to run in parallel (default: one per processor).")
-    private @Nullable Integer jobs;
+    @Mixin
+    private Batches batches = new Batches();
 
     @Option(
             names = "--jvm",
@@ -75,8 +73,7 @@ public final class ProveCommand extends BaseCommand implements Callable<Integer>
     @Override
     public Integer call() throws IOException {
         PlanSource chosen = choice.find(scenario);
-        int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-        Arguments.require(threads > 0, "--jobs must be at least 1, not " + threads);
+        int threads = batches.options().threads();
         Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
         PrintWriter out = out();
         ProgressLine progress = new ProgressLine(seeds * (jvm == null ? 4 : 5), err());

@@ -36,7 +36,7 @@ public final class TwinCommand extends BaseCommand implements Callable<Integer> 
             if (words[0].equals("run")) {
                 RunEnvironment.Seeds seeds = new RunEnvironment.Seeds(
                         Long.parseLong(words[1]), Long.parseLong(words[2]), Boolean.parseBoolean(words[3]));
-                here.run(seeds, Integer.parseInt(words[4]), fingerprint -> say(out, fingerprint.toText()));
+                here.run(seeds, Integer.parseInt(words[4]), fingerprint -> out.println(fingerprint.toText()));
             } else {
                 Stretch stretch =
                         new Stretch(Long.parseLong(words[2]), Long.parseLong(words[3]), Boolean.parseBoolean(words[4]));
@@ -63,11 +63,5 @@ public final class TwinCommand extends BaseCommand implements Callable<Integer> 
                     + line.stack().size() + " " + line.text());
             line.stack().forEach(out::println);
         }
-        out.flush();
-    }
-
-    private static void say(PrintWriter out, String line) {
-        out.println(line);
-        out.flush();
     }
 }

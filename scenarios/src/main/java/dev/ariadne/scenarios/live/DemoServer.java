@@ -83,7 +83,7 @@ public final class DemoServer implements Closeable {
 
     private void answer(HttpExchange exchange) throws IOException {
         if (!isOurs(exchange)) {
-            send(exchange, 403, "text/plain", "requests are accepted only from the page at" + url());
+            send(exchange, 403, "text/plain", "requests are accepted only from the page at " + url());
             return;
         }
         String path = exchange.getRequestURI().getPath();

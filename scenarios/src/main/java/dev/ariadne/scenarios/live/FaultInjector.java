@@ -67,47 +67,43 @@ final class FaultInjector {
 
     /** Starts a fault, and returns a description of the affected nodes. */
     String begin(TortureFault strike) throws IOException, InterruptedException {
-        switch (strike) {
+        return switch (strike) {
             case KILL_LEADER, KILL_MINORITY, KILL_ALL -> {
                 Set<Integer> targets = targetsOf(strike);
                 for (int id : targets) {
                     nemesis.kill(id);
                 }
-                return strike == TortureFault.KILL_ALL ? "" : names(targets);
+                yield strike == TortureFault.KILL_ALL ? "" : names(targets);
             }
             case PAUSE_LEADER, PAUSE_MINORITY -> {
                 Set<Integer> targets = targetsOf(strike);
                 for (int id : targets) {
                     nemesis.pause(id);
                 }
-                return names(targets);
+                yield names(targets);
             }
             case ISOLATE_LEADER, PARTITION -> {
                 Set<Integer> targets = targetsOf(strike);
                 nemesis.partition(targets);
-                return names(targets);
+                yield names(targets);
             }
-            case ONE_WAY -> {
-                return cutOneWay();
-            }
+            case ONE_WAY -> cutOneWay();
             case SLOW_LINKS -> {
                 long delay = random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX);
                 long perSecond = random.nextLong(BYTES_PER_SECOND_MIN, BYTES_PER_SECOND_MAX);
                 nemesis.slow(delay, perSecond);
-                return Duration.ofNanos(delay).toMillis() + " ms later, " + perSecond / 1_000 + " kB/s";
+                yield Duration.ofNanos(delay).toMillis() + " ms later, " + perSecond / 1_000 + " kB/s";
             }
-            case WRONG_CLOCKS -> {
-                return letDrift(minority());
-            }
+            case WRONG_CLOCKS -> letDrift(minority());
             case SKIPPED_CLOCK -> {
                 int target = any();
                 long nanos = random.nextLong(SKIP_NANOS_MIN, SKIP_NANOS_MAX);
                 nemesis.skipClock(target, nanos);
-                return names(Set.of(target)) + " by " + Duration.ofNanos(nanos).toMillis() + " ms";
+                yield names(Set.of(target)) + " by " + Duration.ofNanos(nanos).toMillis() + " ms";
             }
             case FULL_DISK -> {
                 nemesis.fill(diskOf, verifyNotNull(disk));
-                return names(Set.of(diskOf)) + (noticed() ? ", which reports the full disk" : "");
+                yield names(Set.of(diskOf)) + (noticed() ? ", which reports the full disk" : "");
             }
             case ROLLING_RESTART -> {
                 for (int id : cluster.members()) {
@@ -115,15 +111,14 @@ final class FaultInjector {
                     nemesis.restart(id);
                     awaitServing(id);
                 }
-                return "";
+                yield "";
             }
             case REPLACE -> {
                 int target = any();
                 nemesis.replace(target);
-                return names(Set.of(target));
+                yield names(Set.of(target));
             }
-        }
-        throw new AssertionError(strike);
+        };
     }
 
     void end(TortureFault strike) throws IOException, InterruptedException {

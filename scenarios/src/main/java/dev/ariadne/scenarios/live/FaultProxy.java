@@ -4,7 +4,6 @@ import dev.ariadne.raft.host.Address;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,19 +38,9 @@ final class FaultProxy implements Closeable {
 
     private static final int CONNECT_MILLIS_MAX = 1_000;
 
-    /** The bytes returned by one read. An empty piece marks the end of the stream. */
-    private static final class Piece {
-        final byte[] bytes;
-        final long cameNanos = System.nanoTime();
-
-        Piece(byte[] bytes) {
-            this.bytes = bytes;
-        }
-
-        boolean isEnd() {
-            return bytes.length == 0;
-        }
-    }
+    /** The bytes returned by one read, and the time of their arrival. An empty piece marks the end of the stream. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Piece(byte[] bytes, long cameNanos) {}
 
     /** A route from one node to a port of another node. */
     private record Way(int from, int to, int port) {}
@@ -171,12 +160,12 @@ final class FaultProxy implements Closeable {
         try {
             try (InputStream in = from.getInputStream()) {
                 for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-                    pieces.put(new Piece(Arrays.copyOf(buffer, n)));
+                    pieces.put(new Piece(Arrays.copyOf(buffer, n), System.nanoTime()));
                 }
             } catch (IOException gone) {
-                buffer = new byte[0];
+                // A reset ends the stream too.
             }
-            pieces.put(new Piece(new byte[0]));
+            pieces.put(new Piece(new byte[0], System.nanoTime()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -185,7 +174,7 @@ final class FaultProxy implements Closeable {
     /** Forwards pieces to the socket. The end of the stream is delayed by the link, like any data. */
     private void write(Socket to, BlockingQueue<Piece> pieces, ProxyLink wire) {
         try {
-            for (Piece piece = pieces.take(); !piece.isEnd(); piece = pieces.take()) {
+            for (Piece piece = pieces.take(); piece.bytes.length > 0; piece = pieces.take()) {
                 wire.pass(piece.cameNanos, piece.bytes.length);
                 send(to, piece);
             }
@@ -200,8 +189,7 @@ final class FaultProxy implements Closeable {
     /** Drops the piece if the receiver has disconnected. The opposite direction propagates the disconnect. */
     private static void send(Socket to, Piece piece) {
         try {
-            OutputStream out = to.getOutputStream();
-            out.write(piece.bytes);
+            to.getOutputStream().write(piece.bytes);
         } catch (IOException gone) {
             return;
         }

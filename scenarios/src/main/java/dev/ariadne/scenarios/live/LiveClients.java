@@ -1,5 +1,7 @@
 package dev.ariadne.scenarios.live;
 
+import static com.google.common.util.concurrent.Uninterruptibles.awaitUninterruptibly;
+
 import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.kvstore.client.ClientConfig;
 import dev.ariadne.kvstore.client.Outcome.Done;
@@ -16,6 +18,7 @@ import dev.ariadne.kvstore.host.BlockingKvClient;
 import dev.ariadne.kvstore.host.HttpCalls;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.scenarios.workload.Workload;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,13 +145,9 @@ final class LiveClients implements Closeable {
         }
 
         void run() {
-            try {
-                while (!stopped.await(restMillis, TimeUnit.MILLISECONDS)) {
-                    String key = history.key(random.nextInt(slots));
-                    execute(key, next(key));
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+            while (!awaitUninterruptibly(stopped, restMillis, TimeUnit.MILLISECONDS)) {
+                String key = history.key(random.nextInt(slots));
+                execute(key, next(key));
             }
         }
 
@@ -181,8 +180,7 @@ final class LiveClients implements Closeable {
                 history.end(begun, outcome instanceof Refused ? Outcome.FAIL : Outcome.UNKNOWN, null);
                 return false;
             }
-            Object output = output(done.result());
-            history.end(begun, Outcome.OK, output);
+            history.end(begun, Outcome.OK, Workload.output(done.result()));
             seenOf = key;
             seen = seen(operation, done.result());
             listener.answered(!(operation instanceof Get), begun.nanos(), System.nanoTime());
@@ -204,19 +202,6 @@ final class LiveClients implements Closeable {
             return put.value().toUtf8();
         } else if (operation instanceof CompareAndSet cas) {
             return Arrays.asList(text(cas.expected()), cas.value().toUtf8());
-        }
-        return null;
-    }
-
-    private static @Nullable Object output(Result result) {
-        if (result instanceof Result.Value value) {
-            return text(value.value());
-        } else if (result instanceof Result.Deleted deleted) {
-            return deleted.existed();
-        } else if (result instanceof Result.Swapped) {
-            return true;
-        } else if (result instanceof Result.NotSwapped not) {
-            return Arrays.asList(false, text(not.actual()));
         }
         return null;
     }

@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,10 +49,12 @@ public final class LiveCluster implements Closeable {
     private final NodeStatus.Probe probe = new NodeStatus.Probe();
     private volatile ClusterFile file;
 
-    /** The latest process of each node, which may have exited. Its monitor also guards the next two fields. */
-    private final Map<Integer, Process> processes = new TreeMap<>();
+    /** The latest process of each node, which may have exited. */
+    private final Map<Integer, Process> processes = new ConcurrentSkipListMap<>();
 
-    private final Set<Integer> paused = new TreeSet<>();
+    private final Set<Integer> paused = new ConcurrentSkipListSet<>();
+
+    /** Guarded by this, so that no process starts after {@link #close}. */
     private boolean closed;
 
     /** Creates a stopped cluster of small nodes, with a proxy between them if the computer supports that. */
@@ -171,14 +174,14 @@ public final class LiveCluster implements Closeable {
         if (Files.exists(clock(id))) {
             command.addAll(List.of("--clock", clock(id).toString()));
         }
-        synchronized (processes) {
+        synchronized (this) {
             checkState(!closed, "the cluster is closed");
             Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log(id).toFile()))
                     .start();
-            processes.put(id, process);
             paused.remove(id);
+            processes.put(id, process);
             return process;
         }
     }
@@ -206,12 +209,10 @@ public final class LiveCluster implements Closeable {
 
     /** Returns the process IDs of the running nodes. */
     public List<Long> pids() {
-        synchronized (processes) {
-            return processes.values().stream()
-                    .filter(Process::isAlive)
-                    .map(Process::pid)
-                    .toList();
-        }
+        return processes.values().stream()
+                .filter(Process::isAlive)
+                .map(Process::pid)
+                .toList();
     }
 
     /** Returns the ID of the node's latest process. */
@@ -225,16 +226,12 @@ public final class LiveCluster implements Closeable {
     }
 
     public boolean isAlive(int id) {
-        synchronized (processes) {
-            Process process = processes.get(id);
-            return process != null && process.isAlive();
-        }
+        Process process = processes.get(id);
+        return process != null && process.isAlive();
     }
 
     boolean isPaused(int id) {
-        synchronized (processes) {
-            return paused.contains(id) && isAlive(id);
-        }
+        return paused.contains(id) && isAlive(id);
     }
 
     /** Kills a node abruptly, as {@code kill -9} does, and waits for the process to exit. */
@@ -244,26 +241,20 @@ public final class LiveCluster implements Closeable {
 
     /** Suspends a node, as {@code kill -STOP} does. */
     void pause(int id) throws IOException, InterruptedException {
-        synchronized (processes) {
-            paused.add(id);
-        }
+        paused.add(id);
         signal("-STOP", process(id));
     }
 
     /** Resumes a paused node. */
     void resume(int id) throws IOException, InterruptedException {
         signal("-CONT", process(id));
-        synchronized (processes) {
-            paused.remove(id);
-        }
+        paused.remove(id);
     }
 
     private Process process(int id) {
-        synchronized (processes) {
-            Process process = processes.get(id);
-            checkState(process != null, "node %s was never started", id);
-            return process;
-        }
+        Process process = processes.get(id);
+        checkState(process != null, "node %s was never started", id);
+        return process;
     }
 
     /** Sends a signal with the {@code kill} command, because the JDK can only send signals that terminate a process. */
@@ -291,14 +282,10 @@ public final class LiveCluster implements Closeable {
     void join(int id) throws IOException {
         checkState(!isAlive(id), "node %s is still running", id);
         if (Files.exists(data(id))) {
-            empty(data(id));
+            // The directory itself stays, because it may be a mount point.
+            MoreFiles.deleteDirectoryContents(data(id), RecursiveDeleteOption.ALLOW_INSECURE);
         }
         file = file.with(id, State.JOINED, directory);
-    }
-
-    /** Deletes a directory's contents but not the directory, which may be a mount point. */
-    private static void empty(Path data) throws IOException {
-        MoreFiles.deleteDirectoryContents(data, RecursiveDeleteOption.ALLOW_INSECURE);
     }
 
     /** Kills a node that is no longer a member, and frees its ID. */
@@ -321,7 +308,7 @@ public final class LiveCluster implements Closeable {
     @Override
     public void close() {
         List<Process> all;
-        synchronized (processes) {
+        synchronized (this) {
             closed = true;
             for (int id : paused) {
                 process(id).destroyForcibly();

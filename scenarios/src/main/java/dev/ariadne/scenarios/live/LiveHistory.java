@@ -49,23 +49,8 @@ final class LiveHistory {
         }
     }
 
-    /** An operation in flight. */
-    static final class Begun {
-        private final Key key;
-        private final int place;
-        private final long nanos;
-
-        private Begun(Key key, int place, long nanos) {
-            this.key = key;
-            this.place = place;
-            this.nanos = nanos;
-        }
-
-        /** Returns the time of the invocation. */
-        long nanos() {
-            return nanos;
-        }
-    }
+    /** An operation in flight, with its index among the key's operations and the time of its invocation. */
+    record Begun(Key key, int place, long nanos) {}
 
     private final int slots;
     private final int keptMax;

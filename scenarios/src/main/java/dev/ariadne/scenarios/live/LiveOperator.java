@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -98,8 +97,7 @@ final class LiveOperator {
     }
 
     private long applied(int id) throws InterruptedException {
-        Map<Integer, NodeStatus> statuses = cluster.statuses();
-        NodeStatus status = statuses.get(id);
+        NodeStatus status = cluster.statuses().get(id);
         return status == null ? -1 : status.applied();
     }
 

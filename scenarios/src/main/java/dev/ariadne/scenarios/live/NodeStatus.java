@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,13 +35,10 @@ public record NodeStatus(
 
     /** Returns the node that claims to be the leader. If several do, returns the one with the highest term. */
     static Optional<Integer> leader(Collection<NodeStatus> all) {
-        NodeStatus highest = null;
-        for (NodeStatus status : all) {
-            if (status.isLeader() && (highest == null || status.term() > highest.term())) {
-                highest = status;
-            }
-        }
-        return Optional.ofNullable(highest).map(NodeStatus::id);
+        return all.stream()
+                .filter(NodeStatus::isLeader)
+                .max(Comparator.comparingLong(NodeStatus::term))
+                .map(NodeStatus::id);
     }
 
     /** Queries the status of nodes. Thread-safe. */

@@ -2,14 +2,11 @@ package dev.ariadne.scenarios.live;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Measures the recovery time. The measurement starts when a healthy quorum exists. It ends at the first completion of
@@ -21,29 +18,21 @@ final class Recovery implements LiveClients.Listener {
 
     private record Update(long begunNanos, long endNanos) {}
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition answered = lock.newCondition();
-
     /** The most recent updates, in completion order. */
     private final Deque<Update> updates = new ArrayDeque<>();
 
     private final List<Long> all = new ArrayList<>();
 
     @Override
-    public void answered(boolean isUpdate, long begunNanos, long endNanos) {
+    public synchronized void answered(boolean isUpdate, long begunNanos, long endNanos) {
         if (!isUpdate) {
             return;
         }
-        lock.lock();
-        try {
-            updates.addLast(new Update(begunNanos, endNanos));
-            if (updates.size() > UPDATES_MAX) {
-                updates.removeFirst();
-            }
-            answered.signalAll();
-        } finally {
-            lock.unlock();
+        updates.addLast(new Update(begunNanos, endNanos));
+        if (updates.size() > UPDATES_MAX) {
+            updates.removeFirst();
         }
+        notifyAll();
     }
 
     /**
@@ -52,18 +41,15 @@ final class Recovery implements LiveClients.Listener {
      *
      * @return the recovery time, or empty if the service does not recover within {@code nanosMax} from now
      */
-    OptionalLong await(long healthyNanos, long nanosMax) throws InterruptedException {
-        lock.lock();
-        try {
-            OptionalLong back = first(healthyNanos);
-            for (long left = nanosMax; back.isEmpty() && left > 0; back = first(healthyNanos)) {
-                left = answered.awaitNanos(left);
-            }
-            back.ifPresent(all::add);
-            return back;
-        } finally {
-            lock.unlock();
+    synchronized OptionalLong await(long healthyNanos, long nanosMax) throws InterruptedException {
+        long begin = System.nanoTime();
+        OptionalLong back = first(healthyNanos);
+        while (back.isEmpty() && System.nanoTime() - begin < nanosMax) {
+            TimeUnit.NANOSECONDS.timedWait(this, nanosMax - (System.nanoTime() - begin));
+            back = first(healthyNanos);
         }
+        back.ifPresent(all::add);
+        return back;
     }
 
     /** Returns the time from {@code nanos} to the completion of the first update that started after it. */
@@ -75,15 +61,8 @@ final class Recovery implements LiveClients.Listener {
     }
 
     /** Returns all recovery times so far, in ascending order. */
-    List<Long> all() {
-        lock.lock();
-        try {
-            List<Long> sorted = new ArrayList<>(all);
-            Collections.sort(sorted);
-            return sorted;
-        } finally {
-            lock.unlock();
-        }
+    synchronized List<Long> all() {
+        return all.stream().sorted().toList();
     }
 
     static String seconds(long nanos) {

@@ -2,9 +2,9 @@ package dev.ariadne.scenarios.live;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -64,10 +64,8 @@ final class SmallDisk {
         if (copy != null) {
             drain();
             Files.createDirectories(copy);
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-                for (Path file : files) {
-                    Files.copy(file, copy.resolve(file.getFileName()));
-                }
+            for (Path file : MoreFiles.listFiles(directory)) {
+                Files.copy(file, copy.resolve(file.getFileName()));
             }
         }
         try {

@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.live;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +10,7 @@ import java.util.List;
  * @deprecated use the class in {@code dev.ariadne.scenarios.bench}
  */
 @Deprecated
-public final class StoreBench {
+public final class StoreBench extends dev.ariadne.scenarios.bench.StoreBench {
     /** The benchmark's settings. */
     public record Options(Path directory, List<Integer> clients, double seconds, int rounds) {
         public Options {
@@ -19,21 +18,11 @@ public final class StoreBench {
         }
     }
 
-    private final dev.ariadne.scenarios.bench.StoreBench bench;
-
     public StoreBench(Options options, String nodeMain, PrintWriter out) {
-        var settings = new dev.ariadne.scenarios.bench.StoreBench.Options(
-                options.directory, options.clients, options.seconds, options.rounds);
-        bench = new dev.ariadne.scenarios.bench.StoreBench(settings, nodeMain, out);
-    }
-
-    /** Also measures etcd through jetcd, whose jars are in the given directory. */
-    public void addJetcd(Path jars) throws IOException {
-        bench.addJetcd(jars);
-    }
-
-    /** Runs the benchmark and prints the results as tables. */
-    public void run() throws IOException, InterruptedException {
-        bench.run();
+        super(
+                new dev.ariadne.scenarios.bench.StoreBench.Options(
+                        options.directory, options.clients, options.seconds, options.rounds),
+                nodeMain,
+                out);
     }
 }

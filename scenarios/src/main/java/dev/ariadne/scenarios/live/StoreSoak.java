@@ -1,6 +1,5 @@
 package dev.ariadne.scenarios.live;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +10,7 @@ import java.util.List;
  * @deprecated use the class in {@code dev.ariadne.scenarios.bench}
  */
 @Deprecated
-public final class StoreSoak {
+public final class StoreSoak extends dev.ariadne.scenarios.bench.StoreSoak {
     /** The soak test's settings. */
     public record Options(Path directory, long puts, boolean oneDown, List<String> jvm) {
         public Options {
@@ -19,16 +18,11 @@ public final class StoreSoak {
         }
     }
 
-    private final dev.ariadne.scenarios.bench.StoreSoak soak;
-
     public StoreSoak(Options options, String nodeMain, PrintWriter out) {
-        var settings = new dev.ariadne.scenarios.bench.StoreSoak.Options(
-                options.directory, options.puts, options.oneDown, options.jvm);
-        soak = new dev.ariadne.scenarios.bench.StoreSoak(settings, nodeMain, out);
-    }
-
-    /** Sends the puts while printing progress, then measures a restart. */
-    public void run() throws IOException, InterruptedException {
-        soak.run();
+        super(
+                new dev.ariadne.scenarios.bench.StoreSoak.Options(
+                        options.directory, options.puts, options.oneDown, options.jvm),
+                nodeMain,
+                out);
     }
 }

@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.planted;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
-import dev.ariadne.scenarios.cli.support.UsageException;
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.planted.PlantedBugResult.First;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,21 +4,22 @@ import com.google.common.base.Joiner;
 import dev.ariadne.scenarios.planted.PlantedBug.Kind;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 
 /** Formats the results of planted bugs for the terminal and for the documentation. */
 final class BugTable {
+    private static final String ROW = "%-34s %-12s %-10s %7s %7s %-20s %s%n";
+
     private BugTable() {}
 
     static void head(PrintWriter out) {
-        line(out, "change", "rows", "scenario", "found", "median", "first oracle", "expected oracle");
+        out.printf(ROW, "change", "rows", "scenario", "found", "median", "first oracle", "expected oracle");
     }
 
     static void line(PrintWriter out, PlantedBugResult caught) {
         PlantedBug bug = caught.bug();
-        line(
-                out,
+        out.printf(
+                ROW,
                 bug.name(),
                 Joiner.on(' ').join(bug.rows()),
                 bug.scenario().text(),
@@ -26,28 +27,6 @@ final class BugTable {
                 caught.median(),
                 Objects.requireNonNullElse(caught.oracle(), "none"),
                 caught.verdict());
-    }
-
-    private static void line(
-            PrintWriter out,
-            String bug,
-            String rows,
-            String scenario,
-            String found,
-            String median,
-            String oracle,
-            String verdict) {
-        out.printf(
-                Locale.ROOT,
-                "%-34s %-12s %-10s %7s %7s  %-20s %s%n",
-                bug,
-                rows,
-                scenario,
-                found,
-                median,
-                oracle,
-                verdict);
-        out.flush();
     }
 
     private static String found(PlantedBugResult caught) {

@@ -2,9 +2,9 @@ package dev.ariadne.scenarios.planted;
 
 import com.google.common.base.Joiner;
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
-import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.planted.PlantedBug.Kind;
 import dev.ariadne.scenarios.planted.PlantedBugResult.First;
 import java.io.IOException;
@@ -128,7 +128,6 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
                 PlantedJvm planted = new PlantedJvm(bug.name(), checkout.plant(bug));
                 String objection = SavedPlanCheck.objection(bug, bug.plan(), planted);
                 out().println(bug.name() + ": " + (objection == null ? "proved" : objection));
-                out().flush();
                 wrong += objection == null ? 0 : 1;
             }
         }
@@ -200,7 +199,6 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
             if (bug.expected().contains(first.oracle())) {
                 String said = SavedPlanCheck.save(bug, range * caught.seeds() + first.ordinal(), planted);
                 out().println("  " + said);
-                out().flush();
                 if (said.endsWith("is saved")) {
                     return;
                 }

@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.planted;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import dev.ariadne.scenarios.cli.support.UsageException;
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.run.Launcher;
 import java.io.File;
 import java.io.IOException;

@@ -7,7 +7,6 @@ import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -42,9 +41,7 @@ public final class NeedsCommand extends BaseCommand implements Callable<Integer>
     }
 
     private void say(Plan plan) {
-        PrintWriter out = out();
         Violation violation = Run.of(plan, new Trace()).violation();
-        out.println(ANSWER + (violation == null ? "" : violation.oracle()));
-        out.flush();
+        out().println(ANSWER + (violation == null ? "" : violation.oracle()));
     }
 }

@@ -2,9 +2,9 @@ package dev.ariadne.scenarios.planted;
 
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.cli.support.UsageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

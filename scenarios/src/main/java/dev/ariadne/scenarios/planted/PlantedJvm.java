@@ -39,9 +39,7 @@ record PlantedJvm(String label, List<Path> classes) {
         Thread end = new Thread(process::destroy);
         Runtime.getRuntime().addShutdownHook(end);
         try (BufferedReader said = process.inputReader()) {
-            for (String line = said.readLine(); line != null; line = said.readLine()) {
-                onLine.accept(line);
-            }
+            said.lines().forEach(onLine);
         }
         int exit = Checkout.exitOf(process);
         Runtime.getRuntime().removeShutdownHook(end);

@@ -11,21 +11,10 @@ import java.util.Optional;
  * The launcher in a source checkout passes no name.
  */
 public final class Launcher {
-    /** The text that {@code --version} prints. */
-    public static final String VERSION = CommandLines.VERSION;
-
     /** The class that the launcher starts. Commands that need a second JVM start the same class. */
     public static final String MAIN_CLASS = "dev.ariadne.scenarios.cli.Main";
 
-    /** The launcher's name as a variable for help texts. */
-    public static final String VARIABLE = CommandLines.LAUNCHER;
-
     private Launcher() {}
-
-    /** Returns the launcher's name, which users type before a command. */
-    public static String command() {
-        return CommandLines.launcher();
-    }
 
     /** Returns the root of the checkout from which this class was compiled, if it still runs from there. */
     public static Optional<Path> checkout() {

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.run;
 
+import dev.ariadne.kvstore.cli.CommandLines;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.sim.batch.BuildTool;
 import dev.ariadne.sim.batch.Options;
@@ -22,13 +23,13 @@ public final class Reproduction {
     }
 
     private static String line(List<String> scenario, Map<String, String> options) {
-        List<String> words = new ArrayList<>(List.of(Launcher.command(), "replay"));
+        List<String> words = new ArrayList<>(List.of(CommandLines.launcher(), "replay"));
         if (options.containsKey("sim.seed")) {
             scenario.forEach(word -> words.add(BuildTool.quoted(word)));
         }
         options.forEach((name, value) -> words.add(Options.flag(name) + " " + BuildTool.quoted(value)));
         return String.join(" ", words) + "    # "
-                + (Launcher.isInstalled() ? Launcher.VERSION : "on commit " + commit());
+                + (Launcher.isInstalled() ? CommandLines.VERSION : "on commit " + commit());
     }
 
     /** Describes a seed's random choices: its non-default settings, and the number of faults of each kind. */
@@ -51,7 +52,7 @@ public final class Reproduction {
      */
     public static String commit() {
         return Launcher.isInstalled()
-                ? Launcher.VERSION.replace(' ', '-')
+                ? CommandLines.VERSION.replace(' ', '-')
                 : BuildTool.commit().orElse("unknown");
     }
 }

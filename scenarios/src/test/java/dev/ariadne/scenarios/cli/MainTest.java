@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.kvstore.cli.BackupCommand;
+import dev.ariadne.kvstore.cli.CommandLines;
 import dev.ariadne.kvstore.cli.NodeCommand;
 import dev.ariadne.kvstore.cli.RestoreCommand;
 import dev.ariadne.kvstore.cli.SnapshotCommand;
@@ -107,6 +108,6 @@ class MainTest {
     void all_version_strings_match_the_program_version(String file) throws IOException {
         Matcher named = VERSION.matcher(Files.readString(Path.of("..", file)));
         assertThat(named.find()).isTrue();
-        assertThat("Ariadne " + named.group(1)).isEqualTo(Launcher.VERSION);
+        assertThat("Ariadne " + named.group(1)).isEqualTo(CommandLines.VERSION);
     }
 }

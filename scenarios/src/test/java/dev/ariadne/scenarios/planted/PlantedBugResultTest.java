@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Splitter;
-import dev.ariadne.scenarios.cli.support.UsageException;
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.planted.PlantedBugResult.First;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,10 +3,10 @@ package dev.ariadne.scenarios.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.Main;
 import dev.ariadne.scenarios.cli.support.Arguments;
-import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.oracle.Promises;
 import dev.ariadne.scenarios.planted.PlantedBug.Kind;
 import dev.ariadne.scenarios.run.Run;

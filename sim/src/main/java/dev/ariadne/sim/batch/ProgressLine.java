@@ -9,7 +9,7 @@ public final class ProgressLine {
      * The system property that says whether the output is a terminal. The launcher sets it, because Java cannot detect
      * a terminal reliably before version 22.
      */
-    private static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
+    public static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
 
     /**
      * The system property with a prefix for progress lines. A parent process sets it when it starts this JVM for part

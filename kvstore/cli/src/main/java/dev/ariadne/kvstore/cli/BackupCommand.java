@@ -6,7 +6,6 @@ import dev.ariadne.kvstore.host.BackupCall;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.storage.FileErrors;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -62,10 +61,8 @@ public class BackupCommand extends BaseCommand implements Callable<Integer> {
         }
         try {
             Backup backup = BackupCall.to(node, Access.of(authority, tokens)).into(file);
-            PrintWriter out = out();
-            out.println(file + ": keys " + backup.state().map().size() + ", revision "
+            out().println(file + ": keys " + backup.state().map().size() + ", revision "
                     + backup.snapshot().index());
-            out.flush();
             return CommandLine.ExitCode.OK;
         } catch (IOException e) {
             return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);

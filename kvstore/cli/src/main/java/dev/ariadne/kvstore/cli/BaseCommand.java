@@ -10,8 +10,9 @@ public abstract class BaseCommand {
     @SuppressWarnings("NullAway.Init") // set by picocli
     protected CommandSpec spec;
 
+    /** Returns the output stream, which is flushed after each {@code println} and {@code printf}. */
     protected final PrintWriter out() {
-        return spec.commandLine().getOut();
+        return new PrintWriter(spec.commandLine().getOut(), true);
     }
 
     protected final PrintWriter err() {

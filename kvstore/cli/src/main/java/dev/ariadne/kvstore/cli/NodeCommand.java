@@ -9,7 +9,6 @@ import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.storage.FileErrors;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -182,9 +181,7 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
             return complain(String.valueOf(e.getMessage()), CommandLine.ExitCode.USAGE);
         }
         if (printConfig) {
-            PrintWriter out = out();
-            Settings.print(spec).forEach(out::println);
-            out.flush();
+            Settings.print(spec).forEach(out()::println);
             return CommandLine.ExitCode.OK;
         }
         try (KvNode node = KvNode.start(
@@ -234,10 +231,8 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
     }
 
     private void announce(KvNodeConfig config, KvNode node) {
-        PrintWriter out = out();
-        out.println("node " + id + " serves clients at " + node.url() + ", other nodes at " + config.listen()
+        out().println("node " + id + " serves clients at " + node.url() + ", other nodes at " + config.listen()
                 + "; its data is in " + config.data());
-        out.flush();
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.ariadne.kvstore.host.Backup;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.storage.FileErrors;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,11 +86,9 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
         try {
             Backup backup = Files.isDirectory(file) ? Backup.ofNode(file, sessions) : Backup.read(file);
             backup.restore(id, addresses, name, directory);
-            PrintWriter out = out();
-            out.println("node " + id + " is restored in " + directory + ": keys "
+            out().println("node " + id + " is restored in " + directory + ": keys "
                     + backup.state().map().size() + ", revision "
                     + backup.firstRevision());
-            out.flush();
             return CommandLine.ExitCode.OK;
         } catch (IOException e) {
             return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);

@@ -55,7 +55,6 @@ public class SnapshotCommand extends BaseCommand implements Runnable {
                         + "  " + shown(session.result().toString()));
             }
         });
-        out.flush();
         return CommandLine.ExitCode.OK;
     }
 

@@ -40,7 +40,6 @@ public class WalCommand extends BaseCommand implements Runnable {
         PrintWriter out = out();
         try (ReadOnlyDirectory disk = ReadOnlyDirectory.ofStoppedNode(directory)) {
             LogFrames.walk(disk, found -> print(out, found));
-            out.flush();
             Recovered.inspect(disk); // Distinguishes corruption from a tail that was torn by a power failure.
             return CommandLine.ExitCode.OK;
         } catch (CorruptException e) {
@@ -71,11 +70,9 @@ public class WalCommand extends BaseCommand implements Runnable {
                                 + ", but entries up to " + committed + " were committed",
                         CommandLine.ExitCode.SOFTWARE);
             }
-            PrintWriter out = out();
-            out.println("intact: " + image.identity() + ", " + text(image.hardState()) + ", entries after "
+            out().println("intact: " + image.identity() + ", " + text(image.hardState()) + ", entries after "
                     + image.before() + " to " + image.last() + ", snapshots " + snapshots + ", the newest to "
                     + image.snapshot().last());
-            out.flush();
             return CommandLine.ExitCode.OK;
         } catch (CorruptException e) {
             return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);

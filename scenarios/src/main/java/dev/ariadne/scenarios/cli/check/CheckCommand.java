@@ -25,19 +25,20 @@ import dev.ariadne.checker.search.Verdict;
 import dev.ariadne.checker.transaction.model.Decision;
 import dev.ariadne.checker.transaction.report.TransactionReport;
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
-import dev.ariadne.scenarios.cli.support.UsageException;
+import dev.ariadne.scenarios.cli.support.Arguments;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -213,17 +214,12 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
                 return registers(level, first, options).exitCode;
             }
             Map<String, Engine> engines = CheckEngines.named(engineName);
-            if (stepBudget != null && stepBudget < 1) {
-                throw new IllegalArgumentException("--budget must be at least 1, not " + stepBudget);
-            }
-            if (jobs < 1) {
-                throw new IllegalArgumentException("--jobs must be at least 1, not " + jobs);
-            }
-            if (writesReport() && files.size() > 1) {
-                throw new IllegalArgumentException(
-                        "--html, --svg and --json require a single file, not " + files.size());
-            }
-            return all(file -> check(file, model, first, options, engines)).exitCode;
+            Arguments.require(stepBudget == null || stepBudget > 0, "--budget must be at least 1, not " + stepBudget);
+            Arguments.require(jobs > 0, "--jobs must be at least 1, not " + jobs);
+            Arguments.require(
+                    !writesReport() || files.size() == 1,
+                    "--html, --svg and --json require a single file, not " + files.size());
+            return all((file, name) -> check(file, name, model, first, options, engines)).exitCode;
         } catch (IllegalArgumentException | UsageException e) {
             return refuse(String.valueOf(e.getMessage())).exitCode;
         }
@@ -238,35 +234,32 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
                     "--initial, --budget, --failed-cas and --nil-read do not apply to " + modelName);
         }
         TransactionCheck check = new TransactionCheck(modelName, level, workload.options(), byTime);
-        return all(file -> guarded(HistoryInput.name(file), () -> {
+        return all((file, name) -> {
             TransactionReport report = check.check(file);
-            String prefix = files.size() == 1 ? "" : HistoryInput.name(file) + ": ";
-            TransactionCheck.print(prefix, report, !noCertificate, out());
-            write(html, () -> report.html(HistoryInput.name(file)));
+            TransactionCheck.print(prefix(name), report, !noCertificate, out());
+            write(html, () -> report.html(name));
             write(json, report::json);
             return End.of(report.decision());
-        }));
+        });
     }
 
     /** Checks plain registers for a level weaker than linearizability. */
-    private End registers(String name, @Nullable Object first, ModelOptions options) {
-        if (!modelName.equals("register") || !RegisterLevel.NAMES.contains(name) || writesReport()) {
+    private End registers(String levelName, @Nullable Object first, ModelOptions options) {
+        if (!modelName.equals("register") || !RegisterLevel.NAMES.contains(levelName) || writesReport()) {
             throw new IllegalArgumentException("--level supports list-append, rw-register, and register with "
                     + String.join(" or ", RegisterLevel.NAMES) + " (without --html, --svg or --json), not " + modelName
-                    + " "
-                    + name);
+                    + " " + levelName);
         }
-        RegisterLevel wanted = new RegisterLevel(name, first, options.nilRead() == NilRead.ABSENT);
-        return all(file -> guarded(HistoryInput.name(file), () -> {
+        RegisterLevel wanted = new RegisterLevel(levelName, first, options.nilRead() == NilRead.ABSENT);
+        return all((file, name) -> {
             Recording recording = new HistoryInput(independent, byTime).read(file, false);
             if (recording.history().operations().isEmpty()) {
-                return refuse(HistoryInput.name(file) + NOTHING);
+                return refuse(name + NOTHING);
             }
-            String prefix = files.size() == 1 ? "" : HistoryInput.name(file) + ": ";
-            Decision decision = wanted.check(prefix, recording.history(), !noCertificate, out());
-            recording.remarks().forEach(this::println);
+            Decision decision = wanted.check(prefix(name), recording.history(), !noCertificate, out());
+            recording.remarks().forEach(out()::println);
             return End.of(decision);
-        }));
+        });
     }
 
     private ModelOptions options() {
@@ -325,53 +318,60 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
     }
 
     /** Checks all files and returns the most severe result. */
-    private End all(Function<String, End> check) {
-        End end = End.LINEARIZABLE;
-        for (String file : files) {
-            End next = check.apply(file);
-            end = next.compareTo(end) > 0 ? next : end;
-        }
-        return end;
+    private End all(FileCheck check) {
+        return files.stream()
+                .map(file -> guarded(file, check))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /** Returns the start of a verdict, which names the history if there are several. */
+    private String prefix(String name) {
+        return files.size() == 1 ? "" : name + ": ";
     }
 
     /** The check of one file. */
     private interface FileCheck {
-        End check() throws IOException;
+        End check(String file, String name) throws IOException;
     }
 
     private End check(
-            String file, Model<?> given, @Nullable Object first, ModelOptions options, Map<String, Engine> engines) {
-        String name = HistoryInput.name(file);
-        return guarded(name, () -> {
-            Model<?> model = given;
-            Recording recording;
-            History history;
-            EngineVerdicts verdicts;
-            try (CheckProgress progress = new CheckProgress(name, err())) {
-                recording = new HistoryInput(independent, byTime).read(file, model.keyed(), first);
-                history = recording.history();
-                if (history.operations().isEmpty()) {
-                    return refuse(name + NOTHING);
-                }
-                if (given instanceof AnyFirst<?> any) {
-                    model = InitialStateChooser.chosen(any, history, limits(any.partitions(history)));
-                }
-                verdicts = verdicts(model.partitions(history), engines, progress);
+            String file,
+            String name,
+            Model<?> given,
+            @Nullable Object first,
+            ModelOptions options,
+            Map<String, Engine> engines)
+            throws IOException {
+        Model<?> model = given;
+        Recording recording;
+        History history;
+        EngineVerdicts verdicts;
+        try (CheckProgress progress = new CheckProgress(name, err())) {
+            recording = new HistoryInput(independent, byTime).read(file, model.keyed(), first);
+            history = recording.history();
+            if (history.operations().isEmpty()) {
+                return refuse(name + NOTHING);
             }
-            String disagreement = verdicts.disagreement();
-            if (disagreement != null) {
-                return refuse(name + ": engines disagree, so one of them is wrong: " + disagreement);
+            if (given instanceof AnyFirst<?> any) {
+                model = InitialStateChooser.chosen(any, history, limits(any.partitions(history)));
             }
-            End end = print(name, history, verdicts, options);
-            recording.remarks().forEach(this::println);
-            return explain(name, model, recording, verdicts.verdict(), end);
-        });
+            verdicts = verdicts(model.partitions(history), engines, progress);
+        }
+        String disagreement = verdicts.disagreement();
+        if (disagreement != null) {
+            return refuse(name + ": engines disagree, so one of them is wrong: " + disagreement);
+        }
+        End end = print(name, history, verdicts, options);
+        recording.remarks().forEach(out()::println);
+        return explain(name, model, recording, verdicts.verdict(), end);
     }
 
     /** Runs a check, and turns input errors into one-line messages. */
-    private End guarded(String name, FileCheck check) {
+    private End guarded(String file, FileCheck check) {
+        String name = HistoryInput.name(file);
         try {
-            return check.check();
+            return check.check(file, name);
         } catch (NoSuchFileException e) {
             return refuse(name + ": no such file");
         } catch (AccessDeniedException e) {
@@ -424,7 +424,7 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
                 if (engines.size() == 1) {
                     throw e;
                 }
-                println("engine " + name + ": " + e.getMessage());
+                out().println("engine " + name + ": " + e.getMessage());
             }
         }
         if (verdicts.isEmpty()) {
@@ -438,15 +438,10 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
         return End.REFUSED;
     }
 
-    private void println(String line) {
-        out().println(line);
-    }
-
     private End print(String name, History history, EngineVerdicts verdicts, ModelOptions options) {
         Verdict verdict = verdicts.verdict();
         String key = verdict.key() == null ? "" : ", key " + EdnWriter.excerpt(verdict.key());
-        String file = files.size() == 1 ? "" : name + ": ";
-        println(file
+        out().println(prefix(name)
                 + switch (verdict.answer()) {
                     case LINEARIZABLE -> "linearizable";
                     case NOT_LINEARIZABLE ->
@@ -456,11 +451,11 @@ public class CheckCommand extends BaseCommand implements Callable<Integer> {
                 });
         verdicts.byEngine().forEach((engine, each) -> {
             boolean missing = each.answer() == Answer.UNKNOWN && verdict.answer() != Answer.UNKNOWN;
-            println("engine " + engine + ", operations " + each.operations() + ", partitions "
+            out().println("engine " + engine + ", operations " + each.operations() + ", partitions "
                     + each.objects().size() + ", steps " + each.steps()
                     + (missing ? ", unknown: " + wellUpTo(each) : ""));
         });
-        println("model " + modelName + inWords(options));
+        out().println("model " + modelName + inWords(options));
         return switch (verdict.answer()) {
             case LINEARIZABLE -> End.LINEARIZABLE;
             case NOT_LINEARIZABLE -> End.NOT_LINEARIZABLE;

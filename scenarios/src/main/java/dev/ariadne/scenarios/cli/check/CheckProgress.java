@@ -1,10 +1,13 @@
 package dev.ariadne.scenarios.cli.check;
 
+import static com.google.common.util.concurrent.Uninterruptibles.awaitUninterruptibly;
+
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.search.Engine;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.ObjectVerdict;
+import dev.ariadne.sim.batch.ProgressLine;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -17,18 +20,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * check prints nothing. A separate thread prints the progress, because an engine reports nothing until it finishes.
  */
 final class CheckProgress implements AutoCloseable {
-    /**
-     * The system property that says whether the output is a terminal. The launcher sets it, because Java cannot detect
-     * a terminal reliably before version 22.
-     */
-    private static final boolean TERMINAL = Boolean.getBoolean("ariadne.terminal");
-
-    private static final long FIRST_MILLIS = TERMINAL ? 1_000 : 30_000;
-    private static final long NEXT_MILLIS = TERMINAL ? 200 : 30_000;
+    private static final long FIRST_MILLIS = 1_000;
+    private static final long NEXT_MILLIS = 200;
 
     private final String file;
-    private final PrintWriter out;
-    private final long begun = System.nanoTime();
+    private final ProgressLine line;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicInteger judged = new AtomicInteger();
     private final Thread teller = new Thread(this::tell, "progress");
@@ -40,7 +36,7 @@ final class CheckProgress implements AutoCloseable {
 
     CheckProgress(String file, PrintWriter out) {
         this.file = file;
-        this.out = out;
+        line = new ProgressLine(0, out);
         teller.setDaemon(true);
         teller.start();
     }
@@ -53,46 +49,29 @@ final class CheckProgress implements AutoCloseable {
         judged.set(0);
         partitions = total;
         stage = name;
-        return new Counted(engine);
-    }
-
-    private final class Counted implements Engine {
-        private final Engine engine;
-
-        Counted(Engine engine) {
-            this.engine = engine;
-        }
-
-        @Override
-        public <S> ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits) {
-            ObjectVerdict verdict = engine.check(model, operations, limits);
-            judged.incrementAndGet();
-            return verdict;
-        }
+        return new Engine() {
+            @Override
+            public <S> ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits) {
+                ObjectVerdict verdict = engine.check(model, operations, limits);
+                judged.incrementAndGet();
+                return verdict;
+            }
+        };
     }
 
     private void tell() {
-        try {
-            long wait = FIRST_MILLIS;
-            while (!closed.await(wait, TimeUnit.MILLISECONDS)) {
-                show();
-                wait = NEXT_MILLIS;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        for (long wait = FIRST_MILLIS; !awaitUninterruptibly(closed, wait, TimeUnit.MILLISECONDS); wait = NEXT_MILLIS) {
+            show();
         }
     }
 
     private synchronized void show() {
-        if (closed.getCount() == 0) {
+        if (closed.getCount() == 0 || !line.isDue()) {
             return;
         }
-        double seconds = (System.nanoTime() - begun) / 1e9;
         String done =
                 partitions == 0 ? "" : String.format(Locale.ROOT, ", %,d of %,d partitions", judged.get(), partitions);
-        String line = String.format(Locale.ROOT, "%s: %s%s, %.0f s", file, stage, done, seconds);
-        out.print(TERMINAL ? "\r\u001b[K" + line : line + System.lineSeparator());
-        out.flush();
+        line.show(String.format(Locale.ROOT, "%s: %s%s, %.0f s", file, stage, done, line.seconds()));
         shown = true;
     }
 
@@ -100,9 +79,8 @@ final class CheckProgress implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed.countDown();
-        if (TERMINAL && shown) {
-            out.print("\r\u001b[K");
-            out.flush();
+        if (shown) {
+            line.clear();
         }
     }
 }

@@ -1,10 +1,10 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.Batches;
-import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.oracle.Situation;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.sim.batch.ProgressLine;

@@ -181,7 +181,6 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
             if (group.size() <= SHOWN_OF_A_KIND || failuresMax != null) {
                 out.println(runner.describe(run, results));
                 out.println(Reproduction.draw(run));
-                out.flush();
             }
         });
         ScenarioStatistics totals = new ScenarioStatistics(summary.statistics());
@@ -203,12 +202,10 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
             out.printf("    %s%n    again: %s%n", summary.frequency(group, ""), runner.command(group.first(), results));
         }
         for (Group<RunResult> group : groups.subList(0, Math.min(KINDS_MAX, groups.size()))) {
-            out.flush();
             out.printf("%n%s%n", batch.diagnose(group).getMessage());
         }
         if (groups.size() > KINDS_MAX) {
             out.printf("%nOnly %s kinds are explained; use 'replay --shrink' for the others.%n", KINDS_MAX);
         }
-        out.flush();
     }
 }

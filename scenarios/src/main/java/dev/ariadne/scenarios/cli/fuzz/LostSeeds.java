@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import dev.ariadne.kvstore.cli.CommandLines;
 import dev.ariadne.scenarios.embedded.PowerLoss;
-import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.sim.batch.FailureGroups;
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.batch.FailureKind;
@@ -52,7 +52,7 @@ final class LostSeeds {
             out.printf(Locale.ROOT, "  %,d of %,d seeds lost data%n", failed, last - first + 1);
         }
         for (Group<Violation> group : groups.largestFirst()) {
-            String again = "again: " + Launcher.command() + " power-loss " + store + " --seed "
+            String again = "again: " + CommandLines.launcher() + " power-loss " + store + " --seed "
                     + group.seeds().get(0);
             if (keepsGoing) {
                 out.printf(Locale.ROOT, "%n  %,6d  %s%n          %s%n", group.size(), group.first(), again);

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import com.google.common.io.MoreFiles;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
@@ -17,7 +18,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -71,11 +71,10 @@ public final class MergeCommand extends BaseCommand implements Callable<Integer>
         List<Path> files = new ArrayList<>();
         for (Path path : paths) {
             if (Files.isDirectory(path)) {
-                try (Stream<Path> all = Files.list(path)) {
-                    all.filter(file -> file.toString().endsWith(".tsv"))
-                            .sorted()
-                            .forEach(files::add);
-                }
+                MoreFiles.listFiles(path).stream()
+                        .filter(file -> file.toString().endsWith(".tsv"))
+                        .sorted()
+                        .forEach(files::add);
             } else {
                 files.add(path);
             }
@@ -115,7 +114,6 @@ public final class MergeCommand extends BaseCommand implements Callable<Integer>
                 name,
                 shards.stream().mapToDouble(ShardResult::seconds).max().orElse(0),
                 vacuous);
-        out.flush();
         return failures.isEmpty() && vacuous.isEmpty();
     }
 

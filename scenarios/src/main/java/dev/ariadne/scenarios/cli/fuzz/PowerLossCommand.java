@@ -1,7 +1,8 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
-import dev.ariadne.scenarios.cli.support.UsageException;
+import dev.ariadne.kvstore.cli.UsageException;
+import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.embedded.EmbeddedStore;
 import dev.ariadne.scenarios.embedded.PowerLoss;
 import dev.ariadne.sim.batch.ProgressLine;
@@ -81,14 +82,12 @@ public final class PowerLossCommand extends BaseCommand implements Callable<Inte
             PrintWriter out = out();
             PowerLoss runs = new PowerLoss(each);
             out.println(each.title() + ", " + each.setting() + ": " + each.promise());
-            out.flush();
             long first = seed == null ? from : seed;
             long last = seed == null ? from + seeds - 1 : seed;
             ProgressLine progress = new ProgressLine(last - first + 1, err());
             String arguments = each.text() + (model == null ? "" : " --filesystem " + model.label());
             LostSeeds lost = new LostSeeds(arguments, number -> loss(runs.play(number, model, new Trace())), progress);
             isLost |= !lost.run(first, last, keepGoing, out);
-            out.flush();
         }
         return isLost ? 1 : 0;
     }
@@ -111,13 +110,10 @@ public final class PowerLossCommand extends BaseCommand implements Callable<Inte
     }
 
     private List<EmbeddedStore> stores() {
-        if (seeds < 1) {
-            throw new UsageException("--seeds must be at least 1, not " + seeds);
-        }
-        try {
-            return store == null ? Arrays.asList(EmbeddedStore.values()) : List.of(EmbeddedStore.named(store));
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(String.valueOf(e.getMessage()));
-        }
+        Arguments.require(seeds > 0, "--seeds must be at least 1, not " + seeds);
+        String name = store;
+        return name == null
+                ? List.of(EmbeddedStore.values())
+                : List.of(Arguments.valid(() -> EmbeddedStore.named(name)));
     }
 }

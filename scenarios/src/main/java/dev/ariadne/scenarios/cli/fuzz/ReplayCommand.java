@@ -1,10 +1,10 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
-import dev.ariadne.scenarios.cli.support.UsageException;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.planted.Checkout;
 import dev.ariadne.scenarios.run.Launcher;
@@ -214,7 +214,6 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
             Files.writeString(html, traced.page().html());
         }
         out.println("trace hash: " + run.trace().hashText());
-        out.flush();
         return run.failure() == null ? 0 : 1;
     }
 
@@ -229,10 +228,9 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
 
     private Plan choose() throws IOException {
         if (plan != null) {
-            if (scenario != null || seed != null) {
-                throw new UsageException(
-                        "--plan cannot be combined with a scenario or --seed, because the plan contains both");
-            }
+            Arguments.require(
+                    scenario == null && seed == null,
+                    "--plan cannot be combined with a scenario or --seed, because the plan contains both");
             return ScenarioChoice.prepare(Arguments.readPlan(plan));
         }
         if (scenario == null || seed == null) {

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.support;
 
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.sim.nemesis.Plan;
@@ -7,6 +8,7 @@ import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /** Validates and resolves arguments that several commands share. Invalid input causes a {@link UsageException}. */
 public final class Arguments {
@@ -21,8 +23,13 @@ public final class Arguments {
 
     /** Finds one of the key-value store's scenarios by name. */
     public static Scenario scenario(String name) {
+        return valid(() -> Scenario.named(name));
+    }
+
+    /** Returns the result of a lookup, and reports its {@link IllegalArgumentException} as a usage error. */
+    public static <T> T valid(Supplier<T> lookup) {
         try {
-            return Scenario.named(name);
+            return lookup.get();
         } catch (IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }

@@ -1,8 +1,9 @@
 package dev.ariadne.scenarios.cli.support;
 
+import dev.ariadne.kvstore.cli.CommandLines;
+import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.TestedSystem;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.sim.nemesis.Plan;
@@ -25,7 +26,7 @@ public final class ScenarioChoice {
     @Option(
             names = {"-V", "--version"},
             arity = "0..1",
-            fallbackValue = Launcher.VERSION,
+            fallbackValue = CommandLines.VERSION,
             paramLabel = "VERSION",
             description = "ZooKeeper version for the scenario zookeeper (default: " + ZooKeeper.USUAL_VERSION
                     + "). Without a value, print Ariadne's version and exit.")
@@ -67,11 +68,7 @@ public final class ScenarioChoice {
     }
 
     private static PlanSource scenario(String name, @Nullable String version, List<String> known) {
-        try {
-            return TestedSystem.of(name).scenario(name, version, known);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(String.valueOf(e.getMessage()));
-        }
+        return Arguments.valid(() -> TestedSystem.of(name).scenario(name, version, known));
     }
 
     /** Downloads the libraries that a plan needs, and returns the plan. */
