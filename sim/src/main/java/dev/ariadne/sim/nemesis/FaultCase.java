@@ -41,8 +41,7 @@ final class FaultCase {
     }
 
     private void ask() {
-        BooleanSupplier changed = probe;
-        felt |= changed != null && changed.getAsBoolean();
+        felt |= probe != null && probe.getAsBoolean();
     }
 
     Effect effect() {

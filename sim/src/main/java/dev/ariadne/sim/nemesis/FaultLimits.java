@@ -161,30 +161,12 @@ public record FaultLimits(
                 few.add(left.remove(draws.nextInt(left.size())));
             }
         }
-        return new FaultLimits(
-                few,
-                false,
-                untilNanos,
-                intervalMinNanos,
-                intervalMaxNanos,
-                outageMaxNanos,
-                driftMaxPpm,
-                targets,
-                inOrder);
+        return withKinds(few, false);
     }
 
     /** Returns a copy with only the given kinds. */
     public FaultLimits only(FaultKind... some) {
-        return new FaultLimits(
-                List.of(some),
-                leavesOut,
-                untilNanos,
-                intervalMinNanos,
-                intervalMaxNanos,
-                outageMaxNanos,
-                driftMaxPpm,
-                targets,
-                inOrder);
+        return withKinds(List.of(some), leavesOut);
     }
 
     /** As {@link #upTo(long)}, with a duration. */
@@ -194,51 +176,28 @@ public record FaultLimits(
 
     /** Returns a copy with the given range for the mean time between two faults of a kind. */
     public FaultLimits every(Duration atLeast, Duration atMost) {
-        return new FaultLimits(
-                kinds,
-                leavesOut,
-                untilNanos,
-                atLeast.toNanos(),
-                atMost.toNanos(),
-                outageMaxNanos,
-                driftMaxPpm,
-                targets,
-                inOrder);
+        return withBounds(atLeast.toNanos(), atMost.toNanos(), outageMaxNanos, driftMaxPpm);
     }
 
     /** Returns a copy in which no fault lasts longer than the given time. */
     public FaultLimits lasting(Duration atMost) {
-        return new FaultLimits(
-                kinds,
-                leavesOut,
-                untilNanos,
-                intervalMinNanos,
-                intervalMaxNanos,
-                atMost.toNanos(),
-                driftMaxPpm,
-                targets,
-                inOrder);
+        return withBounds(intervalMinNanos, intervalMaxNanos, atMost.toNanos(), driftMaxPpm);
     }
 
     /** Returns a copy with the given maximum clock drift, in parts per million. */
     public FaultLimits drifting(long ppmMax) {
-        return new FaultLimits(
-                kinds,
-                leavesOut,
-                untilNanos,
-                intervalMinNanos,
-                intervalMaxNanos,
-                outageMaxNanos,
-                ppmMax,
-                targets,
-                inOrder);
+        return withBounds(intervalMinNanos, intervalMaxNanos, outageMaxNanos, ppmMax);
     }
 
     /** Returns a copy in which every run has all kinds, instead of about half of them. */
     public FaultLimits allAtOnce() {
+        return withKinds(kinds, false);
+    }
+
+    private FaultLimits withKinds(List<FaultKind> some, boolean omits) {
         return new FaultLimits(
-                kinds,
-                false,
+                some,
+                omits,
                 untilNanos,
                 intervalMinNanos,
                 intervalMaxNanos,
@@ -246,5 +205,10 @@ public record FaultLimits(
                 driftMaxPpm,
                 targets,
                 inOrder);
+    }
+
+    private FaultLimits withBounds(long intervalMin, long intervalMax, long outageMax, long driftMax) {
+        return new FaultLimits(
+                kinds, leavesOut, untilNanos, intervalMin, intervalMax, outageMax, driftMax, targets, inOrder);
     }
 }

@@ -3,6 +3,7 @@ package dev.ariadne.sim.nemesis;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.nemesis.Fault.Direction;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -238,8 +239,8 @@ public final class FaultMix {
         return limits.outageMaxNanos() >>> draws.nextInt(outageOctaves);
     }
 
-    static dev.ariadne.sim.disk.Crash crash(Draws draws) {
-        return draws.nextBoolean() ? dev.ariadne.sim.disk.Crash.POWER_FAILURE : dev.ariadne.sim.disk.Crash.PROCESS_KILL;
+    static Crash crash(Draws draws) {
+        return draws.nextBoolean() ? Crash.POWER_FAILURE : Crash.PROCESS_KILL;
     }
 
     static Fault crashInCall(int node, long downNanos, Draws draws) {

@@ -12,7 +12,6 @@ import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -203,10 +202,7 @@ public final class FaultWindow {
             return;
         }
         isActive = () -> clientsAreActive.getAsBoolean() || isRollingOut();
-        rotation.addAll(faults.names());
-        for (int i = rotation.size() - 1; i > 0; i--) {
-            Collections.swap(rotation, i, draws.nextInt(i + 1));
-        }
+        rotation.addAll(PartitionShapes.shuffled(faults.names(), draws));
         if (faults.isSwarm()) {
             rotation.subList(1 + draws.nextInt(rotation.size()), rotation.size())
                     .clear();

@@ -157,8 +157,7 @@ public final class Nemesis {
     }
 
     private void begin(FaultCase it, Fault line, boolean declared) {
-        FaultAtlas permits = atlas;
-        boolean spared = permits != null && !permits.permits(it.fault);
+        boolean spared = atlas != null && !atlas.permits(it.fault);
         String kind = spared ? "spared" : "nemesis";
         world.trace().record(world.now(), kind, 0, 0, 0, FaultText.write(line));
         if (spared) {

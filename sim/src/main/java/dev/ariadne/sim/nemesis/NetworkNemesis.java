@@ -6,9 +6,7 @@ import dev.ariadne.sim.network.NetworkCounters;
 import dev.ariadne.sim.network.SimNetwork;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -21,12 +19,6 @@ final class NetworkNemesis {
 
     /** The quality to which links return after a fault. */
     private final Supplier<LinkQuality> usual;
-
-    /** The sequence number of the latest quality change. When an earlier change ends, it does not restore the usual quality. */
-    private int qualityChanges;
-
-    /** The sequence number of the latest quality change for each link. */
-    private final Map<String, Integer> linkChanges = new TreeMap<>();
 
     private Targets targets = word -> OptionalInt.empty();
 
@@ -51,9 +43,9 @@ final class NetworkNemesis {
         } else if (fault instanceof Fault.Cut f) {
             cut(it, f.links(), f.nanos());
         } else if (fault instanceof Fault.Isolate f) {
-            isolate(it, f);
+            targets.node(f.target()).ifPresent(node -> cut(it, linksOf(node), f.nanos()));
         } else if (fault instanceof Fault.Hang f) {
-            hang(it, f);
+            targets.node(f.target()).ifPresent(node -> hang(it, f, node));
         } else if (fault instanceof Fault.Clog f) {
             clog(it, f);
         } else if (fault instanceof Fault.Reset f) {
@@ -77,23 +69,17 @@ final class NetworkNemesis {
         });
     }
 
-    private void isolate(FaultCase it, Fault.Isolate f) {
-        OptionalInt node = targets.node(f.target());
-        if (node.isPresent()) {
-            List<Integer> others = new ArrayList<>(nodes.get());
-            others.remove(Integer.valueOf(node.getAsInt()));
-            cut(it, across(List.of(List.of(node.getAsInt()), others)), f.nanos());
-        }
+    private void hang(FaultCase it, Fault.Hang f, int node) {
+        it.watch(grows(linksOf(node), NetworkCounters::held));
+        new Hang(agenda, network, targets, it, f, node, peersOf(node)).begin();
     }
 
-    private void hang(FaultCase it, Fault.Hang f) {
-        OptionalInt node = targets.node(f.target());
-        if (node.isPresent()) {
-            List<Integer> others = new ArrayList<>(nodes.get());
-            others.remove(Integer.valueOf(node.getAsInt()));
-            it.watch(grows(across(List.of(List.of(node.getAsInt()), others)), NetworkCounters::held));
-            new Hang(agenda, network, targets, it, f, node.getAsInt(), others).begin();
-        }
+    private List<Integer> peersOf(int node) {
+        return nodes.get().stream().filter(other -> other != node).toList();
+    }
+
+    private List<Direction> linksOf(int node) {
+        return across(List.of(List.of(node), peersOf(node)));
     }
 
     private void clog(FaultCase it, Fault.Clog f) {
@@ -113,25 +99,14 @@ final class NetworkNemesis {
     private void quality(FaultCase it, Fault.Network f) {
         it.watch(grows(network::counters, changes(f.quality())));
         network.quality(f.quality());
-        int change = ++qualityChanges;
-        agenda.after(f.nanos(), () -> {
-            it.close();
-            if (change == qualityChanges) {
-                network.quality(usual.get());
-            }
-        });
+        agenda.restoreAfter(f.nanos(), it, "network", () -> network.quality(usual.get()));
     }
 
     private void quality(FaultCase it, Fault.BadLink f) {
         it.watch(grows(() -> network.counters(f.from(), f.to()), changes(f.quality())));
         network.quality(f.from(), f.to(), f.quality());
-        int change = linkChanges.merge(f.from() + ">" + f.to(), 1, Integer::sum);
-        agenda.after(f.nanos(), () -> {
-            it.close();
-            if (linkChanges.merge(f.from() + ">" + f.to(), 0, Integer::sum) == change) {
-                network.commonQuality(f.from(), f.to());
-            }
-        });
+        agenda.restoreAfter(
+                f.nanos(), it, "link " + f.from() + ">" + f.to(), () -> network.commonQuality(f.from(), f.to()));
     }
 
     /** Returns a counter of the messages that the given quality treats differently than the usual quality does. */

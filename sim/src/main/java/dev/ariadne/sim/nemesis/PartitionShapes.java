@@ -10,8 +10,8 @@ import java.util.List;
 final class PartitionShapes {
     private PartitionShapes() {}
 
-    static List<Integer> shuffled(List<Integer> nodes, Draws draws) {
-        List<Integer> order = new ArrayList<>(nodes);
+    static <T> List<T> shuffled(List<T> items, Draws draws) {
+        List<T> order = new ArrayList<>(items);
         for (int i = order.size() - 1; i > 0; i--) {
             Collections.swap(order, i, draws.nextInt(i + 1));
         }

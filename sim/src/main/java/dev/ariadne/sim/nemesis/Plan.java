@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
 /**
@@ -36,19 +37,9 @@ public record Plan(
             checkWord(name);
             checkLine(value);
         });
-        faults = List.copyOf(faults);
-        operations = List.copyOf(operations);
-        for (int i = 1; i < faults.size(); i++) {
-            checkOrder("faults", faults.get(i - 1).at(), faults.get(i).at());
-        }
-        for (int i = 1; i < operations.size(); i++) {
-            checkOrder(
-                    "operations", operations.get(i - 1).at(), operations.get(i).at());
-        }
-        reseeds = List.copyOf(reseeds);
-        for (int i = 1; i < reseeds.size(); i++) {
-            checkOrder("reseeds", reseeds.get(i - 1).at(), reseeds.get(i).at());
-        }
+        faults = inOrder("faults", faults, TimedFault::at);
+        operations = inOrder("operations", operations, TimedOperation::at);
+        reseeds = inOrder("reseeds", reseeds, Reseed::at);
     }
 
     /** Creates a plan without reseeds. */
@@ -111,8 +102,14 @@ public record Plan(
         checkArgument(at >= 0, "a time must not be negative, is %s", at);
     }
 
-    private static void checkOrder(String what, long before, long after) {
-        checkArgument(before <= after, "%s must be in order of time, but %s comes before %s", what, before, after);
+    private static <T> List<T> inOrder(String what, List<T> lines, ToLongFunction<T> time) {
+        long before = 0;
+        for (T line : lines) {
+            long after = time.applyAsLong(line);
+            checkArgument(before <= after, "%s must be in order of time, but %s comes before %s", what, before, after);
+            before = after;
+        }
+        return List.copyOf(lines);
     }
 
     /** Returns the plan without the faults and operations after the given simulated time, which cannot contribute to a failure at that time. */

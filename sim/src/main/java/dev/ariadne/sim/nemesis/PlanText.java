@@ -1,5 +1,8 @@
 package dev.ariadne.sim.nemesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.world.Reseed;
@@ -10,7 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -49,20 +54,16 @@ public final class PlanText {
 
     /** Returns the text of a plan. */
     public static String write(Plan plan) {
-        StringBuilder text = new StringBuilder();
-        line(text, HEADER);
-        line(text, "scenario " + plan.scenario());
-        line(text, "seed " + plan.seed());
-        plan.knobs().forEach((name, value) -> line(text, "knob " + name + " " + value));
-        plan.faults().forEach(timed -> line(text, "fault " + timed.at() + " " + FaultText.write(timed.fault())));
-        plan.operations().forEach(timed -> line(text, "op " + timed.at() + " " + timed.operation()));
-        plan.reseeds().forEach(reseed -> line(text, "reseed at=" + reseed.at() + " salt=" + reseed.salt()));
-        line(text, END);
+        StringJoiner text = new StringJoiner("\n", "", "\n");
+        text.add(HEADER);
+        text.add("scenario " + plan.scenario());
+        text.add("seed " + plan.seed());
+        plan.knobs().forEach((name, value) -> text.add("knob " + name + " " + value));
+        plan.faults().forEach(timed -> text.add("fault " + timed.at() + " " + FaultText.write(timed.fault())));
+        plan.operations().forEach(timed -> text.add("op " + timed.at() + " " + timed.operation()));
+        plan.reseeds().forEach(reseed -> text.add("reseed at=" + reseed.at() + " salt=" + reseed.salt()));
+        text.add(END);
         return text.toString();
-    }
-
-    private static void line(StringBuilder text, String line) {
-        text.append(line).append('\n');
     }
 
     /** Parses the text of a plan. */
@@ -122,57 +123,48 @@ public final class PlanText {
 
         private Plan readAll() {
             String header = next();
-            expect(!header.isEmpty(), "expected '" + HEADER + "', but the plan is empty");
-            expect(HEADER.equals(header.replaceAll(SPACES, " ")), "expected '" + HEADER + "', found '" + header + "'");
+            checkArgument(!header.isEmpty(), "expected '" + HEADER + "', but the plan is empty");
+            checkArgument(
+                    HEADER.equals(header.replaceAll(SPACES, " ")), "expected '" + HEADER + "', found '" + header + "'");
             for (String line = next(); !line.equals(END); line = next()) {
-                expect(!line.isEmpty(), "the plan ends here, without 'end'");
+                checkArgument(!line.isEmpty(), "the plan ends here, without 'end'");
                 readLine(line);
             }
             String extra = next();
-            expect(extra.isEmpty(), "expected nothing after 'end', found '" + extra + "'");
-            String givenScenario = scenario;
-            Long givenSeed = seed;
-            if (givenScenario == null || givenSeed == null) {
-                throw new IllegalArgumentException("the " + (givenSeed == null ? "seed" : "scenario") + " is missing");
+            checkArgument(extra.isEmpty(), "expected nothing after 'end', found '" + extra + "'");
+            if (scenario == null || seed == null) {
+                throw new IllegalArgumentException("the " + (seed == null ? "seed" : "scenario") + " is missing");
             }
-            return new Plan(givenScenario, givenSeed, knobs, faults, operations, reseeds);
+            return new Plan(scenario, seed, knobs, faults, operations, reseeds);
         }
 
         private void readLine(String line) {
             String[] words = line.split(SPACES, 2);
-            expect(words.length == 2, "expected 'end' or a word and its value, found '" + line + "'");
+            checkArgument(words.length == 2, "expected 'end' or a word and its value, found '" + line + "'");
             String rest = words[1];
             switch (words[0]) {
                 case "scenario" -> {
-                    expect(scenario == null, "the scenario is given twice");
+                    checkArgument(scenario == null, "the scenario is given twice");
                     Plan.checkWord(rest);
                     scenario = rest;
                 }
                 case "seed" -> {
-                    expect(seed == null, "the seed is given twice");
+                    checkArgument(seed == null, "the seed is given twice");
                     seed = number("the seed", rest);
                 }
                 case "knob" -> {
                     String[] knob = split(rest, "knob NAME VALUE");
-                    expect(knobs.putIfAbsent(knob[0], knob[1]) == null, "knob " + knob[0] + " is given twice");
+                    checkArgument(knobs.putIfAbsent(knob[0], knob[1]) == null, "knob " + knob[0] + " is given twice");
                 }
                 case "fault" -> {
                     String[] fault = split(rest, "fault TIME NAME FIELDS");
                     TimedFault timed = new TimedFault(
                             number("the time", fault[0]), FaultText.read(fault[1].replaceAll(SPACES, " ")));
-                    expectOrder(
-                            faults.isEmpty() ? 0 : faults.get(faults.size() - 1).at(), timed.at());
-                    faults.add(timed);
+                    addInOrder(faults, timed, TimedFault::at);
                 }
                 case "op" -> {
                     String[] op = split(rest, "op TIME OPERATION");
-                    TimedOperation timed = new TimedOperation(number("the time", op[0]), op[1]);
-                    expectOrder(
-                            operations.isEmpty()
-                                    ? 0
-                                    : operations.get(operations.size() - 1).at(),
-                            timed.at());
-                    operations.add(timed);
+                    addInOrder(operations, new TimedOperation(number("the time", op[0]), op[1]), TimedOperation::at);
                 }
                 case "reseed" -> readReseed(rest);
                 default ->
@@ -183,10 +175,9 @@ public final class PlanText {
 
         private void readReseed(String fields) {
             Matcher matcher = RESEED.matcher(fields);
-            expect(matcher.matches(), "expected 'reseed at=TIME salt=NUMBER'");
+            checkArgument(matcher.matches(), "expected 'reseed at=TIME salt=NUMBER'");
             Reseed reseed = new Reseed(number("the time", matcher.group(1)), number("the salt", matcher.group(2)));
-            expectOrder(reseeds.isEmpty() ? 0 : reseeds.get(reseeds.size() - 1).at(), reseed.at());
-            reseeds.add(reseed);
+            addInOrder(reseeds, reseed, Reseed::at);
         }
 
         /** Returns the next line that is neither empty nor a comment, or an empty string at the end of the text. */
@@ -203,7 +194,7 @@ public final class PlanText {
 
         private static String[] split(String rest, String form) {
             String[] parts = rest.split(SPACES, 2);
-            expect(parts.length == 2, "expected '" + form + "'");
+            checkArgument(parts.length == 2, "expected '" + form + "'");
             return parts;
         }
 
@@ -215,14 +206,11 @@ public final class PlanText {
             }
         }
 
-        private static void expectOrder(long before, long after) {
-            expect(before <= after, "expected lines in order of time, but " + after + " follows " + before);
-        }
-
-        private static void expect(boolean condition, String otherwise) {
-            if (!condition) {
-                throw new IllegalArgumentException(otherwise);
-            }
+        private static <T> void addInOrder(List<T> earlier, T line, ToLongFunction<T> time) {
+            long before = earlier.isEmpty() ? 0 : time.applyAsLong(Iterables.getLast(earlier));
+            long after = time.applyAsLong(line);
+            checkArgument(before <= after, "expected lines in order of time, but %s follows %s", after, before);
+            earlier.add(line);
         }
     }
 }

@@ -5,7 +5,6 @@ import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.process.SimProcess.State;
 import dev.ariadne.sim.process.Supervisor;
 import dev.ariadne.sim.world.World;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -19,11 +18,6 @@ final class ProcessNemesis {
 
     /** Crashes that wait for the next boot, by node. */
     private final Map<Integer, FaultCase> inRecovery = new TreeMap<>();
-
-    /** The sequence number of the latest clock or speed change for each node. When an earlier change ends, it does not restore the node. */
-    private final Map<Integer, Integer> clockChanges = new TreeMap<>();
-
-    private final Map<Integer, Integer> speedChanges = new TreeMap<>();
 
     /** The incarnation that most recently received a stop fault while it was paused, by node. */
     private final Map<Integer, Integer> stoppedWhilePaused = new TreeMap<>();
@@ -65,9 +59,9 @@ final class ProcessNemesis {
             it.feel(isDown(f.node()));
             restart(f.node());
         } else if (fault instanceof Fault.PowerLoss f) {
-            nodes().forEach(node -> crash(it, node, Crash.POWER_FAILURE, f.downNanos()));
+            supervisor.exposed().forEach(node -> crash(it, node, Crash.POWER_FAILURE, f.downNanos()));
         } else if (fault instanceof Fault.RollingRestart f) {
-            roll(it, f, nodes());
+            roll(it, f, supervisor.exposed());
         } else if (fault instanceof Fault.CrashInRecovery f) {
             inRecovery.put(f.node(), it);
             supervisor.crash(f.node(), f.kind());
@@ -196,25 +190,13 @@ final class ProcessNemesis {
         long before = process.eventsDelayed();
         it.watch(() -> process.eventsDelayed() > before);
         supervisor.slowDown(f.node(), f.factor(), f.eventNanos());
-        int change = speedChanges.merge(f.node(), 1, Integer::sum);
-        agenda.after(f.nanos(), () -> {
-            it.close();
-            if (speedChanges.merge(f.node(), 0, Integer::sum) == change) {
-                supervisor.slowDown(f.node(), 1, 0);
-            }
-        });
+        agenda.restoreAfter(f.nanos(), it, "speed " + f.node(), () -> supervisor.slowDown(f.node(), 1, 0));
     }
 
     private void drift(FaultCase it, Fault.Drift f) {
         watchClock(it, f.node(), f.ppm() != 0);
         supervisor.drift(f.node(), f.ppm());
-        int change = clockChanges.merge(f.node(), 1, Integer::sum);
-        agenda.after(f.nanos(), () -> {
-            it.close();
-            if (clockChanges.merge(f.node(), 0, Integer::sum) == change) {
-                supervisor.drift(f.node(), 0);
-            }
-        });
+        agenda.restoreAfter(f.nanos(), it, "drift " + f.node(), () -> supervisor.drift(f.node(), 0));
     }
 
     /** A changed clock affects a process that is running now, and any process that starts while the change lasts. */
@@ -222,10 +204,6 @@ final class ProcessNemesis {
         int incarnations = process(node).incarnations();
         it.feel(isChanged && !isDown(node));
         it.watch(() -> isChanged && process(node).incarnations() > incarnations);
-    }
-
-    private List<Integer> nodes() {
-        return new ArrayList<>(supervisor.exposed());
     }
 
     private boolean isDown(int node) {
