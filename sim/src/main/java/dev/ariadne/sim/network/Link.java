@@ -118,20 +118,13 @@ final class Link {
                 sent, delivered, duplicated, corrupted, lost, overflowed, heldBack, cutOff, reset, unreceived);
     }
 
-    /** A message that waits on a clogged link. */
-    static final class Message {
-        final byte[] bytes;
-        final String label;
-
-        /** The trace event of the message's arrival, if the run is traced. */
-        final int cause;
-
-        Message(byte[] bytes, String label, int cause) {
-            this.bytes = bytes;
-            this.label = label;
-            this.cause = cause;
-        }
-    }
+    /**
+     * A message that waits on a clogged link.
+     *
+     * @param cause the trace event of the message's arrival, if the run is traced
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Message(byte[] bytes, String label, int cause) {}
 
     /**
      * @param secondAfter the delay between the original and its duplicate; negative if there is no duplicate

@@ -192,8 +192,8 @@ public final class SimNetwork {
             link.releasing = false;
             Link.Message first = link.clogs > 0 ? null : link.held.poll();
             if (first != null) {
-                world.trace().continueFrom(first.cause);
-                hand(link, first.bytes, first.label);
+                world.trace().continueFrom(first.cause());
+                hand(link, first.bytes(), first.label());
                 release(link);
             }
         });
@@ -237,8 +237,7 @@ public final class SimNetwork {
     }
 
     private void useQuality(Link link) {
-        LinkQuality own = link.own;
-        link.quality = own != null ? own : commonQualityOf(link.from, link.to);
+        link.quality = link.own != null ? link.own : commonQualityOf(link.from, link.to);
     }
 
     private LinkQuality commonQualityOf(int from, int to) {
@@ -300,7 +299,7 @@ public final class SimNetwork {
         link.connection++;
         for (Link.Message message : link.held) {
             link.reset++;
-            record("reset", link, message.bytes, message.label);
+            record("reset", link, message.bytes(), message.label());
         }
         link.held.clear();
     }

@@ -91,7 +91,7 @@ final class Incarnation implements ThreadedHost, Receiver {
         at(notes.end(), () -> {
             notes.into(supervisor.world.trace(), "boot", id(), failure == null ? "done" : "failed");
             if (failure != null) {
-                supervisor.bootFailed(this, failure);
+                supervisor.ended(this, failure);
             } else if (running != null) {
                 booted = running;
                 supervisor.cameUp(this);
@@ -181,8 +181,7 @@ final class Incarnation implements ThreadedHost, Receiver {
 
     @Override
     public boolean runsOnAnyThread() {
-        Booted running = booted;
-        return running != null && running.runsOnAnyThread();
+        return booted != null && booted.runsOnAnyThread();
     }
 
     @Override
@@ -233,8 +232,7 @@ final class Incarnation implements ThreadedHost, Receiver {
      */
     @Nullable
     Receiver leave() {
-        Booted running = booted;
-        Deputy deputy = running == null ? null : running.leaves();
+        Deputy deputy = booted == null ? null : booted.leaves();
         if (deputy == null) {
             return null;
         }
@@ -259,9 +257,8 @@ final class Incarnation implements ThreadedHost, Receiver {
     void die() {
         dead = true;
         underWay.forEach(notes -> notes.tellUntil(supervisor.world.now(), trace(), id()));
-        Booted running = booted;
-        if (running != null) {
-            running.ended();
+        if (booted != null) {
+            booted.ended();
         }
         held.clear();
         timers.clear(); // they refer to the objects of the process

@@ -221,23 +221,15 @@ public final class Supervisor {
         listener.started(incarnation.process);
     }
 
-    void bootFailed(Incarnation incarnation, Throwable cause) {
-        end(incarnation, Crash.PROCESS_KILL);
-        if (cause instanceof HaltError) {
-            record("halt", incarnation, 0, text(cause));
-            listener.halted(incarnation.process, text(cause));
-        } else {
-            record("boot-fail", incarnation, 0, text(cause));
-            listener.bootFailed(incarnation.process, cause);
-        }
-    }
-
-    /** Ends an incarnation whose code threw. */
+    /** Ends an incarnation whose code threw, during its boot or later. */
     void ended(Incarnation incarnation, Throwable cause) {
         end(incarnation, Crash.PROCESS_KILL);
         if (cause instanceof HaltError) {
             record("halt", incarnation, 0, text(cause));
             listener.halted(incarnation.process, text(cause));
+        } else if (incarnation.booted() == null) {
+            record("boot-fail", incarnation, 0, text(cause));
+            listener.bootFailed(incarnation.process, cause);
         } else {
             record("fail", incarnation, 0, text(cause));
             listener.failed(incarnation.process, cause);

@@ -187,18 +187,18 @@ public final class NetworkStack implements Booted {
             return;
         }
         IpAddress source = IpAddress.ofHost(from);
-        if (packet.group == null) {
+        if (packet.group() == null) {
             receive(source, ownAddress, packet);
         } else {
-            udp.deliverToAll(new Endpoint(source, packet.fromPort), new Group(packet.group, false), packet);
+            udp.deliverToAll(new Endpoint(source, packet.fromPort()), new Group(packet.group(), false), packet);
         }
     }
 
     private void receive(IpAddress source, IpAddress destination, Packet p) {
-        Endpoint local = new Endpoint(destination, p.toPort);
-        Endpoint remote = new Endpoint(source, p.fromPort);
+        Endpoint local = new Endpoint(destination, p.toPort());
+        Endpoint remote = new Endpoint(source, p.fromPort());
         if (p.is(Packet.ECHO_REPLY)) {
-            Ping ping = pings.get(p.position);
+            Ping ping = pings.get(p.position());
             if (ping != null) {
                 ping.replied();
             }
@@ -426,18 +426,18 @@ public final class NetworkStack implements Booted {
 
     /** Returns the response to a packet that belongs to no connection or socket, or null if the packet gets none. */
     private @Nullable Packet response(Packet p) {
-        if (p.group != null || p.is(Packet.RST | Packet.UNREACHABLE | Packet.ECHO_REPLY)) {
+        if (p.group() != null || p.is(Packet.RST | Packet.UNREACHABLE | Packet.ECHO_REPLY)) {
             return null;
         } else if (p.is(Packet.ECHO)) {
-            return Packet.echo(Packet.ECHO_REPLY, p.position);
+            return Packet.echo(Packet.ECHO_REPLY, p.position());
         }
-        int localPort = p.toPort;
-        int remotePort = p.fromPort;
+        int localPort = p.toPort();
+        int remotePort = p.fromPort();
         if (p.is(Packet.UDP)) {
             return Packet.single(Packet.UNREACHABLE, localPort, remotePort, Packet.NO_DATA);
         }
-        long upTo = p.position + p.data.length + (p.is(Packet.SYN | Packet.FIN) ? 1 : 0);
-        return Packet.reset(localPort, remotePort, aborted.resetPosition(p.acknowledged), upTo);
+        long upTo = p.position() + p.data().length + (p.is(Packet.SYN | Packet.FIN) ? 1 : 0);
+        return Packet.reset(localPort, remotePort, aborted.resetPosition(p.acknowledged()), upTo);
     }
 
     void send(IpAddress source, IpAddress destination, Packet p) {
@@ -450,7 +450,7 @@ public final class NetworkStack implements Booted {
 
     /** Delivers a broadcast or multicast to the sockets of this host. */
     void loopBack(IpAddress source, Group group, Packet p) {
-        host.after(settings.loopbackNanos(), () -> udp.deliverToAll(new Endpoint(source, p.fromPort), group, p));
+        host.after(settings.loopbackNanos(), () -> udp.deliverToAll(new Endpoint(source, p.fromPort()), group, p));
     }
 
     void sendToNeighbours(Packet p) {

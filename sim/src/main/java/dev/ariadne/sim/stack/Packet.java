@@ -7,8 +7,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * A packet that network stacks exchange. It travels in a datagram, which may arrive corrupted. Sequence numbers are 64 bits wide and
  * start at random values, so they never wrap around, and a packet of an earlier connection is not mistaken for a current one.
+ *
+ * @param kind a combination of the flags below. A pure acknowledgement has only {@link #ACK}.
+ * @param position the sequence number of the first byte, or of the SYN or FIN
+ * @param acknowledged the next sequence number that the sender expects from its peer. Valid only with {@link #ACK}.
+ * @param window the receive window: the number of bytes that this packet's sender can accept, counted from {@code acknowledged}
+ * @param sentAt the send time, on the sender's clock
+ * @param echo the {@code sentAt} of the acknowledged packet, for measuring the round-trip time
+ * @param group the multicast or broadcast destination; null for a unicast packet
  */
-final class Packet {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record Packet(
+        int kind,
+        int fromPort,
+        int toPort,
+        long position,
+        long acknowledged,
+        int window,
+        long sentAt,
+        long echo,
+        byte[] data,
+        @Nullable IpAddress group) {
     static final int SYN = 1;
     static final int ACK = 2;
     static final int FIN = 4;
@@ -46,76 +65,14 @@ final class Packet {
 
     private static final int HEADER_BYTES = 4 + 1 + 2 + 2 + 8 + 8 + 4 + 8 + 8;
 
-    /** A combination of the flags above. A pure acknowledgement has only {@link #ACK}. */
-    private final int kind;
-
-    final int fromPort;
-    final int toPort;
-
-    /** The sequence number of the first byte, or of the SYN or FIN. */
-    final long position;
-
-    /** The next sequence number that the sender expects from its peer. Valid only with {@link #ACK}. */
-    final long acknowledged;
-
-    /** The receive window: the number of bytes that this packet's sender can accept, counted from {@link #acknowledged}. */
-    final int window;
-
-    /** The send time, on the sender's clock. */
-    final long sentAt;
-
-    /** The {@link #sentAt} of the acknowledged packet, for measuring the round-trip time. */
-    final long echo;
-
-    final byte[] data;
-
-    /** The multicast or broadcast destination; null for a unicast packet. */
-    final @Nullable IpAddress group;
-
-    Packet(
-            int kind,
-            int fromPort,
-            int toPort,
-            long position,
-            long acknowledged,
-            int window,
-            long sentAt,
-            long echo,
-            byte[] data) {
-        this(kind, fromPort, toPort, position, acknowledged, window, sentAt, echo, data, null);
-    }
-
-    private Packet(
-            int kind,
-            int fromPort,
-            int toPort,
-            long position,
-            long acknowledged,
-            int window,
-            long sentAt,
-            long echo,
-            byte[] data,
-            @Nullable IpAddress group) {
-        this.group = group;
-        this.kind = kind;
-        this.fromPort = fromPort;
-        this.toPort = toPort;
-        this.position = position;
-        this.acknowledged = acknowledged;
-        this.window = window;
-        this.sentAt = sentAt;
-        this.echo = echo;
-        this.data = data;
-    }
-
     /** Returns a packet that belongs to no connection. */
     static Packet single(int kind, int fromPort, int toPort, byte[] data) {
-        return new Packet(kind, fromPort, toPort, 0, 0, 0, 0, 0, data);
+        return new Packet(kind, fromPort, toPort, 0, 0, 0, 0, 0, data, null);
     }
 
     /** Returns an echo request or reply. */
     static Packet echo(int kind, long id) {
-        return new Packet(kind, 0, 0, id, 0, 0, 0, 0, NO_DATA);
+        return new Packet(kind, 0, 0, id, 0, 0, 0, 0, NO_DATA, null);
     }
 
     /** Returns this UDP packet with a multicast or broadcast destination. */
@@ -125,7 +82,7 @@ final class Packet {
 
     /** Returns an RST packet, which aborts or rejects a connection. */
     static Packet reset(int fromPort, int toPort, long position, long acknowledged) {
-        return new Packet(RST | ACK, fromPort, toPort, position, acknowledged, 0, 0, 0, NO_DATA);
+        return new Packet(RST | ACK, fromPort, toPort, position, acknowledged, 0, 0, 0, NO_DATA, null);
     }
 
     /** Returns whether any of the given flags is set. */

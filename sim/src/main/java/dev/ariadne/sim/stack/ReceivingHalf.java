@@ -68,29 +68,29 @@ final class ReceivingHalf {
 
     /** Starts the stream after the given SYN. */
     void open(Packet syn) {
-        next = syn.position + 1;
+        next = syn.position() + 1;
         head = next;
         told = next;
-        echo = syn.sentAt;
+        echo = syn.sentAt();
     }
 
     /** Processes a segment. Returns whether the contiguous part of the stream grew. */
     boolean take(Packet p) {
-        long upTo = p.position + p.data.length;
-        if (upTo < next || upTo > next + room()) {
+        long upTo = p.position() + p.data().length;
+        if (upTo < next || upTo > next + window()) {
             return false; // An old duplicate, or a segment of another connection.
         }
         if (p.is(Packet.FIN)) {
             end = upTo;
         }
-        if (p.is(Packet.URGENT) && p.position >= next && !discards) {
-            urgent.add(p.position);
+        if (p.is(Packet.URGENT) && p.position() >= next && !discards) {
+            urgent.add(p.position());
         }
         long before = next;
-        if (p.position <= next) {
-            append(p.position, p.data);
+        if (p.position() <= next) {
+            append(p.position(), p.data());
         } else {
-            early.merge(p.position, p.data, (one, other) -> one.length >= other.length ? one : other);
+            early.merge(p.position(), p.data(), (one, other) -> one.length >= other.length ? one : other);
         }
         while (!early.isEmpty() && early.firstKey() <= next) {
             Map.Entry<Long, byte[]> piece = early.pollFirstEntry();
@@ -112,8 +112,8 @@ final class ReceivingHalf {
 
     /** Records a packet's timestamp. An acknowledgement that covers several packets echoes the timestamp of the first of these packets. */
     void hear(Packet p) {
-        if (p.position <= told && p.sentAt > echo) {
-            echo = p.sentAt;
+        if (p.position() <= told && p.sentAt() > echo) {
+            echo = p.sentAt();
         }
     }
 
@@ -164,17 +164,13 @@ final class ReceivingHalf {
 
     /** Returns whether the peer may have sent the given sequence number, based on the receive window. */
     boolean expects(long position) {
-        return position >= next && position <= next + room() + 1;
+        return position >= next && position <= next + window() + 1;
     }
 
     /** Returns whether reads have freed enough space to justify a window update. */
     boolean hasNewRoom() {
         int growth = Math.min(2 * segmentBytes, bufferBytes / 2);
-        return !isOver() && next + room() - permitted >= growth;
-    }
-
-    private int room() {
-        return bytes.room();
+        return !isOver() && next + window() - permitted >= growth;
     }
 
     // Header fields of the next outgoing packet.
@@ -184,7 +180,7 @@ final class ReceivingHalf {
     }
 
     int window() {
-        return room();
+        return bytes.room();
     }
 
     long echo() {
@@ -193,6 +189,6 @@ final class ReceivingHalf {
 
     void told() {
         told = next;
-        permitted = next + room();
+        permitted = next + window();
     }
 }

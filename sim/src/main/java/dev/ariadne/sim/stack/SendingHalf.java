@@ -172,17 +172,17 @@ final class SendingHalf {
 
     /** Processes the acknowledgement number and receive window of a packet. */
     void acknowledge(Packet p) {
-        permitted = Math.max(permitted, p.acknowledged + p.window);
-        if (p.acknowledged > acknowledged) {
-            int count = (int) (Math.min(p.acknowledged, dataEnd()) - dataStart());
+        permitted = Math.max(permitted, p.acknowledged() + p.window());
+        if (p.acknowledged() > acknowledged) {
+            int count = (int) (Math.min(p.acknowledged(), dataEnd()) - dataStart());
             bytes.drop(count);
-            acknowledged = p.acknowledged;
+            acknowledged = p.acknowledged();
             while (!urgent.isEmpty() && urgent.first() < acknowledged) {
                 urgent.pollFirst();
             }
             next = Math.max(next, acknowledged);
             allowance = Math.min(ANY, allowance + count);
-            timeout.answered(host.now() - p.echo);
+            timeout.answered(host.now() - p.echo());
             waitingSince = NEVER;
         } else if (sent == acknowledged) {
             // No data is in flight, so this is a response to a probe or a window update.

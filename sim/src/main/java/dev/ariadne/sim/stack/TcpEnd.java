@@ -225,17 +225,17 @@ final class TcpEnd {
     }
 
     private void onReset(Packet p) {
-        if (stage == Stage.CONNECTING ? !output.isAnswer(p.acknowledged) : !input.expects(p.position)) {
+        if (stage == Stage.CONNECTING ? !output.isAnswer(p.acknowledged()) : !input.expects(p.position())) {
             return;
         }
         if (!stack.isMachine() || stage == Stage.CONNECTING) {
             reset();
         } else if (earlyReset.isSet()) {
-            resetAt = Math.max(resetAt, p.position);
-        } else if (p.position > input.next()) {
+            resetAt = Math.max(resetAt, p.position());
+        } else if (p.position() > input.next()) {
             // Simulated links reorder packets even without faults, unlike a real local network. So wait for the data
             // that was sent before the reset. Limit the wait, because the peer will not retransmit that data.
-            resetAt = p.position;
+            resetAt = p.position();
             earlyReset.set(settings.retryMinNanos());
         } else {
             reset();
@@ -247,7 +247,7 @@ final class TcpEnd {
     }
 
     private void onAnswer(Packet p) {
-        if (p.is(Packet.ACK) && !output.isAnswer(p.acknowledged)) {
+        if (p.is(Packet.ACK) && !output.isAnswer(p.acknowledged())) {
             stack.respond(localEndpoint, remoteEndpoint, p); // The peer still has an earlier connection on these ports.
         } else if (p.is(Packet.SYN)) {
             input.open(p);
@@ -267,7 +267,7 @@ final class TcpEnd {
         if (!p.is(Packet.ACK)) {
             return; // A duplicate SYN. The timer retransmits the SYN-ACK.
         }
-        if (!output.isAnswer(p.acknowledged)) {
+        if (!output.isAnswer(p.acknowledged())) {
             stack.respond(localEndpoint, remoteEndpoint, p);
         } else if (listener == null) {
             open();
@@ -286,7 +286,7 @@ final class TcpEnd {
     }
 
     private void onPacket(Packet p) {
-        if (p.acknowledged > output.sent()) {
+        if (p.acknowledged() > output.sent()) {
             return; // The packet belongs to an earlier connection.
         }
         keepAlive.heard();
@@ -297,7 +297,7 @@ final class TcpEnd {
         boolean isNew = false;
         if (p.is(Packet.SYN | Packet.PROBE)) {
             acknowledge();
-        } else if (p.data.length > 0 || p.is(Packet.FIN)) {
+        } else if (p.data().length > 0 || p.is(Packet.FIN)) {
             isNew = input.take(p);
             if (isClosed && input.available() > 0) {
                 abort();
@@ -331,7 +331,8 @@ final class TcpEnd {
                         input.window(),
                         host.now(),
                         input.echo(),
-                        data));
+                        data,
+                        null));
         input.told();
         ack.clear();
     }

@@ -66,7 +66,7 @@ final class UdpSockets {
         }
         Function<byte[], byte @Nullable []> service = isBoundExactly ? null : services.get(to);
         if (service != null) {
-            byte[] response = p.is(Packet.UDP) ? service.apply(p.data) : null;
+            byte[] response = p.is(Packet.UDP) ? service.apply(p.data()) : null;
             if (response != null) {
                 stack.send(to.address(), from.address(), Packet.single(Packet.UDP, to.port(), from.port(), response));
             }
@@ -75,18 +75,18 @@ final class UdpSockets {
         if (!best.isEmpty()) {
             UdpSocket newest = best.get(best.size() - 1);
             UdpSocket receiver = newest.binding.settings.reusePort() ? best.get(from.select(best.size())) : newest;
-            receiver.receive(from, p.is(Packet.UNREACHABLE) ? null : p.data);
+            receiver.receive(from, p.is(Packet.UNREACHABLE) ? null : p.data());
         }
         return isBound;
     }
 
     /** Delivers a copy of a broadcast or multicast packet to every socket that accepts it. */
     void deliverToAll(Endpoint from, Group group, Packet p) {
-        for (UdpSocket socket : List.copyOf(sockets.getOrDefault(p.toPort, List.of()))) {
+        for (UdpSocket socket : List.copyOf(sockets.getOrDefault(p.toPort(), List.of()))) {
             if (socket.localEndpoint().address().covers(group.address())
                     && socket.acceptsPeer(from)
                     && (group.address().isBroadcast() || socket.memberships().accepts(group, from.address()))) {
-                socket.receive(from, p.data.clone());
+                socket.receive(from, p.data().clone());
             }
         }
     }

@@ -13,7 +13,7 @@ class ReceivingHalfTest {
     }
 
     private static Packet packet(int kind, long position, String data) {
-        return new Packet(kind, 1, 1, position, 0, 0, 0, 0, data.getBytes(UTF_8));
+        return new Packet(kind, 1, 1, position, 0, 0, 0, 0, data.getBytes(UTF_8), null);
     }
 
     private boolean take(long position, String data) {
