@@ -124,7 +124,11 @@ final class DiskCalls {
         use(model);
     }
 
-    long newNodeId() {
+    /** Returns the ID for a new file, directory or link, or throws if the disk is full. */
+    long newNodeId(String name, long start) throws DiskFullException {
+        if (clock.room(start, this::used) == 0) {
+            throw clock.refused(name, start);
+        }
         return nextNodeId++;
     }
 
@@ -241,16 +245,14 @@ final class DiskCalls {
 
     /** Updates the modification time of a file or directory. */
     void touch(Node node, long end) {
-        LongSupplier clockOnTheWall = timeOfDay;
-        if (clockOnTheWall != null) {
-            node.stamp(world.now(), end, node.stamps().modified(clockOnTheWall.getAsLong()));
+        if (timeOfDay != null) {
+            node.stamp(world.now(), end, node.stamps().modified(timeOfDay.getAsLong()));
         }
     }
 
     /** Sets the times and permissions of a new node. */
     void created(Node node, long end, int permissions) {
-        LongSupplier clockOnTheWall = timeOfDay;
-        long millis = clockOnTheWall == null ? 0 : clockOnTheWall.getAsLong();
+        long millis = timeOfDay == null ? 0 : timeOfDay.getAsLong();
         node.stamp(world.now(), end, new Stamps(millis, millis, millis, permissions));
     }
 
@@ -347,9 +349,8 @@ final class DiskCalls {
         if (rules.writesBack()) {
             writeBack(time);
         }
-        LinuxFileSystem fileSystem = linux;
-        if (fileSystem != null) {
-            fileSystem.interrupt(time);
+        if (linux != null) {
+            linux.interrupt(time);
         }
         Map<Long, Long> taken = new TreeMap<>();
         Map<String, SimFile> told =
@@ -361,10 +362,10 @@ final class DiskCalls {
                 reportChanges(file);
                 if (crash == Crash.POWER_FAILURE) {
                     long before = survival.lost();
-                    if (fileSystem == null) {
+                    if (linux == null) {
                         file.losePower(time, survival);
                     } else {
-                        fileSystem.recover(time, file, survival);
+                        linux.recover(time, file, survival);
                     }
                     if (!told.isEmpty()) {
                         taken.put(file.id, survival.lost() - before);
@@ -373,11 +374,11 @@ final class DiskCalls {
             }
         }
         names.undoAfter(time);
-        if (fileSystem != null && crash == Crash.POWER_FAILURE) {
+        if (linux != null && crash == Crash.POWER_FAILURE) {
             names.replayJournal(time, survival);
-            fileSystem.remount(time);
-        } else if (fileSystem != null) {
-            fileSystem.closeAll(time);
+            linux.remount(time);
+        } else if (linux != null) {
+            linux.closeAll(time);
         } else if (crash == Crash.POWER_FAILURE) {
             names.losePower(time, survival);
         }

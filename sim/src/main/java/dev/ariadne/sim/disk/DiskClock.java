@@ -78,26 +78,24 @@ final class DiskClock {
 
     /** Returns the time at which the calling job began. A call from outside a job counts as later than all jobs. */
     long begun() {
-        Cursor running = cursor;
-        return running == null ? Long.MAX_VALUE : running.begun();
+        return cursor == null ? Long.MAX_VALUE : cursor.begun();
     }
 
     /** Returns the start time of a call. On a shared disk, the call waits for the previous one to end. */
     long begin(String what, String name) {
-        Cursor running = cursor;
-        if (running == null) {
+        if (cursor == null) {
             return lastEnd;
         }
         checkState(
-                running.isRunning(),
+                cursor.isRunning(),
                 "%s of '%s' on the event loop: a disk blocks, and nothing else could happen meanwhile. Use it while"
                         + " booting, or in an actor (Host.startActor)",
                 what,
                 name);
         if (isShared) {
-            running.advance(Math.max(0, lastEnd - running.now()));
+            cursor.advance(Math.max(0, lastEnd - cursor.now()));
         }
-        long start = running.now();
+        long start = cursor.now();
         verify(
                 start >= lastEnd,
                 "disk used by two jobs at once: %s of %s at %s, before %s",
@@ -105,30 +103,29 @@ final class DiskClock {
                 name,
                 start,
                 lastEnd);
-        running.note((long) what.hashCode() << 32 ^ name.hashCode());
+        cursor.note((long) what.hashCode() << 32 ^ name.hashCode());
         if (world.trace().isTold()) {
-            running.tell(what, name);
+            cursor.tell(what, name);
         }
         return start;
     }
 
     /** Returns the end time of a call, and advances the clock to it. */
     long end(DiskCall call, long start, int bytes) {
-        Cursor running = cursor;
-        if (running == null) {
+        if (cursor == null) {
             return start;
         }
         long nanos = timing.draw(call, bytes, latency);
-        running.advance(faults.isQuiet(start) ? nanos : faults.end(start, running.begun(), nanos) - start);
+        cursor.advance(faults.isQuiet(start) ? nanos : faults.end(start, cursor.begun(), nanos) - start);
         if (isShared && call == DiskCall.SYNC) {
-            running.advance(Math.max(0, lastSyncEnd - running.now()));
-            lastSyncEnd = running.now();
+            cursor.advance(Math.max(0, lastSyncEnd - cursor.now()));
+            lastSyncEnd = cursor.now();
         } else {
-            lastEnd = running.now();
+            lastEnd = cursor.now();
         }
         completions += call == DiskCall.META ? 0 : 1;
-        faults.hit(call, start, running.now());
-        return running.now();
+        faults.hit(call, start, cursor.now());
+        return cursor.now();
     }
 
     /** Returns whether a fault of the given kind may affect a call. */
@@ -146,24 +143,21 @@ final class DiskClock {
     }
 
     private FaultWindow.@Nullable Counted find(Kind kind, DiskCall call, long start) {
-        Cursor running = cursor;
-        return running == null || faults.isQuiet(start) ? null : faults.find(kind, call, start, running.begun());
+        return cursor == null || faults.isQuiet(start) ? null : faults.find(kind, call, start, cursor.begun());
     }
 
     /** Returns the free space in bytes. The {@code used} supplier provides the number of bytes in use. */
     long room(long start, LongSupplier used) {
-        Cursor running = cursor;
-        if (running == null || faults.isQuiet(start) || !faults.limitsRoom(start, running.begun())) {
+        if (cursor == null || faults.isQuiet(start) || !faults.limitsRoom(start, cursor.begun())) {
             return Long.MAX_VALUE;
         }
-        return faults.room(start, running.begun(), used.getAsLong());
+        return faults.room(start, cursor.begun(), used.getAsLong());
     }
 
     /** Records that a call found the disk full, and returns the exception to throw. */
     DiskFullException refused(String name, long start) {
-        Cursor running = cursor;
-        if (running != null) {
-            faults.refused(start, running.begun());
+        if (cursor != null) {
+            faults.refused(start, cursor.begun());
         }
         return new DiskFullException(name);
     }
@@ -179,9 +173,8 @@ final class DiskClock {
     }
 
     void note(long value) {
-        Cursor running = cursor;
-        if (running != null) {
-            running.note(value);
+        if (cursor != null) {
+            cursor.note(value);
         }
     }
 }

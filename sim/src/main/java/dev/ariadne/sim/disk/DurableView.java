@@ -36,11 +36,7 @@ public final class DurableView {
         checkArgument(position >= 0, "position %s of %s is negative", position, name);
         SimFile file = existing(name);
         int count = (int) Math.min(into.remaining(), Math.max(0, file.certainSize() - position));
-        if (count > 0) {
-            int limit = into.limit();
-            file.readCertain(position, into.limit(into.position() + count));
-            into.limit(limit);
-        }
+        file.readCertain(position, into, count);
         return count;
     }
 

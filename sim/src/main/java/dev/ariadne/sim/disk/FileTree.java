@@ -92,7 +92,7 @@ public final class FileTree {
         Node node = place.node();
         if (node == null && (isNew || asked.contains(Opening.CREATE))) {
             require(place.folder(), WRITABLE, path);
-            SimFile file = new SimFile(newNode(path, start));
+            SimFile file = new SimFile(calls.newNodeId(path, start));
             calls.created(file, end, permissions);
             add(start, end, place, file, true);
             return new DiskFile(calls, transfers, file, path, FILE_BYTES_MAX);
@@ -141,7 +141,7 @@ public final class FileTree {
         long start = calls.begin("symlink", path);
         long end = calls.clock.end(DiskCall.META, start, 0);
         Place place = free(path);
-        SymbolicLink link = new SymbolicLink(newNode(path, start), target);
+        SymbolicLink link = new SymbolicLink(calls.newNodeId(path, start), target);
         calls.created(link, end, 0777);
         add(start, end, place, link, true);
     }
@@ -161,7 +161,7 @@ public final class FileTree {
         long start = calls.begin("mkdir", path);
         long end = calls.clock.end(DiskCall.META, start, 0);
         Place place = free(path);
-        Folder folder = new Folder(newNode(path, start));
+        Folder folder = new Folder(calls.newNodeId(path, start));
         calls.created(folder, end, permissions);
         add(start, end, place, folder, true);
     }
@@ -415,13 +415,6 @@ public final class FileTree {
         }
         require(place.folder(), WRITABLE, path);
         return place;
-    }
-
-    private long newNode(String path, long start) throws DiskFullException {
-        if (calls.clock.room(start, calls::used) == 0) {
-            throw calls.clock.refused(path, start);
-        }
-        return calls.newNodeId();
     }
 
     private void add(long start, long end, Place place, Node node, boolean isNew) {

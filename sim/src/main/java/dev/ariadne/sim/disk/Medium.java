@@ -1,7 +1,6 @@
 package dev.ariadne.sim.disk;
 
 import dev.ariadne.sim.world.Draws;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -102,19 +101,8 @@ final class Medium {
     }
 
     /** The wrong bytes that a read returns, starting at an offset. */
-    static final class Misread {
-        private final int offset;
-        private final byte[] found;
-
-        Misread(int offset, byte[] found) {
-            this.offset = offset;
-            this.found = found;
-        }
-
-        void into(ByteBuffer read) {
-            read.put(offset, found);
-        }
-    }
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Misread(int offset, byte[] found) {}
 
     /** A sector of a file. The last sector of a file may be shorter than the others. */
     private record Sector(SimFile file, long index) {

@@ -142,10 +142,7 @@ public final class SimDisk {
         if (names.root.visible.containsKey(name)) {
             throw new FileAlreadyExistsException(name);
         }
-        if (clock.room(start, calls::used) == 0) {
-            throw clock.refused(name, start);
-        }
-        SimFile file = new SimFile(calls.newNodeId());
+        SimFile file = new SimFile(calls.newNodeId(name, start));
         calls.link(start, end, names.root, name, file, true);
         return new DiskFile(calls, transfers, file, name, FILE_BYTES_MAX);
     }
@@ -246,9 +243,8 @@ public final class SimDisk {
      * durable state from before the wipe.
      */
     public SimDisk durableAt(long time) {
-        SimDisk before = wiped;
-        if (before != null && names.isEmpty()) {
-            return before.fork();
+        if (wiped != null && names.isEmpty()) {
+            return wiped.fork();
         }
         SimDisk worst = fork();
         worst.calls.crash(time, Crash.POWER_FAILURE, Survival.worst());
@@ -261,9 +257,8 @@ public final class SimDisk {
      * again.
      */
     public DurableView durableView(long time) {
-        SimDisk before = wiped;
-        if (before != null && names.isEmpty()) {
-            return before.durableView(time);
+        if (wiped != null && names.isEmpty()) {
+            return wiped.durableView(time);
         }
         TreeMap<String, SimFile> files = new TreeMap<>();
         DirectoryTree source = calls.model() == DiskModel.STRICT ? names : durableAt(time).names;
@@ -320,12 +315,11 @@ public final class SimDisk {
      */
     public List<Damage> damage() {
         calls.settle();
-        SimDisk before = wiped;
-        if (before == null) {
+        if (wiped == null) {
             return names.damage();
         }
         List<Damage> all = new ArrayList<>();
-        before.names.byPath(false).forEach((name, file) -> all.add(new Damage(name, 0, file.size())));
+        wiped.names.byPath(false).forEach((name, file) -> all.add(new Damage(name, 0, file.size())));
         all.addAll(names.damage());
         return all;
     }

@@ -93,9 +93,9 @@ final class SimFile extends Node {
         return copy;
     }
 
-    /** Fills the buffer with data that survives any crash, starting at a position below {@link #certainSize}. */
-    void readCertain(long position, ByteBuffer into) {
-        certain.read(position, into, into.remaining());
+    /** Reads the given number of bytes that survive any crash, starting at a position below {@link #certainSize}. */
+    void readCertain(long position, ByteBuffer into, int count) {
+        certain.read(position, into, count);
     }
 
     /** Returns whether a change may still be lost. */
@@ -151,9 +151,8 @@ final class SimFile extends Node {
     }
 
     private void refresh(long from, long to) {
-        SharedMemory mapped = memory;
-        if (mapped != null) {
-            mapped.refresh(from, to);
+        if (memory != null) {
+            memory.refresh(from, to);
         }
     }
 
@@ -162,10 +161,9 @@ final class SimFile extends Node {
      * changes made at the given time. Returns whether there was any such data.
      */
     boolean collect(long from, long to, long time) {
-        SharedMemory mapped = memory;
         int before = changes.size();
-        if (mapped != null && from < size) {
-            mapped.collect(from & -PAGE, Math.min(size, (Math.min(size, to) + PAGE - 1) & -PAGE), (position, page) -> {
+        if (memory != null && from < size) {
+            memory.collect(from & -PAGE, Math.min(size, (Math.min(size, to) + PAGE - 1) & -PAGE), (position, page) -> {
                 byte[] bytes = new byte[page.remaining()];
                 page.get(bytes);
                 store(time, position, bytes);
@@ -208,13 +206,11 @@ final class SimFile extends Node {
         return any;
     }
 
-    /** Writes back the changes that are due. Returns whether there were any. */
-    boolean writeBack(DiskRules rules, long now) {
-        int before = decided;
+    /** Writes back the changes that are due. */
+    void writeBack(DiskRules rules, long now) {
         while (decided < changes.size() && rules.writtenBackAt(changes.get(decided).end) <= now) {
             changes.get(decided++).writeBack(rules, now);
         }
-        return decided > before;
     }
 
     /**

@@ -56,7 +56,7 @@ final class Transfers {
         Medium.Misread misread = medium(start)
                 .misread(file, position, read.remaining(), calls.world.draws("disk.misdirect", calls.diskId, start));
         if (misread != null && clock.meets(Kind.MISDIRECT, DiskCall.READ, start)) {
-            misread.into(read);
+            read.put(misread.offset(), misread.found());
         }
     }
 

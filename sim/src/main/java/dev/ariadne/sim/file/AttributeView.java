@@ -103,14 +103,13 @@ record AttributeView(SimFiles files, String path, boolean follows, String name) 
         setOwner(known.user());
     }
 
-    /** Sets an attribute by name, such as {@code posix:permissions}. */
+    /** Sets an attribute of this view by name, such as {@code posix:permissions}. */
     void set(String asked, Object value) throws IOException {
-        int colon = asked.indexOf(':');
-        String view = colon < 0 ? "basic" : asked.substring(0, colon);
-        if (!SimAttributes.known(view).contains(asked.substring(colon + 1))) {
+        String attribute = asked.substring(asked.indexOf(':') + 1);
+        if (!SimAttributes.known(name).contains(attribute)) {
             throw new IllegalArgumentException("'" + asked + "' not recognized");
         }
-        switch (asked.substring(asked.indexOf(':') + 1)) {
+        switch (attribute) {
             case "lastModifiedTime" -> setTimes((FileTime) value, null, null);
             case "lastAccessTime" -> setTimes(null, (FileTime) value, null);
             case "creationTime" -> setTimes(null, null, (FileTime) value);

@@ -29,7 +29,7 @@ public final class OpenFile {
 
     /** Reads the next bytes; returns how many, or −1 at the end of the file. */
     public int read(byte[] into, int offset, int length) throws IOException {
-        checkRange(into, offset, length);
+        Objects.checkFromIndexSize(offset, length, into.length);
         checkAllowed(mode.readable(), "Bad file descriptor");
         return length == 0 ? 0 : call(() -> readNext(ByteBuffer.wrap(into, offset, length)));
     }
@@ -42,7 +42,7 @@ public final class OpenFile {
 
     /** Writes all bytes. After a short write, it makes further disk calls for the rest. */
     public void write(byte[] from, int offset, int length) throws IOException {
-        checkRange(from, offset, length);
+        Objects.checkFromIndexSize(offset, length, from.length);
         checkAllowed(mode.writable() || length == 0, "Bad file descriptor");
         ByteBuffer left = ByteBuffer.wrap(from, offset, length);
         run(() -> {
@@ -131,21 +131,18 @@ public final class OpenFile {
     }
 
     SimFileChannel simulatedChannel() {
-        SimFileChannel known = channel;
-        if (known == null) {
-            known = new SimFileChannel(this);
-            channel = known;
+        if (channel == null) {
+            channel = new SimFileChannel(this);
         }
-        return known;
+        return channel;
     }
 
     public void close() throws IOException {
         if (!closed) {
             closed = true;
             files.openFiles--;
-            SimFileChannel known = channel;
-            if (known != null) {
-                known.close();
+            if (channel != null) {
+                channel.close();
             }
             files.locks.releaseAll(this);
             file.close();
@@ -193,9 +190,5 @@ public final class OpenFile {
         if (!isAllowed) {
             throw new IOException(otherwise);
         }
-    }
-
-    private static void checkRange(byte[] bytes, int offset, int length) {
-        Objects.checkFromIndexSize(offset, length, bytes.length);
     }
 }

@@ -81,7 +81,7 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
 
     @Override
     public Object fileKey() {
-        return new FileKey(files, volume.number(), disk.id());
+        return new FileKey(files, volume.number, disk.id());
     }
 
     @Override
@@ -149,7 +149,7 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
             case "group" -> group();
             case "mode" -> type() | disk.stamps().permissions();
             case "ino" -> disk.id();
-            case "dev" -> volume.number();
+            case "dev" -> volume.number;
             case "rdev" -> 0L;
             case "nlink" -> disk.links();
             case "uid", "gid" -> owner().id();

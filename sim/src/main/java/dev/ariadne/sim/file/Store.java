@@ -96,7 +96,7 @@ final class Store extends FileStore {
 
     @Override
     public int hashCode() {
-        return (int) volume.number();
+        return (int) volume.number;
     }
 
     @Override

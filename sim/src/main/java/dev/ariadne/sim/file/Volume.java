@@ -2,33 +2,26 @@ package dev.ariadne.sim.file;
 
 /** The file systems that a machine has mounted. */
 enum Volume {
-    DISK("/dev/sda", "/", "ext4"),
+    DISK(1, "/dev/sda", "/", "ext4"),
 
     /** The JDK, the class path and the default files of {@code /etc}. */
-    INSTALLED("/dev/sdb", "/usr", "squashfs"),
+    INSTALLED(2, "/dev/sdb", "/usr", "squashfs"),
 
-    DEVICES("udev", "/dev", "devtmpfs"),
-    PROC("proc", "/proc", "proc"),
-    SYS("sysfs", "/sys", "sysfs");
+    DEVICES(3, "udev", "/dev", "devtmpfs"),
+    PROC(4, "proc", "/proc", "proc"),
+    SYS(5, "sysfs", "/sys", "sysfs");
+
+    /** The device number that {@code stat} reports. */
+    final long number;
 
     final String device;
     final String mountPoint;
     final String type;
 
-    Volume(String device, String mountPoint, String type) {
+    Volume(long number, String device, String mountPoint, String type) {
+        this.number = number;
         this.device = device;
         this.mountPoint = mountPoint;
         this.type = type;
-    }
-
-    /** Returns the device number that {@code stat} reports. */
-    long number() {
-        return switch (this) {
-            case DISK -> 1;
-            case INSTALLED -> 2;
-            case DEVICES -> 3;
-            case PROC -> 4;
-            case SYS -> 5;
-        };
     }
 }
