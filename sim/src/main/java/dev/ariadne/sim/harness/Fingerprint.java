@@ -26,12 +26,8 @@ public record Fingerprint(long seed, long hash, long records, List<Long> checkpo
 
     /** Returns the number of the first record after the last checkpoint that both runs share. */
     public long firstRecordOfDifference(Fingerprint other) {
-        int equal = 0;
-        while (equal < Math.min(checkpoints.size(), other.checkpoints.size())
-                && checkpoints.get(equal).equals(other.checkpoints.get(equal))) {
-            equal++;
-        }
-        return (long) equal * EVERY + 1;
+        int differing = Arrays.mismatch(checkpoints.toArray(), other.checkpoints.toArray());
+        return (long) (differing < 0 ? checkpoints.size() : differing) * EVERY + 1;
     }
 
     /** Returns one line that {@link #parse} reads. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.story;
 
+import com.google.common.collect.Lists;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import java.util.ArrayList;
@@ -142,11 +143,7 @@ final class Exchange {
         }
 
         private List<Exchange> recent() {
-            List<Exchange> latestFirst = new ArrayList<>();
-            for (int i = all.size() - 1; i >= Math.max(0, all.size() - RECENT); i--) {
-                latestFirst.add(all.get(i));
-            }
-            return latestFirst;
+            return Lists.reverse(all.subList(Math.max(0, all.size() - RECENT), all.size()));
         }
 
         /**

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,10 +81,7 @@ public final class Page {
         out.append(resource("page.css")).append("</style>\n</head>\n<body>\n<header>\n");
         out.append("<h1>").append(escape(title)).append("</h1>\n");
         out.append(promise.isEmpty() ? "" : paragraph("soft", promise));
-        List<Cause> causes = knownCauses;
-        if (causes == null) {
-            causes = run.violation().isPresent() ? Causes.of(run) : List.of();
-        }
+        List<Cause> causes = knownCauses == null ? Causes.of(run) : knownCauses;
         out.append(causes(causes));
         run.violation().ifPresent(end -> out.append(paragraph("broken", violation(end))));
         warnings.forEach(warning -> out.append(paragraph("warning", warning)));
@@ -166,12 +164,7 @@ public final class Page {
 
     /** Returns the number of the first event in which two runs differ, or zero if they are the same. */
     static int firstDifference(List<Event> one, List<Event> other) {
-        for (int i = 0; i < Math.min(one.size(), other.size()); i++) {
-            if (!one.get(i).equals(other.get(i))) {
-                return i + 1;
-            }
-        }
-        return one.size() == other.size() ? 0 : Math.min(one.size(), other.size()) + 1;
+        return Arrays.mismatch(one.toArray(), other.toArray()) + 1;
     }
 
     static String escape(String text) {

@@ -126,16 +126,12 @@ final class RunData {
 
     private List<Integer> lanesOf(Event fault) {
         TreeSet<Integer> affected = new TreeSet<>();
-        Matcher nodes = NODES.matcher(fault.text());
-        while (nodes.find()) {
-            Matcher number = NUMBER.matcher(nodes.group(1));
-            while (number.find()) {
-                Integer lane = lanes.get(Long.parseLong(number.group()));
-                if (lane != null) {
-                    affected.add(lane);
-                }
-            }
-        }
+        NODES.matcher(fault.text())
+                .results()
+                .flatMap(nodes -> NUMBER.matcher(nodes.group(1)).results())
+                .map(number -> lanes.get(Long.parseLong(number.group())))
+                .filter(Objects::nonNull)
+                .forEach(affected::add);
         if (hasPrograms && fault.text().startsWith("power-loss")) { // a power loss does not hit the clients
             timeline.entries().stream()
                     .filter(entry -> entry.kind().equals("crash") && entry.time() == fault.time())

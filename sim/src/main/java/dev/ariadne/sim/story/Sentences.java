@@ -141,11 +141,16 @@ public final class Sentences {
 
     /** Wraps text to the given width, between words if possible. */
     public static List<String> wrap(String text, int width) {
+        return wrap(text, width, width / 3);
+    }
+
+    /** Wraps at the last space that fits and is beyond {@code shortest}. Without such a space, splits the word. */
+    static List<String> wrap(String text, int width, int shortest) {
         List<String> lines = new ArrayList<>();
         String rest = text;
         while (rest.length() > width) {
             int space = rest.lastIndexOf(' ', width);
-            int at = space > width / 3 ? space : width;
+            int at = space > shortest ? space : width;
             lines.add(rest.substring(0, at));
             rest = rest.substring(at).stripLeading();
         }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.story;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +39,7 @@ public record SideBySide(String left, String right, List<Step> steps) {
         List<String> leftHeading = wrap(left, COLUMN_WIDTH);
         List<String> rightHeading = wrap(right, COLUMN_WIDTH);
         for (int i = 0; i < Math.max(leftHeading.size(), rightHeading.size()); i++) {
-            lines.add(format.formatted("", lineOrEmpty(leftHeading, i), lineOrEmpty(rightHeading, i)));
+            lines.add(format.formatted("", Iterables.get(leftHeading, i, ""), Iterables.get(rightHeading, i, "")));
         }
         String rule = "-".repeat(COLUMN_WIDTH);
         lines.add("-".repeat(timeWidth) + "-+-" + rule + "-+-" + rule);
@@ -58,19 +59,6 @@ public record SideBySide(String left, String right, List<Step> steps) {
 
     /** Wraps at spaces, and splits a word that is wider than the column, such as a generated list of column names. */
     private static List<String> wrap(String text, int width) {
-        List<String> lines = new ArrayList<>();
-        String rest = text;
-        while (rest.length() > width) {
-            int space = rest.lastIndexOf(' ', width);
-            int end = space > 0 ? space : width;
-            lines.add(rest.substring(0, end));
-            rest = rest.substring(end).stripLeading();
-        }
-        lines.add(rest);
-        return lines;
-    }
-
-    private static String lineOrEmpty(List<String> lines, int index) {
-        return index < lines.size() ? lines.get(index) : "";
+        return Sentences.wrap(text, width, 0);
     }
 }

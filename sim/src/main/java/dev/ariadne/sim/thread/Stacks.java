@@ -84,8 +84,6 @@ public final class Stacks {
     }
 
     private static boolean isInTask(Thread thread) {
-        return Arrays.stream(all(thread))
-                .anyMatch(frame ->
-                        frame.getModuleName() == null && !frame.getClassName().startsWith("dev.ariadne.sim."));
+        return Arrays.stream(all(thread)).anyMatch(Stacks::isOfProgram);
     }
 }

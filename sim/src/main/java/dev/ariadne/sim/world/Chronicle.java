@@ -168,8 +168,7 @@ public final class Chronicle {
             ringing = null;
             cause = add(rung).number();
         }
-        Event last = change;
-        int why = last != null && last.subject() == subject ? last.number() : cause;
+        int why = change != null && change.subject() == subject ? change.number() : cause;
         Event event = add(new Event(events.size() + 1, why, time, kind, subject, object, text));
         if (CHANGES.contains(kind)) {
             change = event;
@@ -194,9 +193,8 @@ public final class Chronicle {
         for (Consumer<Event> watcher : watchers) {
             watcher.accept(event);
         }
-        Consumer<Event> hears = listener;
-        if (hears != null) {
-            hears.accept(event);
+        if (listener != null) {
+            listener.accept(event);
         }
         return event;
     }
