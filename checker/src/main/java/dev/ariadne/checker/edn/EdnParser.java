@@ -102,7 +102,7 @@ public final class EdnParser {
         skipBlank();
         int c = text.peek();
         if (c != TextSource.END) {
-            throw error(text.position(), "expected the end, found " + quoted(c));
+            throw error(text.position(), "expected the end, found '" + printable((char) c) + "'");
         }
     }
 
@@ -144,7 +144,7 @@ public final class EdnParser {
             int c = text.peek();
             if (c == ';') {
                 skipLine();
-            } else if (c == '#' && text.peekSecond() == '_') {
+            } else if (c == '#' && text.ahead(1) == '_') {
                 text.skip();
                 text.skip();
                 next();
@@ -427,10 +427,6 @@ public final class EdnParser {
 
     private static boolean isBlank(int c) {
         return c == ' ' || c == ',' || c == '\n' || (c >= 0 && Character.isWhitespace(c));
-    }
-
-    private static String quoted(int c) {
-        return "'" + printable((char) c) + "'";
     }
 
     private static String printable(char c) {

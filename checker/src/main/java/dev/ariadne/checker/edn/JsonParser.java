@@ -237,21 +237,18 @@ public final class JsonParser {
     }
 
     private @Nullable Object named(String word, long start) {
-        switch (word) {
-            case "null" -> {
-                return null;
-            }
-            case "true", "false" -> {
-                return word.equals("true");
-            }
+        return switch (word) {
+            case "null" -> null;
+            case "true" -> true;
+            case "false" -> false;
             default -> {
                 Object number = Numbers.json(word);
                 if (number == null) {
                     throw error(start, "'" + EdnParser.printable(word) + "' is not a valid JSON value");
                 }
-                return number;
+                yield number;
             }
-        }
+        };
     }
 
     private static boolean isOfWord(int c) {

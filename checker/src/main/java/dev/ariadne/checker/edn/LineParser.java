@@ -71,10 +71,8 @@ public final class LineParser {
 
     /** Advances to the next line. */
     public void skipLine() {
-        int c = text.peek();
-        while (c != '\n' && c != TextSource.END) {
+        for (int c = text.peek(); c != '\n' && c != TextSource.END; c = text.peek()) {
             text.skip();
-            c = text.peek();
         }
         skip('\n');
     }

@@ -133,11 +133,6 @@ public final class TextSource {
         return at < limit || fill() ? buffer[at] : END;
     }
 
-    /** Returns the character after the next one, or {@link #END}. */
-    int peekSecond() {
-        return at + 1 < limit || (peek() != END && fill()) ? buffer[at + 1] : END;
-    }
-
     /** Consumes the next character, which must exist. */
     char take() {
         char c = buffer[at++];
@@ -187,10 +182,7 @@ public final class TextSource {
 
     /** Returns the line and column of the next character, packed into one number for {@link #error}. */
     long position() {
-        return position(line, base + at - lineStart + 1);
-    }
-
-    private static long position(int line, long column) {
+        long column = base + at - lineStart + 1;
         return (long) line << Integer.SIZE | Math.min(column, Integer.MAX_VALUE);
     }
 

@@ -190,15 +190,10 @@ public final class JepsenReader {
         if (event.index instanceof Long index && index >= 0) {
             if (index <= lastIndex) {
                 throw error(source.field("index") + " " + index + " after " + source.field("index") + " " + lastIndex
-                        + inOrder());
+                        + "; if the file is out of order, use --by-time to sort events by time");
             }
             lastIndex = index;
         }
-    }
-
-    /** Returns the remedy for events that appear to be out of order. */
-    private static String inOrder() {
-        return "; if the file is out of order, use --by-time to sort events by time";
     }
 
     private void invoke(long process, Object client, long nanos) {

@@ -3,6 +3,7 @@ package dev.ariadne.checker.history;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Keyword;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -68,16 +69,14 @@ final class OperationRecords {
     }
 
     private EventSource events(List<RawEvent> records) {
-        List<RawEvent> calls = new ArrayList<>();
         for (RawEvent record : records) {
             if (time(record.others, CALL) == null) {
                 throw source.error(record.position, "the operation has no call time");
             }
-            calls.add(record);
         }
-        calls.sort((one, other) -> Long.compare(call(one), call(other)));
+        records.sort(Comparator.comparingLong(OperationRecords::call));
         List<RawEvent> events = new ArrayList<>();
-        for (RawEvent record : calls) {
+        for (RawEvent record : records) {
             add(record, events);
         }
         return SortedEvents.of(source, events);

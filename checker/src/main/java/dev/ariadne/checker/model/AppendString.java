@@ -9,23 +9,10 @@ import org.jspecify.annotations.Nullable;
  * One key of a store of strings, with {@code put s}, {@code append s} and {@code get}. A get may return nil for the
  * empty string.
  */
-final class AppendString implements TextModel {
-    private final String initial;
-    private final ModelOptions options;
-
-    AppendString(String initial, ModelOptions options) {
-        this.initial = initial;
-        this.options = options;
-    }
-
+record AppendString(String initial, ModelOptions options) implements TextModel {
     @Override
     public boolean keyed() {
         return true;
-    }
-
-    @Override
-    public String initial() {
-        return initial;
     }
 
     @Override

@@ -8,18 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A counter. {@code add n} adds any integer, and {@code read} returns the sum, or nil if the response was not recorded.
  */
-final class Counter implements SumModel {
-    private final BigInteger initial;
-
-    Counter(BigInteger initial) {
-        this.initial = initial;
-    }
-
-    @Override
-    public BigInteger initial() {
-        return initial;
-    }
-
+record Counter(BigInteger initial) implements SumModel {
     @Override
     public boolean readOnly(Operation operation) {
         return operation.function().equals("read");

@@ -108,12 +108,9 @@ final class ElementSet implements SetModel<PersistentMap> {
     }
 
     private boolean isRead(PersistentMap elements, Operation operation) {
-        Object output = operation.output();
-        if (output == null) {
-            return !operation.ok() || options.nilRead() == NilRead.UNKNOWN || elements.size() == 0;
-        }
-        if (!(output instanceof Collection<?> read)) {
-            throw ModelErrors.value(operation, "a set or a list as its output", output);
+        Collection<?> read = read(operation).sees();
+        if (read == null) {
+            return true;
         }
         if (read.size() < elements.size()) {
             return false;

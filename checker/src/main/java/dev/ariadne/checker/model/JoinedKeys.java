@@ -15,13 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Models several keys of a key-value store as one object, because range reads span them. The state maps each key to its
  * value.
  */
-final class JoinedKeys implements Model<PersistentMap> {
-    private final KeyValue each;
-
-    JoinedKeys(KeyValue each) {
-        this.each = each;
-    }
-
+record JoinedKeys(KeyValue each) implements Model<PersistentMap> {
     @Override
     public boolean keyed() {
         return true;

@@ -8,7 +8,6 @@ import dev.ariadne.checker.model.ModelOptions.NilRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One key of a key-value store. The state is the key's value, if it has one.
@@ -24,15 +23,7 @@ import org.jspecify.annotations.Nullable;
  *       (exclusive), as a map or a list of pairs. See {@link JoinedKeys}.
  * </ul>
  */
-final class KeyValue implements CellModel {
-    private final Cell initial;
-    private final ModelOptions options;
-
-    KeyValue(@Nullable Object initial, ModelOptions options) {
-        this.initial = new Cell(initial);
-        this.options = options;
-    }
-
+record KeyValue(Cell initial, ModelOptions options) implements CellModel {
     @Override
     public boolean keyed() {
         return true;
@@ -49,15 +40,6 @@ final class KeyValue implements CellModel {
         history.byKey()
                 .forEach((key, operations) -> partitions.add(new Partition(key, this, options.observed(operations))));
         return partitions;
-    }
-
-    @Override
-    public Cell initial() {
-        return initial;
-    }
-
-    ModelOptions options() {
-        return options;
     }
 
     @Override

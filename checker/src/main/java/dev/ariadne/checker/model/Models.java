@@ -41,15 +41,15 @@ public final class Models {
      */
     public static Model<?> named(String name, @Nullable Object initial, ModelOptions options) {
         return switch (name) {
-            case "register" -> new Register(initial, false, options);
-            case "cas-register" -> new Register(initial, true, options);
+            case "register" -> new Register(new Cell(initial), false, options);
+            case "cas-register" -> new Register(new Cell(initial), true, options);
             case "multi-register" -> new MultiRegister(registers(initial), options);
             case "mutex" -> new Mutex(held(initial));
             case "fifo-queue" -> new FifoQueue(list(initial), options);
             case "unordered-queue" -> new UnorderedQueue(elements(name, initial), options);
             case "set" -> new ElementSet(elements(name, initial), options);
             case "counter" -> new Counter(integer(initial));
-            case "key-value" -> new KeyValue(initial, options);
+            case "key-value" -> new KeyValue(new Cell(initial), options);
             case "append-kv" -> new AppendString(string(initial), options);
             default -> throw new IllegalArgumentException(noModel(name));
         };
@@ -125,7 +125,7 @@ public final class Models {
 
     /** Like {@link #register()}, with an initial value for every key. */
     public static Model<?> register(@Nullable Object initial) {
-        return new Register(RecordedValues.copyOf(initial), true, ModelOptions.STORE);
+        return new Register(new Cell(RecordedValues.copyOf(initial)), true, ModelOptions.STORE);
     }
 
     /** Returns Knossos' register with compare-and-set. Unlike {@link #register()}, it ignores reads that return null. */
@@ -143,7 +143,7 @@ public final class Models {
      * yet known which keys a later range will span.
      */
     public static Model<?> joinedKeyValue() {
-        return new JoinedKeys(new KeyValue(null, ModelOptions.STORE));
+        return new JoinedKeys(new KeyValue(Cell.NOTHING, ModelOptions.STORE));
     }
 
     private static String string(@Nullable Object initial) {

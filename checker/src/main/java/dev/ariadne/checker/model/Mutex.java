@@ -7,18 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A lock that any client may release. {@code acquire} requires it to be free, and {@code release} requires it to be
  * held.
  */
-final class Mutex implements Model<Boolean> {
-    private final boolean initiallyHeld;
-
-    Mutex(boolean initiallyHeld) {
-        this.initiallyHeld = initiallyHeld;
-    }
-
-    @Override
-    public Boolean initial() {
-        return initiallyHeld;
-    }
-
+record Mutex(Boolean initial) implements Model<Boolean> {
     @Override
     public @Nullable Boolean step(Boolean held, Operation operation) {
         boolean acquire = switch (operation.function()) {

@@ -12,15 +12,9 @@ import org.jspecify.annotations.Nullable;
  * A register with {@code read}, {@code write v} and optionally {@code cas [from to]}. A compare-and-set returns false
  * if it did not swap, and anything else if it did.
  */
-final class Register implements CellModel {
-    private final Cell initial;
-    private final boolean compareAndSet;
-    private final ModelOptions options;
-
-    Register(@Nullable Object initial, boolean compareAndSet, ModelOptions options) {
-        this.initial = cell(initial);
-        this.compareAndSet = compareAndSet;
-        this.options = options;
+record Register(Cell initial, boolean compareAndSet, ModelOptions options) implements CellModel {
+    Register {
+        initial = cell(initial.value());
     }
 
     @Override
@@ -29,11 +23,6 @@ final class Register implements CellModel {
         history.byKey()
                 .forEach((key, operations) -> partitions.add(new Partition(key, this, options.observed(operations))));
         return partitions;
-    }
-
-    @Override
-    public Cell initial() {
-        return initial;
     }
 
     @Override

@@ -29,18 +29,13 @@ import org.jspecify.annotations.Nullable;
  * as soon as the model allows it.
  */
 final class Frontier<S> {
-    /** A state, and the slots of the open operations that have been taken. */
-    static final class Configuration<S> {
-        final S state;
-
-        /** One bit per slot. Immutable once the configuration is shared. */
-        private final long[] taken;
-
-        Configuration(S state, long[] taken) {
-            this.state = state;
-            this.taken = taken;
-        }
-
+    /**
+     * A state, and the slots of the open operations that have been taken.
+     *
+     * @param taken one bit per slot; immutable once the configuration is shared
+     */
+    @SuppressWarnings("ArrayRecordComponent") // configurations are never compared with equals
+    record Configuration<S>(S state, long[] taken) {
         boolean has(int slot) {
             return slot / Long.SIZE < taken.length && (taken[slot / Long.SIZE] & 1L << slot) != 0;
         }
@@ -117,7 +112,9 @@ final class Frontier<S> {
     }
 
     List<Configuration<S>> configurations() {
-        return list(configurations);
+        List<Configuration<S>> list = new ArrayList<>();
+        configurations.forEach((state, sets) -> sets.forEach(taken -> list.add(new Configuration<>(state, taken))));
+        return list;
     }
 
     /** Returns the open operation in a slot, or null if the slot is free. */
@@ -305,11 +302,5 @@ final class Frontier<S> {
             }
         }
         return true;
-    }
-
-    private static <S> List<Configuration<S>> list(Map<S, List<long[]>> configurations) {
-        List<Configuration<S>> list = new ArrayList<>();
-        configurations.forEach((state, sets) -> sets.forEach(taken -> list.add(new Configuration<>(state, taken))));
-        return list;
     }
 }

@@ -32,23 +32,21 @@ final class Labels {
     static String label(Operation operation) {
         StringBuilder label = new StringBuilder(clean(operation.function()));
         if (operation.input() != null) {
-            label.append(' ').append(shorten(clean(Values.print(operation.input()))));
+            label.append(' ').append(value(operation.input()));
         }
         boolean asks = operation.input() == null;
         if (operation.ok()
                 && !Objects.equals(operation.output(), operation.input())
                 && (operation.output() != null || asks)) {
-            label.append(" -> ").append(shorten(clean(Values.print(operation.output()))));
+            label.append(" -> ").append(value(operation.output()));
         }
         return label.toString();
     }
 
     /** Describes a projection, as in "looking only at 1, 2". */
     static String lookingAt(List<?> elements) {
-        List<String> names = elements.stream()
-                .limit(ELEMENTS_MAX)
-                .map(element -> shorten(clean(Values.print(element))))
-                .toList();
+        List<String> names =
+                elements.stream().limit(ELEMENTS_MAX).map(Labels::value).toList();
         int more = elements.size() - names.size();
         return "looking only at " + String.join(", ", names) + (more == 0 ? "" : " and " + more + " more");
     }

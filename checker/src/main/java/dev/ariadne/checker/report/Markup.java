@@ -1,8 +1,8 @@
 package dev.ariadne.checker.report;
 
+import com.google.common.io.Resources;
 import dev.ariadne.checker.edn.JsonWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
@@ -53,11 +53,8 @@ final class Markup {
 
     /** Returns the content of a resource in this package. */
     static String resource(String name) {
-        try (InputStream in = Markup.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new AssertionError("no resource " + name);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            return Resources.toString(Resources.getResource(Markup.class, name), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

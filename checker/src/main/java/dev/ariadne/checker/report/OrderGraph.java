@@ -128,48 +128,37 @@ record OrderGraph(List<Node> nodes, List<Edge> edges, int operations, int since,
             }
             step++;
         }
-        return new End<>(model, prefix, frontier, needed, since).graph();
+        return after(model, prefix, frontier, since);
     }
 
-    /** The part of the history after a given completion. */
-    private static final class End<S> {
-        private final Frontier<S> frontier;
-        private final int since;
-        private final List<Operation> operations = new ArrayList<>();
-        private final Walk<S> walk;
-
-        End(Model<S> model, Prefix prefix, Frontier<S> frontier, BitSet needed, int since) {
-            this.frontier = frontier;
-            this.since = since;
-            List<Operation> others = new ArrayList<>();
-            for (int number = 0; number < prefix.size(); number++) {
-                Operation operation = prefix.operation(number);
-                if (operation.deadline() > since) {
-                    if (needed.get(number)) {
-                        operations.add(operation);
-                    } else if (!model.readOnly(operation)) {
-                        others.add(operation);
-                    }
+    /** Builds the graph for the part of the history after the completion at event {@code since}. */
+    private static <S> OrderGraph after(Model<S> model, Prefix prefix, Frontier<S> frontier, int since) {
+        List<Operation> operations = new ArrayList<>();
+        List<Operation> others = new ArrayList<>();
+        for (int number = 0; number < prefix.size(); number++) {
+            Operation operation = prefix.operation(number);
+            if (operation.deadline() > since) {
+                if (prefix.isCompleted(number)) {
+                    operations.add(operation);
+                } else if (!model.readOnly(operation)) {
+                    others.add(operation);
                 }
             }
-            int core = operations.size();
-            operations.addAll(others);
-            this.walk = new Walk<>(model, operations, core);
         }
-
-        OrderGraph graph() {
-            for (Frontier.Configuration<S> configuration : frontier.configurations()) {
-                BitSet left = new BitSet();
-                left.set(0, operations.size());
-                for (int slot = 0; slot < frontier.slots(); slot++) {
-                    if (frontier.open(slot) != null && configuration.has(slot)) {
-                        left.clear(operations.indexOf(frontier.open(slot)));
-                    }
+        int core = operations.size();
+        operations.addAll(others);
+        Walk<S> walk = new Walk<>(model, operations, core);
+        for (Frontier.Configuration<S> configuration : frontier.configurations()) {
+            BitSet left = new BitSet();
+            left.set(0, operations.size());
+            for (int slot = 0; slot < frontier.slots(); slot++) {
+                if (frontier.open(slot) != null && configuration.has(slot)) {
+                    left.clear(operations.indexOf(frontier.open(slot)));
                 }
-                walk.number(new Place<>(configuration.state, left));
             }
-            return walk.walk(since, 0);
+            walk.number(new Place<>(configuration.state(), left));
         }
+        return walk.walk(since, 0);
     }
 
     /** A state, and the operations that must or may still follow. */

@@ -84,26 +84,15 @@ final class RelaxedHistory<S> {
     private final long stepsToDivide;
     private long steps;
 
-    /** A checkpoint: the search state shared by all queries that start here. */
-    private static final class Checkpoint<S> {
-        /** The number of invocations and completions before this checkpoint. */
-        final int steps;
-
-        final Frontier<S> frontier;
-
-        /** The slot of each operation. */
-        final int[] slots;
-
-        /** The operations that occupy a slot. */
-        final BitSet begun;
-
-        Checkpoint(int steps, Frontier<S> frontier, int[] slots, BitSet begun) {
-            this.steps = steps;
-            this.frontier = frontier;
-            this.slots = slots;
-            this.begun = begun;
-        }
-    }
+    /**
+     * A checkpoint: the search state shared by all queries that start here.
+     *
+     * @param steps the number of invocations and completions before this checkpoint
+     * @param slots the slot of each operation
+     * @param begun the operations that occupy a slot
+     */
+    @SuppressWarnings("ArrayRecordComponent") // checkpoints are never compared
+    private record Checkpoint<S>(int steps, Frontier<S> frontier, int[] slots, BitSet begun) {}
 
     RelaxedHistory(Model<S> model, Prefix prefix) {
         this(model, prefix, 0, 0, 0);

@@ -8,7 +8,6 @@ import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Recording;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Partition;
-import dev.ariadne.checker.model.Values;
 import dev.ariadne.checker.search.Answer;
 import dev.ariadne.checker.search.ObjectVerdict;
 import dev.ariadne.checker.search.Verdict;
@@ -124,7 +123,7 @@ public final class Report {
         }
         boolean isExplained = verdict.answer() == Answer.NOT_LINEARIZABLE && parts.size() < FINDINGS_MAX;
         Object key = partition.key();
-        String name = key == null ? "" : Labels.shorten(Labels.clean(Values.print(key)));
+        String name = key == null ? "" : Labels.value(key);
         parts.add(new Part(name, partition, verdict, isExplained));
     }
 

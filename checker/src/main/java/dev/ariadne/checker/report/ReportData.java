@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Converts a report into maps and lists for {@link Markup#json}. */
 final class ReportData {
@@ -228,8 +227,7 @@ final class ReportData {
                 .toArray();
     }
 
-    private static int numberOf(Operation operation, Map<Integer, @Nullable Integer> numbers) {
-        Integer number = numbers.get(operation.invoked().event());
-        return number == null ? -1 : number;
+    private static int numberOf(Operation operation, Map<Integer, Integer> numbers) {
+        return numbers.getOrDefault(operation.invoked().event(), -1);
     }
 }

@@ -106,7 +106,8 @@ final class TextChart {
     private String draw() {
         Map<Row, char[]> rows = new TreeMap<>();
         for (Operation operation : shown) {
-            char[] row = rows.computeIfAbsent(Row.of(operation, shown), unused -> spaces(width + 2));
+            char[] row = rows.computeIfAbsent(
+                    Row.of(operation, shown), unused -> " ".repeat(width + 2).toCharArray());
             boolean isCore = core.contains(operation);
             Arrays.fill(row, start(operation), end(operation) + 1, isCore ? '-' : '.');
             row[start(operation)] = '|';
@@ -138,7 +139,7 @@ final class TextChart {
 
     /** Returns the axis, with as many event numbers as fit. */
     private char[] ruler() {
-        char[] ruler = spaces(width + 12);
+        char[] ruler = " ".repeat(width + 12).toCharArray();
         int free = 0;
         for (Map.Entry<Integer, Integer> event : columns.entrySet()) {
             if (event.getValue() >= free) {
@@ -153,11 +154,5 @@ final class TextChart {
     private static void line(StringBuilder out, int margin, String name, char[] row) {
         String line = "  " + name + " ".repeat(margin - name.length()) + " " + new String(row);
         out.append(line.stripTrailing()).append('\n');
-    }
-
-    private static char[] spaces(int count) {
-        char[] spaces = new char[count];
-        Arrays.fill(spaces, ' ');
-        return spaces;
     }
 }

@@ -32,7 +32,7 @@ public final class AutoEngine implements Engine {
     private final List<FastPath> fastPaths;
 
     public AutoEngine() {
-        this(FastPaths.ALL);
+        this(FastPath.ALL);
     }
 
     AutoEngine(List<FastPath> fastPaths) {

@@ -8,7 +8,7 @@ import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Partition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 
 /**
  * Decides whether a history is linearizable (Herlihy and Wing 1990). It is linearizable if each operation can take
@@ -49,7 +49,7 @@ public final class LinearizabilityChecker {
         if (!shown) {
             refuseMalformed(partitions);
         }
-        List<Callable<Verdict.OfObject>> objects = new ArrayList<>();
+        List<Supplier<Verdict.OfObject>> objects = new ArrayList<>();
         for (Partition partition : partitions) {
             objects.add(() -> new Verdict.OfObject(
                     partition.key(), engine.check(partition.model(), partition.operations(), limits)));

@@ -3,6 +3,7 @@ package dev.ariadne.checker.search;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -10,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 
 /** Runs independent tasks in parallel and returns their results in order. */
 final class ParallelTasks {
@@ -20,23 +22,17 @@ final class ParallelTasks {
      *
      * @param jobs the maximum number of threads; if 1, the tasks run on the calling thread
      */
-    static <T> List<T> inOrder(List<Callable<T>> parts, int jobs) {
+    static <T> List<T> inOrder(List<Supplier<T>> parts, int jobs) {
         checkArgument(jobs > 0, "%s jobs", jobs);
-        List<T> results = new ArrayList<>();
+        if (jobs == 1 || parts.size() <= 1) {
+            return parts.stream().map(Supplier::get).toList();
+        }
+        List<Callable<T>> tasks = Lists.transform(parts, part -> part::get);
+        ExecutorService threads = Executors.newFixedThreadPool(Math.min(jobs, parts.size()));
         try {
-            if (jobs == 1 || parts.size() <= 1) {
-                for (Callable<T> part : parts) {
-                    results.add(part.call());
-                }
-                return results;
-            }
-            ExecutorService threads = Executors.newFixedThreadPool(Math.min(jobs, parts.size()));
-            try {
-                for (Future<T> future : threads.invokeAll(parts)) {
-                    results.add(future.get());
-                }
-            } finally {
-                threads.shutdownNow();
+            List<T> results = new ArrayList<>();
+            for (Future<T> future : threads.invokeAll(tasks)) {
+                results.add(future.get());
             }
             return results;
         } catch (ExecutionException e) {
@@ -45,9 +41,8 @@ final class ParallelTasks {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while checking", e);
-        } catch (Exception e) {
-            Throwables.throwIfUnchecked(e);
-            throw new IllegalStateException(e);
+        } finally {
+            threads.shutdownNow();
         }
     }
 }

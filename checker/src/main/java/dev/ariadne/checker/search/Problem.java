@@ -47,10 +47,7 @@ abstract class Problem {
 
     /** Creates an empty problem, to which {@link #set} adds operations. */
     static <S> Problem of(Model<S> model) {
-        Columns none = new Columns(List.of());
-        return model instanceof CellModel cells
-                ? new CellProblem(cells, none, EnumSet.noneOf(Reduction.class))
-                : new ModelProblem<>(model, none);
+        return of(model, new Columns(List.of()), EnumSet.noneOf(Reduction.class));
     }
 
     /** Defines or redefines operation {@code number}. The caller sets its times. */

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * A backtracking search for the additions that lead from each observed sum to the next. Reads of the same sum are
@@ -62,14 +63,9 @@ final class SumSteps {
         this.terms = terms;
         this.budget = budget;
         this.used = new boolean[terms.adds.length];
-        int[] adders = new int[terms.adds.length];
-        int count = 0;
-        for (int number = 0; number < terms.adds.length; number++) {
-            if (terms.adds[number] != 0) {
-                adders[count++] = number;
-            }
-        }
-        adding = Arrays.copyOf(adders, count);
+        adding = IntStream.range(0, terms.adds.length)
+                .filter(number -> terms.adds[number] != 0)
+                .toArray();
     }
 
     long taken() {

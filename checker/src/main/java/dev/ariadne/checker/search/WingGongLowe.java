@@ -4,7 +4,6 @@ import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.CellModel;
 import dev.ariadne.checker.model.Model;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -123,11 +122,9 @@ public final class WingGongLowe implements Engine {
 
         /** Returns the operations on the current path, in order. */
         private List<Operation> order() {
-            List<Operation> order = new ArrayList<>(depth);
-            for (int at = 0; at < depth; at++) {
-                order.add(columns.operations[chosen[at]]);
-            }
-            return order;
+            return Arrays.stream(chosen, 0, depth)
+                    .mapToObj(number -> columns.operations[number])
+                    .toList();
         }
 
         // ---- candidates

@@ -20,7 +20,7 @@ public final class Zones implements Engine {
 
     @Override
     public <S> ObjectVerdict check(Model<S> model, List<Operation> operations, Limits limits) {
-        for (FastPath path : FastPaths.ALL) {
+        for (FastPath path : FastPath.ALL) {
             ObjectVerdict verdict = path.check(model, operations, limits);
             if (verdict != null) {
                 return verdict;

@@ -293,7 +293,7 @@ class FastPathsTest {
     }
 
     private static <S> Optional<ObjectVerdict> verdict(Model<S> model, List<Operation> operations) {
-        for (FastPath path : FastPaths.ALL) {
+        for (FastPath path : FastPath.ALL) {
             ObjectVerdict verdict = path.check(model, operations, LIMITS);
             if (verdict != null) {
                 return Optional.of(verdict);

@@ -25,16 +25,14 @@ public final class CycleFinder {
 
     private final Time time;
     private final List<Cycle> cycles = new ArrayList<>();
-    private final long steps;
 
-    private CycleFinder(Time time, long steps) {
+    private CycleFinder(Time time) {
         this.time = time;
-        this.steps = steps;
     }
 
     /** Finds the cycles in the given components, which must have been computed with the same kind of time edges. */
     public static List<Cycle> find(Graph graph, Time time, List<int[]> components) {
-        CycleFinder finder = new CycleFinder(time, STEPS_MAX);
+        CycleFinder finder = new CycleFinder(time);
         int[] successors = time == Time.PROCESS ? graph.successors() : new int[0];
         for (int[] component : components) {
             if (finder.cycles.size() < CYCLES_MAX) {
@@ -47,7 +45,7 @@ public final class CycleFinder {
     private void search(Region region) {
         int before = cycles.size();
         Map<ForbiddenCycles, Boolean> known = new EnumMap<>(ForbiddenCycles.class);
-        CycleSearch search = new CycleSearch(region, steps);
+        CycleSearch search = new CycleSearch(region, STEPS_MAX);
         Set<CycleClass> plain = search(region, search, false, EnumSet.noneOf(CycleClass.class), known);
         if (time != Time.NONE) {
             search(region, search, true, plain, known);

@@ -3,6 +3,7 @@ package dev.ariadne.checker.transaction.graph;
 import dev.ariadne.checker.transaction.history.Ints;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -287,10 +288,7 @@ final class CycleSearch {
     }
 
     private Cycle cycle(List<Integer> nodes) {
-        int first = 0;
-        for (int i = 0; i < nodes.size(); i++) {
-            first = nodes.get(i) < nodes.get(first) ? i : first;
-        }
+        int first = nodes.indexOf(Collections.min(nodes));
         List<Integer> transactions = new ArrayList<>();
         List<Dependency> dependencies = new ArrayList<>();
         for (int i = 0; i < nodes.size(); i++) {

@@ -352,18 +352,17 @@ final class FastReader {
     private @Nullable Object value() throws IOException, UnusualException {
         String text = new String(text(), StandardCharsets.UTF_8);
         if (!values.containsKey(text)) {
+            // A JSON value is valid EDN, except for the colons in objects.
+            if (json && text.indexOf('{') >= 0) {
+                throw new UnusualException();
+            }
             try {
-                // A JSON value is valid EDN, except for the colons in objects.
-                values.put(text, json && text.indexOf('{') >= 0 ? unusual() : EdnParser.parseOne("value", text));
+                values.put(text, EdnParser.parseOne("value", text));
             } catch (EdnException e) {
                 throw new UnusualException();
             }
         }
         return values.get(text);
-    }
-
-    private static Object unusual() throws UnusualException {
-        throw new UnusualException();
     }
 
     private byte[] text() throws IOException, UnusualException {

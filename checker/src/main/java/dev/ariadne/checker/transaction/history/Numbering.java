@@ -18,10 +18,7 @@ final class Numbering {
     private final List<@Nullable Object> names = new ArrayList<>();
 
     int number(@Nullable Object name) {
-        if (name instanceof Long number) {
-            return number(number.longValue());
-        }
-        if (name instanceof Integer || name instanceof Short || name instanceof Byte) {
+        if (name instanceof Long || name instanceof Integer || name instanceof Short || name instanceof Byte) {
             return number(((Number) name).longValue());
         }
         return other(name);

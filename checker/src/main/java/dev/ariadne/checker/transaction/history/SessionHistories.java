@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,18 +96,16 @@ final class SessionHistories {
 
     /** Treats 0 as the initial value of every key to which 0 is never written. */
     private void zeroIsNothing() {
-        List<Object> written = sessions.values().stream()
+        Set<Object> written = sessions.values().stream()
                 .flatMap(List::stream)
                 .flatMap(transaction -> transaction.steps.stream())
                 .filter(step -> !step.read && Long.valueOf(0).equals(step.value))
                 .map(Step::key)
-                .distinct()
-                .toList();
-        java.util.Set<Object> keys = new java.util.LinkedHashSet<>(written);
+                .collect(Collectors.toSet());
         for (List<Transaction> session : sessions.values()) {
             for (Transaction transaction : session) {
                 transaction.steps.replaceAll(
-                        step -> step.read && Long.valueOf(0).equals(step.value) && !keys.contains(step.key)
+                        step -> step.read && Long.valueOf(0).equals(step.value) && !written.contains(step.key)
                                 ? new Step(true, step.key, null)
                                 : step);
             }

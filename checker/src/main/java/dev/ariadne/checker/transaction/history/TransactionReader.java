@@ -85,7 +85,10 @@ public final class TransactionReader {
         List<Operation> ended = new ArrayList<>(operations);
         ended.removeIf(operation -> operation.completed() == null);
         ended.sort(Comparator.comparingInt(TransactionReader::end));
-        int[] numbers = new int[operations.isEmpty() ? 0 : lastEvent(operations, ended) + 1];
+        int lastInvoked = operations.isEmpty()
+                ? -1
+                : operations.get(operations.size() - 1).invoked().event();
+        int[] numbers = new int[lastInvoked + 1];
         int next = 0;
         for (Operation operation : operations) {
             while (next < ended.size()
@@ -105,11 +108,6 @@ public final class TransactionReader {
             }
         }
         return recorder.history();
-    }
-
-    private static int lastEvent(List<Operation> operations, List<Operation> ended) {
-        int last = operations.get(operations.size() - 1).invoked().event();
-        return ended.isEmpty() ? last : Math.max(last, end(ended.get(ended.size() - 1)));
     }
 
     private static int end(Operation operation) {

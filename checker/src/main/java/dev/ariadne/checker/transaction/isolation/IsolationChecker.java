@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.isolation;
 
+import com.google.common.collect.Maps;
 import dev.ariadne.checker.transaction.graph.Cycle;
 import dev.ariadne.checker.transaction.graph.CycleClass;
 import dev.ariadne.checker.transaction.graph.Dependency;
@@ -22,6 +23,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Decides which consistency models a history of transactions satisfies. */
 public final class IsolationChecker {
@@ -40,7 +42,7 @@ public final class IsolationChecker {
     }
 
     private IsolationVerdict check(ConsistencyModel level) {
-        if (!anyCommitted()) {
+        if (IntStream.range(0, history.size()).noneMatch(history::ok)) {
             return new IsolationVerdict(history, level, Decision.UNKNOWN, List.of(), Set.of(), Set.of());
         }
         List<Occurrence> occurrences = new ArrayList<>(inference.anomalies());
@@ -100,11 +102,7 @@ public final class IsolationChecker {
 
     private static Set<ConsistencyModel> having(Map<ConsistencyModel, Decision> decisions, Decision decision) {
         Set<ConsistencyModel> having = EnumSet.noneOf(ConsistencyModel.class);
-        for (Map.Entry<ConsistencyModel, Decision> each : decisions.entrySet()) {
-            if (each.getValue() == decision) {
-                having.add(each.getKey());
-            }
-        }
+        having.addAll(Maps.filterValues(decisions, decision::equals).keySet());
         return having;
     }
 
@@ -125,21 +123,7 @@ public final class IsolationChecker {
 
     /** Returns whether a model holds because a stronger one does. */
     private static boolean isImplied(ConsistencyModel model, Map<ConsistencyModel, Decision> decisions) {
-        for (ConsistencyModel stronger : having(decisions, Decision.HOLDS)) {
-            if (stronger.implies(model)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private boolean anyCommitted() {
-        for (int i = 0; i < history.size(); i++) {
-            if (history.ok(i)) {
-                return true;
-            }
-        }
-        return false;
+        return having(decisions, Decision.HOLDS).stream().anyMatch(stronger -> stronger.implies(model));
     }
 
     /** Returns whether a model constrains process order, real time or neither. */

@@ -225,7 +225,8 @@ final class ListAnomalies {
         add(
                 Phenomenon.LOST_UPDATE,
                 history.key(read),
-                "%1$s and %2$s both read " + history.keyText(read) + " as " + list(read) + " and then appended to it",
+                "%1$s and %2$s both read " + history.keyText(read) + " as " + Lists.excerpt(history, read)
+                        + " and then appended to it",
                 other,
                 transaction);
     }
@@ -233,8 +234,7 @@ final class ListAnomalies {
     private void reads() {
         int[] aborted = firstAborted();
         if (versions.clean()) { // if all reads agree, the only possible anomaly is a read of an intermediate state
-            int[] steps = readsOfReplaced();
-            for (int step : steps) {
+            for (int step : readsOfReplaced()) {
                 read(step, aborted);
             }
         } else {
@@ -345,9 +345,5 @@ final class ListAnomalies {
             abortedRead(read, aborted);
         }
         intermediate(read, versions.lastWriter(read));
-    }
-
-    private String list(int read) {
-        return Lists.excerpt(history, read);
     }
 }

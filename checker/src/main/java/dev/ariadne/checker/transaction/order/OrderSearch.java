@@ -352,10 +352,9 @@ public final class OrderSearch {
 
     /** Returns the choices that forbid an edge, or null if the edge is allowed. */
     private @Nullable BitSet cause(int from, int to) {
-        return order.closes(from, to) ? causes(from, to) : null;
-    }
-
-    private BitSet causes(int from, int to) {
+        if (!order.closes(from, to)) {
+            return null;
+        }
         BitSet all = new BitSet();
         if (from != to) {
             Ints way = order.way(from, to);

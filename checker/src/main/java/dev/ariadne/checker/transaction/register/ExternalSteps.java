@@ -1,7 +1,6 @@
 package dev.ariadne.checker.transaction.register;
 
 import dev.ariadne.checker.transaction.history.TransactionHistory;
-import java.util.Arrays;
 
 /**
  * Identifies the steps of a transaction that interact with other transactions. For each key, these are the
@@ -18,7 +17,6 @@ final class ExternalSteps {
         lastWrite = new boolean[history.steps()];
         outerRead = new boolean[history.steps()];
         int[] written = new int[history.keyCount()]; // per key: the last write so far, plus 1
-        Arrays.fill(written, 0);
         for (int transaction = 0; transaction < history.size(); transaction++) {
             int first = history.firstStep(transaction);
             for (int step = first; step < history.stepsEnd(transaction); step++) {

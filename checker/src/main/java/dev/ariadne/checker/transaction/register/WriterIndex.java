@@ -70,11 +70,8 @@ final class WriterIndex {
 
     private int find(int read) {
         int key = history.key(read);
-        if (start[key] == start[key + 1]) {
-            return history.value(read) == TransactionHistory.NIL ? INITIAL : UNWRITTEN;
-        }
-        int slot = slot(key, history.value(read));
-        if (slots[slot] == 0) {
+        int slot = start[key] == start[key + 1] ? -1 : slot(key, history.value(read));
+        if (slot < 0 || slots[slot] == 0) {
             return history.value(read) == TransactionHistory.NIL ? INITIAL : UNWRITTEN;
         }
         if (again[slot] != 0 && history.ok(history.transactionOf(read))) {

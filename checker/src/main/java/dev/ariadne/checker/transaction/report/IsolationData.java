@@ -4,9 +4,11 @@ import dev.ariadne.checker.edn.JsonWriter;
 import dev.ariadne.checker.transaction.history.ObjectKind;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
+import dev.ariadne.checker.transaction.model.Decision;
 import dev.ariadne.checker.transaction.model.Occurrence;
 import dev.ariadne.checker.transaction.model.Reason;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,19 +29,18 @@ final class IsolationData {
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
         data.put("model", history.kind().title());
         data.put("level", report.verdict.level().title());
-        data.put(
-                "valid",
-                switch (report.verdict.decision()) {
-                    case HOLDS -> true;
-                    case BROKEN -> false;
-                    case UNKNOWN -> "unknown";
-                });
+        data.put("valid", valid(report.verdict.decision()));
         data.put("strongest", titles(report.verdict.strongest()));
         data.put("undecided", titles(report.verdict.undecided()));
         data.put("transactions", history.size());
         data.put("remarks", history.remarks());
         data.put("anomalies", report.shown.stream().map(this::anomaly).toList());
         return JsonWriter.print(data) + "\n";
+    }
+
+    /** Returns the value of the JSON member {@code valid}. */
+    static Object valid(Decision decision) {
+        return decision == Decision.UNKNOWN ? "unknown" : decision == Decision.HOLDS;
     }
 
     private static List<String> titles(Collection<ConsistencyModel> models) {
@@ -88,11 +89,8 @@ final class IsolationData {
         List<Object> steps = new ArrayList<>();
         for (int step = history.firstStep(transaction); step < history.stepsEnd(transaction); step++) {
             String write = history.kind() == ObjectKind.LIST_APPEND ? "append" : "w";
-            List<@Nullable Object> parts = new ArrayList<>();
-            parts.add(history.isRead(step) ? "r" : write);
-            parts.add(history.keyName(history.key(step)));
-            parts.add(history.argument(step));
-            steps.add(parts);
+            String function = history.isRead(step) ? "r" : write;
+            steps.add(Arrays.asList(function, history.keyName(history.key(step)), history.argument(step)));
         }
         data.put("value", steps);
         return data;

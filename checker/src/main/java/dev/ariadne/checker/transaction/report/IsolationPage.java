@@ -1,12 +1,13 @@
 package dev.ariadne.checker.transaction.report;
 
 import com.google.common.html.HtmlEscapers;
+import com.google.common.io.Resources;
 import dev.ariadne.checker.transaction.model.ConsistencyModel;
 import dev.ariadne.checker.transaction.model.Decision;
 import dev.ariadne.checker.transaction.model.Occurrence;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -138,11 +139,9 @@ final class IsolationPage {
     }
 
     private static String style() {
-        try (InputStream in = IsolationPage.class.getResourceAsStream("isolation.css")) {
-            if (in == null) {
-                throw new AssertionError("no resource isolation.css");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            URL sheet = Resources.getResource(IsolationPage.class, "isolation.css");
+            return Resources.toString(sheet, StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -99,13 +99,7 @@ public final class WorkloadReport implements TransactionReport {
     public String json() {
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
         data.put("model", workload);
-        data.put(
-                "valid",
-                switch (decision()) {
-                    case HOLDS -> true;
-                    case BROKEN -> false;
-                    case UNKNOWN -> "unknown";
-                });
+        data.put("valid", IsolationData.valid(decision()));
         data.putAll(findings.facts());
         data.put("remarks", remarks);
         List<Object> all = new ArrayList<>();

@@ -50,13 +50,12 @@ final class Bank {
                             + Findings.name(read.output()));
         }
         String place = Findings.place(read);
-        Set<?> known = accounts == null ? balances.keySet() : accounts;
-        accounts = known;
+        accounts = accounts == null ? balances.keySet() : accounts;
         long sum = 0;
         boolean complete = true;
         for (Map.Entry<?, ?> balance : balances.entrySet()) {
             String account = Findings.name(balance.getKey());
-            if (!known.contains(balance.getKey())) {
+            if (!accounts.contains(balance.getKey())) {
                 findings.forbidden(
                         "unexpected-key",
                         balance.getKey(),

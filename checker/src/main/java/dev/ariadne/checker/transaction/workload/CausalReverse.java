@@ -1,7 +1,6 @@
 package dev.ariadne.checker.transaction.workload;
 
 import dev.ariadne.checker.history.History;
-import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +29,7 @@ final class CausalReverse {
                 }
             }
         }
-        ended.sort(Comparator.comparingInt(CausalReverse::end));
+        ended.sort(Comparator.comparingInt(Operation::deadline));
         for (Operation operation : history.operations()) {
             if (operation.ok() && operation.function().equals("read")) {
                 read(operation, writes, ended, findings);
@@ -43,11 +42,6 @@ final class CausalReverse {
             findings.undecided("no read succeeded");
         }
         return findings;
-    }
-
-    private static int end(Operation operation) {
-        Moment completed = operation.completed();
-        return completed == null ? Integer.MAX_VALUE : completed.event();
     }
 
     private static void read(
@@ -67,7 +61,7 @@ final class CausalReverse {
             }
         }
         for (Operation write : ended) {
-            if (latest == null || end(write) > latest.invoked().event()) {
+            if (latest == null || write.deadline() > latest.invoked().event()) {
                 return;
             }
             if (!seen.contains(write.argument())) {

@@ -84,10 +84,9 @@ final class LongFork {
                 }
             }
         }
-        int wanted = size == null ? keys.size() : size;
-        size = wanted;
-        if (keys.size() != wanted) {
-            throw new IllegalArgumentException(Findings.place(read) + " read " + keys.size() + " keys, not " + wanted
+        size = size == null ? keys.size() : size;
+        if (keys.size() != size) {
+            throw new IllegalArgumentException(Findings.place(read) + " read " + keys.size() + " keys, not " + size
                     + "; all reads must have the same group size, which --group-size sets");
         }
         groups.computeIfAbsent(keys, unused -> new LinkedHashMap<>()).putIfAbsent(there, read);

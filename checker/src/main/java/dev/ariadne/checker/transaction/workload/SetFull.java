@@ -1,7 +1,6 @@
 package dev.ariadne.checker.transaction.workload;
 
 import dev.ariadne.checker.history.History;
-import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
 import java.util.ArrayList;
@@ -44,7 +43,7 @@ final class SetFull {
                 Element element = set.elements.computeIfAbsent(operation.argument(), unused -> new Element());
                 element.added |= operation.outcome() != Outcome.FAIL;
                 if (operation.ok()) {
-                    element.known = Math.min(element.known, end(operation));
+                    element.known = Math.min(element.known, operation.deadline());
                 }
             }
         }
@@ -55,11 +54,6 @@ final class SetFull {
         }
         set.judge();
         return set.findings;
-    }
-
-    private static int end(Operation operation) {
-        Moment completed = operation.completed();
-        return completed == null ? Integer.MAX_VALUE : completed.event();
     }
 
     private void read(Operation read) {
@@ -79,7 +73,7 @@ final class SetFull {
                 findings.forbidden(
                         "unexpected", each, Findings.place(read) + " read " + name + ", which was never added");
             }
-            element.known = Math.min(element.known, end(read));
+            element.known = Math.min(element.known, read.deadline());
             element.reads.add(reads.size());
         }
         reads.add(read);
