@@ -214,7 +214,7 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
     private void violated(RunReport report) {
         violated = true;
         err().println("the figures include an incomplete run: seed "
-                + report.sim().seed() + " FAILED " + report.violation());
+                + report.plan().seed() + " FAILED " + report.violation());
     }
 
     private static void print(PrintWriter out, Measured measured) {

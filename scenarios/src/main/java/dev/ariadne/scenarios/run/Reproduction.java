@@ -2,10 +2,12 @@ package dev.ariadne.scenarios.run;
 
 import dev.ariadne.kvstore.cli.CommandLines;
 import dev.ariadne.scenarios.cluster.Knobs;
+import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.sim.batch.BuildTool;
 import dev.ariadne.sim.batch.Options;
 import dev.ariadne.sim.batch.ReplayLine;
 import dev.ariadne.sim.batch.RunResult;
+import dev.ariadne.sim.nemesis.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,21 @@ public final class Reproduction {
     /** Returns the command that replays a seed or a plan, given the arguments that select the scenario. It ends with the commit for which it is valid. */
     public static ReplayLine of(List<String> scenario) {
         return new ReplayLine(options -> line(scenario, options), Map.of());
+    }
+
+    /** Returns the command that replays the seed of a plan. */
+    public static String line(Plan plan) {
+        List<String> words = new ArrayList<>(List.of(plan.scenario()));
+        if (plan.knobs().containsKey("version")) {
+            words.addAll(List.of("--version", plan.knobs().get("version")));
+        }
+        ZooKeeper.known(plan).forEach(text -> words.addAll(List.of("--known", text)));
+        return line(words, Map.of("sim.seed", Long.toString(plan.seed())));
+    }
+
+    /** Describes the failure of a seed in two lines. */
+    public static String of(RunReport report) {
+        return "FAILED " + report.violation() + System.lineSeparator() + "again: " + line(report.plan());
     }
 
     private static String line(List<String> scenario, Map<String, String> options) {

@@ -14,6 +14,6 @@ public final class Run {
      * @throws IllegalArgumentException with the reason, if the plan is invalid for its system
      */
     public static RunReport of(Plan plan, Trace trace) {
-        return TestedSystem.of(plan.scenario()).run(plan, trace, Long.MAX_VALUE);
+        return TestedSystem.of(plan.scenario()).run(plan, trace, Long.MAX_VALUE).report();
     }
 }

@@ -11,8 +11,10 @@ import dev.ariadne.checker.search.Verdict;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.oracle.Promises;
 import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.scenarios.run.TestedSystem.Finished;
 import dev.ariadne.sim.agent.UnsupportedPlatformException;
 import dev.ariadne.sim.batch.FailureKind.NoStack;
 import dev.ariadne.sim.batch.OutputFolder;
@@ -91,29 +93,35 @@ public final class ScenarioRunner extends Runner {
     }
 
     /** Runs a plan, and measures its processor time. An exception becomes a violation, so that its seed can be replayed like any other. */
-    private RunResult perform(Plan plan, boolean isGiven, Trace trace, long until) {
+    static Finished measure(Plan plan, Trace trace, long until) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long begun = threads.getCurrentThreadCpuTime();
-        Statistics counts = ScenarioStatistics.empty(scenario);
-        Sim sim;
-        Violation violation;
-        Throwable cause = null;
         try {
-            RunReport report = TestedSystem.of(plan.scenario()).run(plan, trace, until);
-            report.counts().add(Count.CPU_MICROS, (threads.getCurrentThreadCpuTime() - begun) / 1_000);
-            ScenarioStatistics.add(scenario, report, counts);
-            sim = report.sim();
-            violation = report.violation();
-            sim.attach(HISTORY, () -> JepsenWriter.print(report.history()));
-            if (violation != null && violation.oracle().equals("Linearizability")) {
-                sim.attach(TracedRun.HISTORY_PAGE, () -> page(plan, report.history()));
-            }
+            Finished run = TestedSystem.of(plan.scenario()).run(plan, trace, until);
+            run.report().counts().add(Count.CPU_MICROS, (threads.getCurrentThreadCpuTime() - begun) / 1_000);
+            return run;
         } catch (RuntimeException | AssertionError e) {
             UnsupportedPlatformException.throwIfCauseOf(e);
-            cause = e;
-            sim = Sim.play(empty -> {}, plan.seed(), Budget.USUAL, new Trace());
             StackTraceElement[] stack = e.getStackTrace();
-            violation = new Violation("Simulator", 0, 0, e + (stack.length == 0 ? "" : " at " + stack[0]));
+            Violation violation = new Violation("Simulator", 0, 0, e + (stack.length == 0 ? "" : " at " + stack[0]));
+            RunReport report = new RunReport(
+                    plan, "none", violation, new Counts(), new TreeMap<>(), new TreeMap<>(), new History(List.of()));
+            return new Finished(Sim.play(empty -> {}, plan.seed(), Budget.USUAL, new Trace()), report, e);
+        }
+    }
+
+    private RunResult perform(Plan plan, boolean isGiven, Trace trace, long until) {
+        Finished run = measure(plan, trace, until);
+        Sim sim = run.sim();
+        RunReport report = run.report();
+        Violation violation = report.violation();
+        Statistics counts = ScenarioStatistics.empty(scenario);
+        if (run.cause() == null) {
+            ScenarioStatistics.add(scenario, report, counts);
+            sim.attach(HISTORY, () -> JepsenWriter.print(report.history()));
+        }
+        if (violation != null && violation.oracle().equals("Linearizability")) {
+            sim.attach(TracedRun.HISTORY_PAGE, () -> page(plan, report.history()));
         }
         sim.planned(plan);
         Signals signals = trace.signals();
@@ -124,7 +132,10 @@ public final class ScenarioRunner extends Runner {
         SeedFailure failure = violation == null
                 ? null
                 : new SeedFailure(
-                        plan.seed(), trace.hashText(), violation.withoutNode(), new NoStack(violation.what(), cause));
+                        plan.seed(),
+                        trace.hashText(),
+                        violation.withoutNode(),
+                        new NoStack(violation.what(), run.cause()));
         return new RunResult(plan.seed(), isGiven ? plan : null, trace, sim, failure, counts);
     }
 

@@ -116,7 +116,14 @@ final class StoreRun {
     }
 
     RunReport report() {
-        return new RunReport(sim, oracles().violation(), counts, situations(), workload.historyOfAllKeys());
+        return new RunReport(
+                plan,
+                sim.world().trace().hashText(),
+                oracles().violation(),
+                counts,
+                situations(),
+                sim.nemesis().effects(),
+                workload.historyOfAllKeys());
     }
 
     private List<TimedFault> faults() {

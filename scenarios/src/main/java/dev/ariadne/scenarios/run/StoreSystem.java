@@ -32,7 +32,7 @@ final class StoreSystem implements TestedSystem {
      * an exception means that the plan is invalid or that the simulator has a bug.
      */
     @Override
-    public RunReport run(Plan plan, Trace trace, long until) {
+    public Finished run(Plan plan, Trace trace, long until) {
         List<StoreRun> finished = new ArrayList<>();
         Sim sim = Sim.play(started -> finished.add(StoreRun.perform(started, plan, until)), plan, Budget.USUAL, trace);
         Throwable thrown = sim.checks().where();
@@ -40,6 +40,6 @@ final class StoreSystem implements TestedSystem {
             Throwables.throwIfUnchecked(thrown);
             throw new IllegalStateException(thrown);
         }
-        return finished.get(0).report();
+        return new Finished(sim, finished.get(0).report(), null);
     }
 }

@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.run;
 
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
@@ -31,7 +32,10 @@ public interface TestedSystem {
      *
      * @param until the simulated time at which the run is abandoned with a violation
      */
-    RunReport run(Plan plan, Trace trace, long until);
+    Finished run(Plan plan, Trace trace, long until);
+
+    /** @param cause the exception that ended the run, or null */
+    record Finished(Sim sim, RunReport report, @Nullable Throwable cause) {}
 
     /** Returns whether the scenario tests this system. */
     boolean hasScenario(String name);

@@ -33,8 +33,18 @@ final class ZooKeeperSystem implements TestedSystem {
     }
 
     @Override
-    public RunReport run(Plan plan, Trace trace, long until) {
+    public Finished run(Plan plan, Trace trace, long until) {
         ZooKeeperRun run = ZooKeeperRun.of(plan, trace, until);
-        return new RunReport(run.sim(), run.violation(), run.counts(), run.situations(), run.history());
+        return new Finished(
+                run.sim(),
+                new RunReport(
+                        plan,
+                        trace.hashText(),
+                        run.violation(),
+                        run.counts(),
+                        run.situations(),
+                        run.effects(),
+                        run.history()),
+                null);
     }
 }

@@ -1,5 +1,7 @@
 package dev.ariadne.scenarios.workload;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.ariadne.kvstore.command.Administration;
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.kvstore.command.Administration.TransferLeadership;
@@ -68,7 +70,7 @@ final class Operator {
     /** Tests whether the cluster keeps a quorum without the given node. */
     private final IntPredicate canSpare;
 
-    private final Successors successors;
+    private final @Nullable Successors successors;
     private final long patience;
     private final Deque<PlannedChange> planned = new ArrayDeque<>();
 
@@ -103,7 +105,7 @@ final class Operator {
     /** The removed members that still run on their old disks. */
     private final TreeSet<Integer> retired = new TreeSet<>();
 
-    Operator(KvCluster cluster, Knobs knobs, IntPredicate canSpare, Successors successors) {
+    Operator(KvCluster cluster, Knobs knobs, IntPredicate canSpare, @Nullable Successors successors) {
         this.cluster = cluster;
         this.canSpare = canSpare;
         this.successors = successors;
@@ -119,9 +121,9 @@ final class Operator {
             switch (action.verb()) {
                 case RUSH -> rush(NodeId.of(action.number()));
                 case COPY_DISK -> copyDisk(action.number());
-                case BACKUP -> successors.backUp(action.number());
-                case RESTORE -> successors.restore(action.number());
-                case RENEW -> successors.renew(action.number());
+                case BACKUP -> requireNonNull(successors).backUp(action.number());
+                case RESTORE -> requireNonNull(successors).restore(action.number());
+                case RENEW -> requireNonNull(successors).renew(action.number());
                 default -> enqueue(change);
             }
         } else {

@@ -107,13 +107,24 @@ public final class Workload {
     private boolean stopped;
 
     /**
+     * Creates a workload whose plans contain no backups or restores.
+     *
+     * @deprecated use the constructor with {@link Successors}
+     */
+    @Deprecated
+    public Workload(
+            KvCluster cluster, Knobs knobs, OnlineChecker checker, OnlineChecker together, Consumer<String> complain) {
+        this(cluster, knobs, checker, together, complain, node -> true, null);
+    }
+
+    /**
      * Creates the number of clients that {@code knobs} specifies.
      *
      * @param checker receives the invocation and completion of every single-key operation
      * @param together receives those operations and every page of a range query, and checks all keys as one object
      * @param complain receives a message for each response that does not match its request
      * @param canSpare tests whether the cluster keeps a quorum without the given node
-     * @param successors replaces the cluster at the operator's request
+     * @param successors replaces the cluster at the operator's request; null if the plan never requests that
      */
     public Workload(
             KvCluster cluster,
@@ -122,7 +133,7 @@ public final class Workload {
             OnlineChecker together,
             Consumer<String> complain,
             IntPredicate canSpare,
-            Successors successors) {
+            @Nullable Successors successors) {
         this.cluster = cluster;
         this.checker = checker;
         this.allKeys = new AllKeys(together, this::now);

@@ -15,6 +15,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.machine.TestClasses;
+import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.network.NetworkCounters;
 import dev.ariadne.sim.process.SimProcess;
@@ -34,6 +35,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +98,22 @@ public final class ZooKeeperRun {
         String version = EnsembleSettings.fromText(plan.knobs()).version();
         release(version).warmUp(() -> once(new ZooKeeper(version).plan(0), new Trace(), Long.MAX_VALUE));
         return once(plan, trace, until);
+    }
+
+    /** Runs a plan to its end. */
+    public static ZooKeeperRun of(Plan plan, Trace trace) {
+        return of(plan, trace, Long.MAX_VALUE);
+    }
+
+    /**
+     * Returns the violation of a plan, or null if it has none or if the caller gives up at the violation's simulated time.
+     *
+     * @deprecated use {@link #of(Plan, Trace, long)}, which ends the run at the given time
+     */
+    @Deprecated
+    public static @Nullable Violation violation(Plan plan, LongPredicate givesUp) {
+        Violation violation = of(plan, new Trace()).violation();
+        return violation == null || givesUp.test(violation.at()) ? null : violation;
     }
 
     /** Runs a plan without a warm-up run. The first run in a JVM may have a different trace than later ones. */
@@ -342,6 +360,10 @@ public final class ZooKeeperRun {
         TreeMap<String, Long> situations = new TreeMap<>();
         sim().checks().passedOver().forEach((text, times) -> situations.put("known: " + text, times));
         return situations;
+    }
+
+    public SortedMap<String, Effect> effects() {
+        return sim().nemesis().effects();
     }
 
     public History history() {
