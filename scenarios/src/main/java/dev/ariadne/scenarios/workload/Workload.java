@@ -112,6 +112,7 @@ public final class Workload {
      * @deprecated use the constructor with {@link Successors}
      */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // callers should supply their successors
     public Workload(
             KvCluster cluster, Knobs knobs, OnlineChecker checker, OnlineChecker together, Consumer<String> complain) {
         this(cluster, knobs, checker, together, complain, node -> true, null);
