@@ -157,6 +157,7 @@ public final class ClassCases {
         initialization();
         indirectCalls();
         loaders();
+        wrongArguments();
         tell("fields", () -> Arrays.toString(Stored.class.getDeclaredFields()));
         tell("methods", () -> Arrays.toString(Stored.class.getDeclaredMethods()));
         tell("serial version", () -> ObjectStreamClass.lookup(Stored.class).getSerialVersionUID());
@@ -213,6 +214,32 @@ public final class ClassCases {
             padded.write(new byte[3]);
             tell("length through an interface", () -> ((Sized) sized).length());
             tell("overridden length", () -> padded.length());
+        }
+    }
+
+    private static void wrongArguments() {
+        tell(
+                "wrong type",
+                () -> thrownBy(
+                        () -> String.class.getMethod("concat", String.class).invoke("", 1)));
+        tell(
+                "null for a number",
+                () -> thrownBy(() -> String.class.getMethod("repeat", int.class).invoke("", (Object) null)));
+        tell(
+                "wrong type for a constructor",
+                () -> thrownBy(
+                        () -> ByNew.class.getDeclaredConstructor(String.class).newInstance(1)));
+        tell(
+                "exception of the method",
+                () -> thrownBy(
+                        () -> String.class.getMethod("concat", String.class).invoke("", (Object) null)));
+    }
+
+    private static String thrownBy(Callable<?> call) {
+        try {
+            return "returned " + call.call();
+        } catch (Exception e) {
+            return e.getClass().getName();
         }
     }
 

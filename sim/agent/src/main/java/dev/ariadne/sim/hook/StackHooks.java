@@ -30,11 +30,29 @@ public final class StackHooks {
             if (type.equals(Continuations.TYPE)) {
                 break; // the remaining frames belong to the carrier thread
             }
-            if (!type.startsWith(SIMULATION) && !type.startsWith(REFLECTION) && !callsInitializer(element, shown)) {
+            boolean isHidden =
+                    type.startsWith(REFLECTION) ? !rejectsArgument(type, shown) : type.startsWith(SIMULATION);
+            if (!isHidden && !callsInitializer(element, shown)) {
                 shown.add(element);
             }
         }
         return shown.toArray(new StackTraceElement[0]);
+    }
+
+    /**
+     * Whether a reflection frame failed to convert an argument. Since JDK 18, reflection looks for this frame to distinguish an illegal argument
+     * from an exception of the called method.
+     */
+    private static boolean rejectsArgument(String type, List<StackTraceElement> above) {
+        for (StackTraceElement frame : above) {
+            String name = frame.getClassName();
+            if (!name.equals("java.lang.Class")
+                    && !name.startsWith("java.lang.invoke.")
+                    && !name.startsWith("sun.invoke.")) {
+                return false;
+            }
+        }
+        return type.endsWith("HandleAccessor");
     }
 
     private static void dropReflection(List<StackTraceElement> shown) {
