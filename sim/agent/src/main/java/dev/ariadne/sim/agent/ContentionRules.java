@@ -16,14 +16,8 @@ final class ContentionRules {
         String map = CONCURRENT + "ConcurrentHashMap";
         rules.outside(map + ".initTable()[L" + map + "$Node;", map + ".fullAddCount(JZ)V");
 
-        String lock = CONCURRENT + "locks/AbstractQueuedSynchronizer.";
-        for (String method :
-                List.of("acquire", "acquireInterruptibly", "acquireShared", "acquireSharedInterruptibly")) {
-            rules.leaveOut(lock + method + "(I)V", "GlobalLocks." + method);
-        }
-        for (String method : List.of("tryAcquireNanos", "tryAcquireSharedNanos")) {
-            rules.answerIf(lock + method + "(IJ)Z", "GlobalLocks." + method, "GlobalLocks.acquired");
-        }
+        locks(rules, "AbstractQueuedSynchronizer", "I");
+        locks(rules, "AbstractQueuedLongSynchronizer", "J");
 
         String random = CONCURRENT + "ThreadLocalRandom.";
         String isProtected = "ThreadRandomHooks.isProtected";
@@ -32,5 +26,17 @@ final class ContentionRules {
         rules.answer(random + "nextSecondarySeed()I", isProtected, "ThreadRandomHooks.nextSecondarySeed");
         rules.answer(random + "advanceProbe(I)I", isProtected, "ThreadRandomHooks.advanceProbe");
         rules.answer(CONCURRENT + "atomic/Striped64.advanceProbe(I)I", isProtected, "ThreadRandomHooks.advanceProbe");
+    }
+
+    /** @param count the descriptor of the type of the synchronizer's state */
+    private static void locks(Rules rules, String synchronizer, String count) {
+        String lock = CONCURRENT + "locks/" + synchronizer + ".";
+        for (String method :
+                List.of("acquire", "acquireInterruptibly", "acquireShared", "acquireSharedInterruptibly")) {
+            rules.leaveOut(lock + method + "(" + count + ")V", "GlobalLocks." + method);
+        }
+        for (String method : List.of("tryAcquireNanos", "tryAcquireSharedNanos")) {
+            rules.answerIf(lock + method + "(" + count + "J)Z", "GlobalLocks." + method, "GlobalLocks.acquired");
+        }
     }
 }

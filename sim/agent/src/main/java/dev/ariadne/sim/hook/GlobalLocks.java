@@ -2,6 +2,8 @@ package dev.ariadne.sim.hook;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.concurrent.locks.AbstractQueuedLongSynchronizer;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 
 /**
@@ -20,8 +22,12 @@ public final class GlobalLocks {
             Privileged.method(AbstractQueuedSynchronizer.class, "tryAcquire", boolean.class, int.class);
     private static final MethodHandle TRY_SHARE =
             Privileged.method(AbstractQueuedSynchronizer.class, "tryAcquireShared", int.class, int.class);
+    private static final MethodHandle TRY_ACQUIRE_LONG =
+            Privileged.method(AbstractQueuedLongSynchronizer.class, "tryAcquire", boolean.class, long.class);
+    private static final MethodHandle TRY_SHARE_LONG =
+            Privileged.method(AbstractQueuedLongSynchronizer.class, "tryAcquireShared", long.class, long.class);
     private static final MethodHandle READERS = Privileged.method(READ_WRITE, "getReadLockCount", int.class)
-            .asType(MethodType.methodType(int.class, AbstractQueuedSynchronizer.class));
+            .asType(MethodType.methodType(int.class, AbstractOwnableSynchronizer.class));
 
     /** After this much real time, an attempt with a timeout assumes that the owner keeps the lock, and lets its timeout expire in simulated time. */
     private static final long PATIENCE_NANOS = 1_000_000_000;
@@ -57,16 +63,46 @@ public final class GlobalLocks {
         return true;
     }
 
-    private static boolean isLock(AbstractQueuedSynchronizer lock) {
+    // Since JDK 25, a read-write lock has a 64-bit state.
+
+    public static boolean acquire(AbstractQueuedLongSynchronizer lock, long count) {
+        return poll(lock, count, false, Long.MAX_VALUE);
+    }
+
+    public static boolean acquireInterruptibly(AbstractQueuedLongSynchronizer lock, long count) {
+        return mayWait(lock) && poll(lock, count, false, Long.MAX_VALUE);
+    }
+
+    public static boolean tryAcquireNanos(AbstractQueuedLongSynchronizer lock, long count, long nanos) {
+        return mayWait(lock) && poll(lock, count, false, PATIENCE_NANOS);
+    }
+
+    public static boolean acquireShared(AbstractQueuedLongSynchronizer lock, long count) {
+        return poll(lock, count, true, Long.MAX_VALUE);
+    }
+
+    public static boolean acquireSharedInterruptibly(AbstractQueuedLongSynchronizer lock, long count) {
+        return mayWait(lock) && poll(lock, count, true, Long.MAX_VALUE);
+    }
+
+    public static boolean tryAcquireSharedNanos(AbstractQueuedLongSynchronizer lock, long count, long nanos) {
+        return mayWait(lock) && poll(lock, count, true, PATIENCE_NANOS);
+    }
+
+    public static boolean acquired(AbstractQueuedLongSynchronizer lock, long count, long nanos) {
+        return true;
+    }
+
+    private static boolean isLock(AbstractOwnableSynchronizer lock) {
         return REENTRANT.isInstance(lock) || READ_WRITE.isInstance(lock);
     }
 
-    private static boolean mayWait(AbstractQueuedSynchronizer lock) {
+    private static boolean mayWait(AbstractOwnableSynchronizer lock) {
         Guest guest = Guest.current();
         return guest != null && isLock(lock) && !guest.isInterrupted();
     }
 
-    private static boolean poll(AbstractQueuedSynchronizer lock, int count, boolean isShared, long patienceNanos) {
+    private static boolean poll(AbstractOwnableSynchronizer lock, long count, boolean isShared, long patienceNanos) {
         Guest guest = Guest.current();
         if (guest == null || !isLock(lock)) {
             return false;
@@ -76,13 +112,13 @@ public final class GlobalLocks {
             for (long start = System.nanoTime(); System.nanoTime() - start < patienceNanos; Baton.rest()) {
                 Thread rival = OwnedLocks.owner(lock);
                 if (rival == null && lock.getClass() != NONFAIR) {
-                    rival = lock.getFirstQueuedThread();
+                    rival = lock instanceof AbstractQueuedSynchronizer narrow
+                            ? narrow.getFirstQueuedThread()
+                            : ((AbstractQueuedLongSynchronizer) lock).getFirstQueuedThread();
                 }
                 if (guest.isOfSameRun(rival)) {
                     return false;
-                } else if (isShared
-                        ? (int) TRY_SHARE.invokeExact(lock, count) >= 0
-                        : (boolean) TRY_ACQUIRE.invokeExact(lock, count)) {
+                } else if (tryOnce(lock, count, isShared)) {
                     return true;
                 } else if (!isShared && READ_WRITE.isInstance(lock) && (int) READERS.invokeExact(lock) > 0) {
                     return false; // a lock does not know its readers, and they may belong to this run
@@ -92,5 +128,17 @@ public final class GlobalLocks {
         } catch (Throwable e) {
             throw Privileged.rethrow(e);
         }
+    }
+
+    private static boolean tryOnce(AbstractOwnableSynchronizer lock, long count, boolean isShared) throws Throwable {
+        if (lock instanceof AbstractQueuedLongSynchronizer wide) {
+            return isShared
+                    ? (long) TRY_SHARE_LONG.invokeExact(wide, count) >= 0
+                    : (boolean) TRY_ACQUIRE_LONG.invokeExact(wide, count);
+        }
+        AbstractQueuedSynchronizer narrow = (AbstractQueuedSynchronizer) lock;
+        return isShared
+                ? (int) TRY_SHARE.invokeExact(narrow, (int) count) >= 0
+                : (boolean) TRY_ACQUIRE.invokeExact(narrow, (int) count);
     }
 }
