@@ -149,7 +149,7 @@ public final class IoFiles {
     }
 
     public boolean createDirectory(String path) {
-        return works(path, () -> files.createDirectory(known(path), 0755));
+        return files.external(path) == null && works(path, () -> files.createDirectory(known(path), 0755));
     }
 
     public boolean rename(String from, String to) {

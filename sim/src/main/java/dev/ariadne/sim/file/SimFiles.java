@@ -13,6 +13,7 @@ import dev.ariadne.sim.world.ActivityLog;
 import dev.ariadne.sim.world.Draws;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.Channel;
 import java.nio.channels.FileChannel;
@@ -74,6 +75,7 @@ public final class SimFiles {
     private final Path workingDirectory;
     private final Draws names;
     private final Predicate<Path> readableOutside;
+    private @Nullable ProjectFolder project;
 
     final FileActivities activities;
     private BiConsumer<String, String> onChange = (change, path) -> {};
@@ -126,6 +128,11 @@ public final class SimFiles {
         onChange.accept(change, path);
     }
 
+    /** Lets the program read and change the files of a real folder, or of none if the folder is null. */
+    public void overlay(@Nullable ProjectFolder folder) {
+        project = folder;
+    }
+
     /** Records the file operations from now on. */
     public void recordTo(ActivityLog log) {
         activities.recordTo(log);
@@ -161,9 +168,32 @@ public final class SimFiles {
     /** Returns whether a path refers to a real file, which the program may read but not write. */
     public boolean isOutside(String path) {
         try {
-            return readableOutside.test(absolute(path));
+            return isReal(absolute(path));
         } catch (InvalidPathException e) {
             return false;
+        }
+    }
+
+    private boolean isReal(Path path) {
+        ProjectFolder folder = project;
+        try {
+            return folder != null && folder.contains(path)
+                    ? services.outside(() -> folder.isReal(path))
+                    : readableOutside.test(path);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** If a path is a real file in the project's folder, copies the file to the disk so that the program can change it. */
+    private void makeChangeable(String path) {
+        ProjectFolder folder = project;
+        if (folder != null && external(path) instanceof RealFile real && folder.contains(real.path())) {
+            materialize(path + "/..");
+            disk.aside(() -> {
+                folder.copy(real, disk.tree("/"));
+                return this;
+            });
         }
     }
 
@@ -177,7 +207,7 @@ public final class SimFiles {
     ExternalFile external(String path, boolean follows) {
         try {
             Path absolute = absolute(path);
-            return readableOutside.test(absolute)
+            return isReal(absolute)
                     ? new RealFile(this, path, absolute)
                     : system.find(this, path, absolute.toString(), follows);
         } catch (InvalidPathException e) {
@@ -292,12 +322,15 @@ public final class SimFiles {
                 activities.record(Activity.Kind.READ, path);
                 return tree.list(path);
             });
-        } else if (!isMaterialized(external)) {
-            return external.list();
         }
-        Set<String> both = new TreeSet<>(external.list());
-        both.addAll(tree.peekNames(absolute(path).toString()));
-        return List.copyOf(both);
+        Set<String> names = new TreeSet<>(external.list());
+        if (project != null && project.contains(absolute(path))) {
+            names.removeIf(name -> !isOutside(path + "/" + name));
+        }
+        if (isMaterialized(external)) {
+            names.addAll(tree.peekNames(absolute(path).toString()));
+        }
+        return List.copyOf(names);
     }
 
     /** Returns whether a file is a real directory that also exists on the disk. */
@@ -390,6 +423,7 @@ public final class SimFiles {
      * file. Otherwise {@linkplain #materialize materializes} the path's parent.
      */
     void checkInside(String path) throws AccessDeniedException {
+        makeChangeable(path);
         if (external(path, false) != null) {
             throw new AccessDeniedException(path);
         }
@@ -439,6 +473,9 @@ public final class SimFiles {
 
     /** Opens a file in one call. */
     OpenFile open(String path, OpenMode mode, int permissions) throws IOException {
+        if (mode.writable()) {
+            makeChangeable(path);
+        }
         ExternalFile external = external(path);
         // Syncing a directory must reach the files that the program has created in it.
         if (external != null && !isMaterialized(external)) {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.file.ProjectFolder;
 import dev.ariadne.sim.hook.SecurityManagers;
 import dev.ariadne.sim.loading.ProgramSource;
 import dev.ariadne.sim.loading.ProgramSpace;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The code that the first thread of a process runs. */
 interface Body {
@@ -28,8 +30,26 @@ interface Body {
     /** Returns true if the test is unable to wake the threads of the process. */
     boolean isAlone();
 
-    /** Whether every uncaught exception fails the run. */
-    boolean mustSucceed();
+    /** Returns whether an uncaught exception fails the run. */
+    default boolean failsRun(Throwable uncaught, boolean isOfMainThread) {
+        return uncaught instanceof AssertionError;
+    }
+
+    /** Returns the real folder that is the working directory, or null if the process starts in the root of its own disk. */
+    default @Nullable ProjectFolder project() {
+        return null;
+    }
+
+    default String workingDirectory() {
+        ProjectFolder project = project();
+        return project == null
+                ? SystemProperties.WORKING_DIRECTORY
+                : project.root().toString();
+    }
+
+    default int processors() {
+        return 2;
+    }
 
     /** A {@code main} method, as {@code java} starts it. */
     record Main(String className, List<String> arguments) implements Body {
@@ -58,11 +78,6 @@ interface Body {
         @Override
         public boolean isAlone() {
             return true;
-        }
-
-        @Override
-        public boolean mustSucceed() {
-            return false;
         }
     }
 
@@ -101,11 +116,6 @@ interface Body {
         @Override
         public boolean isAlone() {
             return true;
-        }
-
-        @Override
-        public boolean mustSucceed() {
-            return false;
         }
     }
 
@@ -150,7 +160,7 @@ interface Body {
         }
 
         @Override
-        public boolean mustSucceed() {
+        public boolean failsRun(Throwable uncaught, boolean isOfMainThread) {
             return true;
         }
     }

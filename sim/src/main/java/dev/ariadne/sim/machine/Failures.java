@@ -69,9 +69,8 @@ final class Failures {
         fail(new MachineFailure(machine + ": " + reason.getMessage(), reason));
     }
 
-    void captured(SimThread thread, Throwable thrown) {
-        Throwable assertion = assertion(thrown);
-        if (assertion != null && captured.stream().noneMatch(other -> other.assertion == assertion)) {
+    void captured(SimThread thread, Throwable assertion) {
+        if (captured.stream().noneMatch(other -> other.assertion == assertion)) {
             captured.add(new Captured(thread.toString(), assertion));
         }
     }

@@ -8,9 +8,12 @@ import dev.ariadne.sim.world.Draws;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** The virtual files of a Linux host that has 2 processors and 4 GiB of memory, and runs one JVM with a heap of 1 GiB. */
+/** The virtual files of a Linux host that has 4 GiB of memory, and runs one JVM with a heap of 1 GiB. */
 final class LinuxFiles {
     private static final long BOOT_SECONDS = 1_767_225_600;
     private static final long NANOS_PER_TICK = 10_000_000;
@@ -24,10 +27,12 @@ final class LinuxFiles {
     private final SystemFiles files = new SystemFiles();
     private final Machine machine;
     private final ThreadedHost host;
+    private final int processors;
 
     private LinuxFiles(Machine machine, ThreadedHost host) {
         this.machine = machine;
         this.host = host;
+        processors = machine.body().processors();
     }
 
     static SystemFiles of(
@@ -81,7 +86,7 @@ final class LinuxFiles {
     }
 
     private void hardware() {
-        files.text("/proc/cpuinfo", processor(0) + processor(1));
+        files.text("/proc/cpuinfo", () -> forEachProcessor(this::processor));
         files.text("/proc/meminfo", """
                 MemTotal:        4194304 kB
                 MemFree:         3145728 kB
@@ -94,24 +99,33 @@ final class LinuxFiles {
                 Hugepagesize:       2048 kB
                 """);
         for (String state : List.of("online", "possible", "present")) {
-            files.text("/sys/devices/system/cpu/" + state, "0-1\n");
+            files.text("/sys/devices/system/cpu/" + state, processorRange() + "\n");
         }
         files.text("/sys/kernel/mm/transparent_hugepage/enabled", "always [madvise] never\n");
         files.text("/sys/block/sda/queue/rotational", "0\n");
     }
 
-    private static String processor(int number) {
+    private String forEachProcessor(IntFunction<String> text) {
+        return IntStream.range(0, processors).mapToObj(text).collect(Collectors.joining());
+    }
+
+    private String processorRange() {
+        return processors == 1 ? "0" : "0-" + (processors - 1);
+    }
+
+    private String processor(int number) {
         return "processor\t: " + number + "\nvendor_id\t: Ariadne\nmodel name\t: Simulated CPU\ncpu MHz\t\t: 2000.000\n"
-                + "physical id\t: 0\nsiblings\t: 2\ncore id\t\t: " + number + "\ncpu cores\t: 2\nflags\t\t: fpu lm\n\n";
+                + "physical id\t: 0\nsiblings\t: " + processors + "\ncore id\t\t: " + number + "\ncpu cores\t: "
+                + processors + "\nflags\t\t: fpu lm\n\n";
     }
 
     private void kernel() {
         files.text("/proc/version", "Linux version 6.1.0 (ariadne) #1 SMP\n");
         files.text("/proc/loadavg", () -> "0.00 0.00 0.00 1/" + threads() + " " + processId() + "\n");
-        files.text("/proc/uptime", () -> seconds(ticks()) + " " + seconds(2 * ticks()) + "\n");
+        files.text("/proc/uptime", () -> seconds(ticks()) + " " + seconds(processors * ticks()) + "\n");
         files.text(
                 "/proc/stat",
-                () -> times("cpu ", 2 * ticks()) + times("cpu0", ticks()) + times("cpu1", ticks())
+                () -> times("cpu ", processors * ticks()) + forEachProcessor(number -> times("cpu" + number, ticks()))
                         + "intr 0\nctxt 0\nbtime " + BOOT_SECONDS
                         + "\nprocesses 1\nprocs_running 1\nprocs_blocked 0\n");
         files.link("/proc/mounts", "/proc/self/mounts");
@@ -152,7 +166,8 @@ final class LinuxFiles {
                 () -> "Name:\tjava\nUmask:\t0022\nState:\tS (sleeping)\nTgid:\t" + id + "\nPid:\t" + id
                         + "\nPPid:\t1\nUid:\t1000\t1000\t1000\t1000\nGid:\t1000\t1000\t1000\t1000\nVmSize:\t 2097152 kB\n"
                         + "VmHWM:\t 1048576 kB\nVmRSS:\t 1048576 kB\nVmSwap:\t       0 kB\nThreads:\t" + threads()
-                        + "\nCpus_allowed:\t3\nCpus_allowed_list:\t0-1\n");
+                        + "\nCpus_allowed:\t" + Long.toHexString(-1L >>> -processors) + "\nCpus_allowed_list:\t"
+                        + processorRange() + "\n");
         files.text(self + "/limits", """
                 Limit                     Soft Limit           Hard Limit           Units
                 Max cpu time              unlimited            unlimited            seconds

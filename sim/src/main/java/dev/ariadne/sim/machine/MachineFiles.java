@@ -52,7 +52,7 @@ final class MachineFiles extends FileCalls {
 
     /** @param standard the standard input, output and error streams */
     MachineFiles(Machine machine, ThreadedHost host, List<FileHandle> standard, ActivityLog log) {
-        String workingDirectory = SystemProperties.WORKING_DIRECTORY;
+        String workingDirectory = machine.body().workingDirectory();
         this.workingDirectory = Path.of(workingDirectory);
         SimDisk disk = host.disk();
         temporaryDirectory = machine.properties().getOrDefault("java.io.tmpdir", SimFiles.TEMPORARY);
@@ -71,6 +71,7 @@ final class MachineFiles extends FileCalls {
                 new ThreadServices(host, machine),
                 system,
                 false);
+        files.overlay(machine.body().project());
         files.recordTo(log);
         files.onChange((change, path) -> machine.stepped(change, path, host.worldNow()));
         io = new IoFiles(files);

@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A process of a machine: one incarnation of its program, from {@code main} to its exit or crash. */
 final class MachineProcess implements Booted, ThreadOwner {
-    private static final int PROCESSORS = 2;
     private static final long FLUSH_NANOS = 1_000_000_000;
 
     /** A process can have thousands of virtual threads, so a deadlock report shows only the oldest. */
@@ -116,8 +115,9 @@ final class MachineProcess implements Booted, ThreadOwner {
         group = ThreadGroupHooks.createMainGroup();
         allowedNativeCode = machine.allowedNativeCode();
         startEpochMillis = program.epochNanos(host.now()) / 1_000_000;
-        properties = SystemProperties.of(body.launcherCommand(), space.program().classPath(), machine.properties());
-        environment = Collections.unmodifiableMap(SystemProperties.environment(machine.name(), machine.environment()));
+        properties = SystemProperties.of(body, space.program().classPath(), machine.properties());
+        environment =
+                Collections.unmodifiableMap(SystemProperties.environment(body, machine.name(), machine.environment()));
         Output standard = new Output(host, "out", line -> printed("out", line));
         Output errors = new Output(host, "err", line -> printed("err", line));
         out = standard.print();
@@ -350,7 +350,7 @@ final class MachineProcess implements Booted, ThreadOwner {
             failures.cannotLaunch(thrown);
             return false;
         }
-        if (body.mustSucceed() || thrown instanceof AssertionError) {
+        if (body.failsRun(thrown, thread == main)) {
             failures.uncaught(thread, thrown);
             return false;
         }
@@ -370,7 +370,10 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     @Override
     public void captured(SimThread thread, Throwable thrown) {
-        failures.captured(thread, thrown);
+        Throwable assertion = Failures.assertion(thrown);
+        if (assertion != null && body.failsRun(assertion, false)) {
+            failures.captured(thread, assertion);
+        }
     }
 
     @Override
@@ -450,7 +453,7 @@ final class MachineProcess implements Booted, ThreadOwner {
 
     @Override
     public int processors() {
-        return PROCESSORS;
+        return body.processors();
     }
 
     @Override
@@ -526,7 +529,7 @@ final class MachineProcess implements Booted, ThreadOwner {
     @Override
     public void properties(@Nullable Properties replaced) {
         properties = replaced == null
-                ? SystemProperties.of(body.launcherCommand(), space.program().classPath(), machine.properties())
+                ? SystemProperties.of(body, space.program().classPath(), machine.properties())
                 : replaced;
     }
 

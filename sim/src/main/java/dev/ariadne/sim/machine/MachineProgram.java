@@ -40,7 +40,7 @@ final class MachineProgram implements Program {
             host.disk().follow(DiskRules.JOURNALED);
         }
         host.disk().tellTime(() -> epochNanos(host.now()) / 1_000_000);
-        SimFiles.prepare(host.disk(), SystemProperties.WORKING_DIRECTORY);
+        SimFiles.prepare(host.disk(), machine.body().workingDirectory());
         MachineProcess process = new MachineProcess(this, machine, threaded);
         last = process;
         return process;

@@ -84,13 +84,13 @@ final class SystemProperties {
     /**
      * Returns the system properties of a new process.
      *
-     * @param command the main class or the jar, and the arguments
      * @param overrides the properties that the test has set
      */
-    static Properties of(String command, String classPath, Map<String, String> overrides) {
+    static Properties of(Body body, String classPath, Map<String, String> overrides) {
         Properties all = new Properties();
         STANDARD.forEach(all::setProperty);
-        all.setProperty("sun.java.command", command);
+        all.setProperty("user.dir", body.workingDirectory());
+        all.setProperty("sun.java.command", body.launcherCommand());
         all.setProperty("java.class.path", classPath);
         overrides.forEach(all::setProperty);
         return all;
@@ -101,11 +101,11 @@ final class SystemProperties {
      *
      * @param overrides the variables that the test has set
      */
-    static Map<String, String> environment(String hostName, Map<String, String> overrides) {
+    static Map<String, String> environment(Body body, String hostName, Map<String, String> overrides) {
         Map<String, String> all = new TreeMap<>();
         all.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
         all.put("HOME", HOME);
-        all.put("PWD", WORKING_DIRECTORY);
+        all.put("PWD", body.workingDirectory());
         all.put("HOSTNAME", hostName);
         all.put("USER", USER);
         all.put("LOGNAME", USER);

@@ -152,7 +152,7 @@ public final class Threads {
         return simulated;
     }
 
-    int started() {
+    public int started() {
         return started;
     }
 
