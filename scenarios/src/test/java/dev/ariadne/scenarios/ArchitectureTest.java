@@ -75,7 +75,8 @@ class ArchitectureTest {
                     "sim.story",
                     "sim.harness",
                     "sim.batch",
-                    "sim.junit"),
+                    "sim.junit",
+                    "sim.suite"),
             List.of(
                     "checker.edn",
                     "checker.history",
@@ -133,6 +134,7 @@ class ArchitectureTest {
         "dev.ariadne.sim.machine..",
         "dev.ariadne.sim.batch..",
         "dev.ariadne.sim.junit..",
+        "dev.ariadne.sim.suite..",
         "dev.ariadne.scenarios.live..",
         "dev.ariadne.scenarios.run..",
         "dev.ariadne.scenarios.cli..",
@@ -217,9 +219,9 @@ class ArchitectureTest {
             .resideInAPackage("dev.ariadne.sim.network..");
 
     @ArchTest
-    static final ArchRule only_the_junit_package_depends_on_junit = noClasses()
+    static final ArchRule only_the_junit_and_suite_packages_depend_on_junit = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.ariadne.sim.junit..")
+            .resideOutsideOfPackages("dev.ariadne.sim.junit..", "dev.ariadne.sim.suite..")
             .and()
             .haveNameNotMatching("dev\\.ariadne\\.scenarios\\.cli\\.TourRunner.*")
             .should()

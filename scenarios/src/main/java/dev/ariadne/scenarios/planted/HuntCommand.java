@@ -7,6 +7,7 @@ import dev.ariadne.scenarios.planted.PlantedBugResult.First;
 import dev.ariadne.sim.batch.ProgressLine;
 import dev.ariadne.sim.batch.Runner;
 import dev.ariadne.sim.batch.Search;
+import dev.ariadne.sim.batch.Seeds;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class HuntCommand extends BaseCommand implements Callable<Integer> 
 
     private First first(Runner runner, long before, ProgressLine progress) {
         First[] first = {First.NONE};
-        Search.ofSeeds(runner, before + 1, seeds, batches.options().threads(), run -> {
+        Search.ofSeeds(runner, Seeds.range(before + 1, seeds), batches.options().threads(), run -> {
             boolean isFailure =
                     run.failure() != null && !ignored.contains(run.violation().check());
             if (isFailure) {

@@ -64,9 +64,10 @@ public enum BuildTool {
 
     private static String maven() {
         Path path = top(POM).relativize(module());
+        String command = "mvn " + System.getProperty("sim.goal", "test") + " "; // the Maven plugin sets its own goal
         return path.toString().isEmpty()
-                ? "mvn test "
-                : "mvn test -pl " + path + " -am -Dsurefire.failIfNoSpecifiedTests=false ";
+                ? command
+                : command + "-pl " + path + " -am -Dsurefire.failIfNoSpecifiedTests=false ";
     }
 
     private static String gradle() {

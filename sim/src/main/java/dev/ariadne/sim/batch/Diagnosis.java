@@ -30,6 +30,7 @@ public final class Diagnosis {
     private final Duration shrinkTime;
     private final int inevitabilityRuns;
     private final int threads;
+    private @Nullable TracedRun shownRun;
 
     /** @param shrinkTime zero if failures are not shrunk */
     public Diagnosis(Runner runner, Duration shrinkTime, Options options) {
@@ -42,7 +43,7 @@ public final class Diagnosis {
     }
 
     /** Diagnoses a failure of a batch. The given fields end the report. */
-    SimFailure ofBatch(RunResult inBatch, List<String> fields) {
+    public SimFailure ofBatch(RunResult inBatch, List<String> fields) {
         // Other seeds ran beside this one and before it. The report must show the run that its replay command gives.
         RunResult alone = inBatch.sim() == null ? inBatch : runner.run(inBatch.seed(), inBatch.given());
         if (alone.isSameRun(inBatch)
@@ -78,6 +79,11 @@ public final class Diagnosis {
             runner.folder.write(stem + ".plan", plan);
         }
         return report(failed, null, stem, command).fields(fields).save(runner.folder, stem);
+    }
+
+    /** Returns the run that the latest report shows, or null if no report shows a run. */
+    public @Nullable TracedRun shownRun() {
+        return shownRun;
     }
 
     private ReplayLine withPlan(String stem) {
@@ -172,6 +178,7 @@ public final class Diagnosis {
             traced = trace(race, stem);
             exact = withPlan(stem); // only a plan file can hold a schedule
         }
+        shownRun = traced;
         FailureReport report =
                 explain(whole, shrunk, traced).fields(List.of(FailureReport.field("Replay", exact.text())));
         if (inevitabilityRuns > 0 && traced.result().sim() != null) {

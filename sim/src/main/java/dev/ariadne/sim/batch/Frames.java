@@ -14,6 +14,9 @@ final class Frames {
     private static final List<String> TOOLS = List.of(
             "org.junit.",
             "junit.framework.",
+            "org.testng.",
+            "org.spockframework.",
+            "net.jqwik.",
             "org.opentest4j.",
             "org.assertj.",
             "org.hamcrest.",

@@ -59,7 +59,7 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
     }
 
     /** Returns the time for which a failure may be shrunk, which is zero if shrinking is off. */
-    Duration shrinkTime(boolean isOnByDefault) {
+    public Duration shrinkTime(boolean isOnByDefault) {
         String value = get("sim.shrink").orElse(String.valueOf(isOnByDefault));
         if (value.matches("\\d{1,15}")) {
             return Duration.ofSeconds(Long.parseLong(value));
@@ -72,7 +72,7 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
         return isOn("sim.guided", isDeclared || get("sim.corpus").isPresent());
     }
 
-    boolean isOn(String name, boolean byDefault) {
+    public boolean isOn(String name, boolean byDefault) {
         return isTrue(name, get(name).orElse(String.valueOf(byDefault)), "true or false");
     }
 
@@ -127,14 +127,18 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
 
     /** Returns the real time after which a batch starts no more runs. */
     Duration time() {
-        String text = get("sim.time").orElse(null);
+        return duration("sim.time", Search.UNLIMITED);
+    }
+
+    public Duration duration(String name, Duration byDefault) {
+        String text = get(name).orElse(null);
         if (text != null && !text.matches("\\d{1,9}[smh]")) {
             throw new BadSettingException(
-                    name("sim.time") + " must be a duration such as 90s, 10m or 2h, not '" + text + "'");
+                    name(name) + " must be a duration such as 90s, 10m or 2h, not '" + text + "'");
         }
-        Duration time = text == null ? Search.UNLIMITED : Duration.parse("PT" + text);
+        Duration time = text == null ? byDefault : Duration.parse("PT" + text);
         if (time.isZero() && !isCommandLine) {
-            throw new BadSettingException("-Dsim.time must be at least 1s");
+            throw new BadSettingException(name(name) + " must be at least 1s");
         }
         return time;
     }

@@ -53,7 +53,7 @@ public record OutputFolder(String test, Path folder, Path base) {
         return pathOf(name);
     }
 
-    void write(String name, String text) {
+    public void write(String name, String text) {
         write(folder.resolve(name), text);
     }
 
@@ -68,7 +68,7 @@ public record OutputFolder(String test, Path folder, Path base) {
     }
 
     /** Returns the path of a file, or of a pattern, for a report. */
-    String pathOf(String name) {
+    public String pathOf(String name) {
         return (folder.startsWith(base) ? base.relativize(folder) : folder)
                 .resolve(name)
                 .toString();

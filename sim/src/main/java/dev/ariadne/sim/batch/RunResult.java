@@ -95,7 +95,7 @@ public record RunResult(
     }
 
     /** Returns whether both runs have failed in the same way. */
-    boolean failsLike(RunResult other) {
+    public boolean failsLike(RunResult other) {
         FailureKind kind = kind();
         return kind != null && kind.isAlike(other.kind());
     }

@@ -34,10 +34,9 @@ public final class Search implements ParallelRuns.Listener<RunResult> {
         this.listener = listener;
     }
 
-    /** Runs consecutive seeds until the listener returns false. */
-    public static void ofSeeds(Runner runner, long from, long count, int threads, Predicate<RunResult> listener) {
-        Strategy seeds = Strategy.ofSeeds(Seeds.range(from, count));
-        new Search(runner, seeds, runner.hang, (branch, run) -> listener.test(run))
+    /** Runs seeds until the listener returns false. */
+    public static void ofSeeds(Runner runner, List<Long> seeds, int threads, Predicate<RunResult> listener) {
+        new Search(runner, Strategy.ofSeeds(seeds), runner.hang, (branch, run) -> listener.test(run))
                 .run(threads, Trace::new, planned -> {});
     }
 

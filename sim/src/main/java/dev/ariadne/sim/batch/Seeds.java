@@ -45,7 +45,7 @@ public final class Seeds {
     }
 
     /** Parses a range, or a number of seeds that begin at {@code from}. */
-    static List<Long> parseMany(String where, String text, long from) {
+    public static List<Long> parseMany(String where, String text, long from) {
         String stripped = text.strip();
         if (stripped.contains("..")) {
             return parse(where, stripped, MAX);

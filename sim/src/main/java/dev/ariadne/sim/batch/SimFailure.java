@@ -23,6 +23,11 @@ public final class SimFailure extends AssertionError {
         }
     }
 
+    /** Returns the same failure with another line at the start of its report. */
+    public SimFailure withFirstLine(String line) {
+        return new SimFailure(List.of(line, String.valueOf(getMessage())), this);
+    }
+
     /** Returns whether this failure's message already contains all the information in the exception. */
     private static boolean isInMessage(Throwable where) {
         return where instanceof AssertionError || where.getClass().getName().startsWith("dev.ariadne.sim.");

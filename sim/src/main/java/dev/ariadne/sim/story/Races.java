@@ -105,7 +105,8 @@ final class Races {
                     + step(main) + ".";
         } else {
             summary = "Race in " + run.name(main.machine()) + ": the failure needs a delay before " + step(main) + ".";
-            details.add("If the test only depends on exact times, call sim.holdThreads(Duration.ZERO).");
+            details.add(
+                    "If the test only depends on exact times, call sim.holdThreads(Duration.ZERO), or use -Dsim.all=fast.");
         }
         boolean hasFaults = run.disruptions.faultCount() > 0;
         if (hasFaults) {

@@ -10,6 +10,7 @@ import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.sim.batch.ProgressLine;
 import dev.ariadne.sim.batch.Runner;
 import dev.ariadne.sim.batch.Search;
+import dev.ariadne.sim.batch.Seeds;
 import dev.ariadne.sim.batch.Statistics;
 import dev.ariadne.sim.harness.Shard;
 import java.io.IOException;
@@ -189,7 +190,7 @@ public final class CampaignCommand extends BaseCommand implements Callable<Integ
         Runner runner = batches.runner(scenario, List.of(scenario.text()));
         Statistics totals = new Statistics();
         List<String> failures = new ArrayList<>();
-        Search.ofSeeds(runner, from, count, threads, run -> {
+        Search.ofSeeds(runner, Seeds.range(from, count), threads, run -> {
             totals.add(run);
             if (run.failure() != null) {
                 failures.add(run.seed() + ":" + run.violation().check());

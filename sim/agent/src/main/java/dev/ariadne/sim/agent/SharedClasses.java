@@ -9,8 +9,11 @@ import java.util.Set;
 public final class SharedClasses {
     /** Test libraries, whose objects pass between the test engine, the test and its machines. */
     private static final String[] TEST_LIBRARIES = {
-        "org/junit/", "org/opentest4j/", "org/assertj/", "org/mockito/", "net/jqwik/"
+        "org/junit/", "junit/", "org/hamcrest/", "org/opentest4j/", "org/assertj/", "org/mockito/", "net/jqwik/"
     };
+
+    /** TestNG belongs to the program, so the packages of test libraries that use its classes must belong to the program too. */
+    private static final String[] TESTNG_ADAPTERS = {"org/junit/support/testng/", "org/mockito/testng/"};
 
     private static final List<String> OTHERS =
             List.of("java/", "dev/ariadne/sim/", "dev/ariadne/checker/", "org/jspecify/");
@@ -45,7 +48,11 @@ public final class SharedClasses {
     }
 
     static boolean isOfTestLibrary(String type) {
-        for (String prefix : TEST_LIBRARIES) {
+        return startsWithAny(type, TEST_LIBRARIES) && !startsWithAny(type, TESTNG_ADAPTERS);
+    }
+
+    private static boolean startsWithAny(String type, String[] prefixes) {
+        for (String prefix : prefixes) {
             if (type.startsWith(prefix)) {
                 return true;
             }

@@ -1,0 +1,35 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.batch.Options;
+
+/** The values of {@code -Dsim.all}. */
+enum Mode {
+    OFF,
+
+    /** Runs a fixed number of seeds of each test. */
+    SEEDS,
+
+    /** Runs each test once, without holding threads. */
+    FAST,
+
+    /** Spends a CPU budget on the concurrent tests. */
+    HUNT,
+
+    /** Tries stronger searches in turn, until each test has failed or the CPU budget is spent. */
+    REPRODUCE;
+
+    static Mode of(Options options) {
+        String value = options.get("sim.all").orElse("false");
+        return switch (value) {
+            case "false" -> OFF;
+            case "", "true" -> SEEDS;
+            case "fast" -> FAST;
+            case "hunt" -> HUNT;
+            case "reproduce" -> REPRODUCE;
+            default ->
+                throw new BadSettingException(
+                        "-Dsim.all must be true, fast, hunt, reproduce or false, but is '" + value + "'");
+        };
+    }
+}

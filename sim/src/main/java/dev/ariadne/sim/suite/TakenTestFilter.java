@@ -1,0 +1,71 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.batch.Options;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.launcher.LauncherDiscoveryListener;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+
+/**
+ * Removes the tests that {@link SuiteEngine} has taken over from their own engines. A launcher applies its filters after all engines have
+ * discovered their tests, and on the same thread.
+ */
+public final class TakenTestFilter implements PostDiscoveryFilter, LauncherDiscoveryListener {
+    /** The unique IDs of the tests that the current discovery has taken over. */
+    private static final ThreadLocal<Set<String>> TAKEN = ThreadLocal.withInitial(Set::of);
+
+    /** Called by the service loader. */
+    public TakenTestFilter() {}
+
+    static void take(Set<String> ids) {
+        TAKEN.set(ids);
+    }
+
+    /** Rejects a request whose tests would silently run without a simulation. */
+    @Override
+    public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+        if (Mode.of(new Options(request.getConfigurationParameters()::get)) != Mode.OFF
+                && request.getEngineFilters().stream()
+                        .anyMatch(filter -> filter.apply(new SuiteEngine()).excluded())) {
+            throw new BadSettingException("-Dsim.all is set, but the build excludes the test engine '" + SuiteEngine.ID
+                    + "', so no test would be simulated. Add it to the included engines.");
+        }
+    }
+
+    @Override
+    public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
+        TAKEN.remove();
+    }
+
+    @Override
+    public FilterResult apply(TestDescriptor test) {
+        if (!TAKEN.get().contains(test.getUniqueId().toString())) {
+            return FilterResult.included(null);
+        }
+        test.getParent()
+                .filter(parent -> parent.getUniqueId().equals(UniqueId.forEngine("kotest")))
+                .ifPresent(TakenTestFilter::removeKotestSpecs);
+        return FilterResult.excluded("Ariadne runs it on a machine");
+    }
+
+    /** Kotest ignores filters, and executes a list that its root keeps. That list has the name "classes" before version 6. */
+    private static void removeKotestSpecs(TestDescriptor root) {
+        try {
+            Method getter = Stream.of(root.getClass().getMethods())
+                    .filter(method -> method.getName().matches("getSpecs|getClasses"))
+                    .findFirst()
+                    .orElseThrow(NoSuchMethodException::new);
+            ((List<?>) getter.invoke(root)).clear();
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            throw new BadSettingException("This version of Kotest would also run its tests without a simulation (" + e
+                    + "). Exclude those tests, or remove -Dsim.all.");
+        }
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Runs a project's existing tests on machines when {@code -Dsim.all} is set. {@link dev.ariadne.sim.suite.SuiteEngine} takes the tests over from
+ * their own engines, and an {@link dev.ariadne.sim.suite.Examination} runs the seeds of each test and classifies their results.
+ */
+@Internal
+@NullMarked
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.Internal;
+import org.jspecify.annotations.NullMarked;

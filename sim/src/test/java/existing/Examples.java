@@ -1,0 +1,174 @@
+package existing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Disabled;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Ordinary tests, which {@link ExistingTestsTest} runs with {@code sim.all}. Most of them fail or take very long on the real JVM. */
+final class Examples {
+    private Examples() {}
+
+    static boolean isOnMachine() {
+        return "Ariadne".equals(System.getProperty("java.vendor"));
+    }
+
+    static class Passing {
+        @Test
+        @Tag("slow")
+        void waits_for_ten_minutes() throws InterruptedException {
+            assertThat(isOnMachine()).isTrue();
+            assertThat(new CountDownLatch(1).await(10, TimeUnit.MINUTES)).isFalse();
+        }
+
+        @Test
+        void ignores_failures_of_other_threads() throws InterruptedException {
+            Runnable failing = () -> assertThat(1).isZero();
+            Thread thread = new Thread(failing);
+            thread.start();
+            thread.join();
+            assertThat(CompletableFuture.runAsync(failing)
+                            .handle((value, thrown) -> 1)
+                            .join())
+                    .isOne();
+        }
+
+        @ParameterizedTest
+        @ValueSource(ints = {1, 2})
+        void skips_an_argument(int number) {
+            assumeTrue(number == 1, "only the first");
+        }
+
+        @Test
+        @Disabled("not today")
+        void disabled() {}
+
+        @SimTest(seeds = 1)
+        void simulated_already(Sim sim) {
+            assertThat(sim.call(Examples::isOnMachine)).isTrue();
+        }
+    }
+
+    static class Properties {
+        @Property(tries = 10)
+        void runs_on_a_machine(@ForAll int any) {
+            assertThat(isOnMachine()).isTrue();
+        }
+    }
+
+    static class Surroundings {
+        @Test
+        void sees_the_build() {
+            assertThat(System.getProperty("existing.flavor")).isEqualTo("mint");
+            assertThat(System.getenv("PATH")).isEqualTo(System.getProperty("existing.path"));
+            assertThat(Runtime.getRuntime().availableProcessors()).isEqualTo(7);
+        }
+
+        @Test
+        void changes_the_project() throws Exception {
+            Path folder = Path.of(System.getProperty("existing.folder"));
+            assertThat(folder).isRelative();
+            Files.writeString(folder.resolve("kept.txt"), " and more", StandardOpenOption.APPEND);
+            Files.delete(folder.resolve("deleted.txt"));
+            Files.writeString(folder.resolve("created.txt"), "new");
+            assertThat(folder.resolve("nested").toFile().mkdir()).isFalse();
+            assertThat(folder.resolve("nested").toFile().renameTo(new File(folder + "/moved")))
+                    .isTrue();
+
+            assertThat(Files.readString(folder.resolve("kept.txt"))).isEqualTo("real and more");
+            assertThat(Files.readString(folder.resolve("moved/inner.txt"))).isEqualTo("real");
+            assertThat(folder.resolve("nested/inner.txt")).doesNotExist();
+            assertThat(folder.toFile().list()).containsExactly("created.txt", "kept.txt", "moved");
+        }
+    }
+
+    static class Racy {
+        private final AtomicInteger total = new AtomicInteger();
+
+        @Test
+        void counts_both_threads() throws InterruptedException {
+            Thread other = new Thread(this::increment);
+            other.start();
+            increment();
+            other.join();
+            assertThat(total).hasValue(2);
+        }
+
+        private void increment() {
+            int seen = total.get();
+            total.set(seen + 1);
+        }
+    }
+
+    static class Impatient {
+        @Test
+        void expects_an_answer_in_100_ms() throws InterruptedException {
+            CountDownLatch answered = new CountDownLatch(1);
+            new Thread(answered::countDown).start();
+            assertThat(answered.await(100, TimeUnit.MILLISECONDS)).isTrue();
+        }
+    }
+
+    static class Broken {
+        @ParameterizedTest
+        @ValueSource(ints = {1, 2})
+        void fails_everywhere(int number) {
+            assertThat(number).isOne();
+        }
+    }
+
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    static class Unsuitable {
+        private static boolean isPrepared;
+
+        @Test
+        void a_prepares() {
+            isPrepared = true;
+        }
+
+        @Test
+        void b_depends_on_another_test() {
+            boolean wasPrepared = isPrepared;
+            isPrepared = false;
+            assertThat(wasPrepared).isTrue();
+        }
+
+        @Test
+        void needs_a_database() throws IOException {
+            assertThat(isOnMachine()).isTrue();
+            new Socket("localhost", 5432).close();
+        }
+
+        @Test
+        void needs_the_real_jvm() {
+            assertThat(isOnMachine()).isFalse();
+        }
+
+        @Test
+        void dumps_the_heap() throws IOException {
+            ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class).dumpHeap("/absent/heap.hprof", true);
+        }
+    }
+}
