@@ -32,6 +32,7 @@
     <module>kvstore/cli</module>
     <module>sim/agent</module>
     <module>sim</module>
+    <module>sim/maven</module>
     <module>sim/kafka</module>
     <module>checker</module>
     <module>sim/lockstep</module>
@@ -373,7 +374,7 @@
               <include>template/src/**/*.java</include>
               <include>scenarios/examples/*/src/**/*.java</include>
               <include>scenarios/systems/*/src/**/*.java</include>
-              <include>sim/compatibility/src/**/*.java</include>
+              <include>sim/compatibility/**/src/**/*.java</include>
               <include>sim/conformance/src/**/*.java</include>
             </includes>
             <palantirJavaFormat>

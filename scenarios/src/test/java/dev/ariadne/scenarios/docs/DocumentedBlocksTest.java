@@ -57,6 +57,7 @@ class DocumentedBlocksTest {
                     README.md | @SimTest | TemplateTest
                     README.md | Assertion failed | example
                     README.md | mvn test | .ci/run
+                    README.md | mvn dev.ariadne | .ci/engines
                     README.md | mvn install | .ci/template
                     CONTRIBUTING.md | RunReport | ShownExamplesTest
                     CONTRIBUTING.md | mvn test -pl sim | NoteServerTest
@@ -93,6 +94,8 @@ class DocumentedBlocksTest {
                     determinism.md | The test is not | example
                     determinism.md | seed 6 | example
                     disks.md | mvn test | RealFileSystemTest
+                    existing-tests.md | mvn dev.ariadne | .ci/engines
+                    existing-tests.md | mvn test -Dsim.all | ExistingTestsTest
                     failures.md | Assertion failed | example
                     failures.md | Check "FreshRead" | ExplainedBugsTest
                     failures.md | ./ariadne replay --plan small.plan --stop-at | DebuggedJvmTest

@@ -1,0 +1,5 @@
+/** The Maven plugin. Its goals and options are its API; its classes are not. */
+@NullMarked
+package dev.ariadne.maven;
+
+import org.jspecify.annotations.NullMarked;
