@@ -177,7 +177,7 @@ public final class SimFiles {
     private boolean isReal(Path path) {
         ProjectFolder folder = project;
         try {
-            return folder != null && folder.contains(path)
+            return (folder != null && folder.contains(path))
                     ? services.outside(() -> folder.isReal(path))
                     : readableOutside.test(path);
         } catch (IOException e) {

@@ -118,11 +118,11 @@ final class Discovery {
         if (!engine.getId().equals("junit-jupiter")) {
             return false;
         }
-        return source instanceof MethodSource method
-                        && Stream.of(SimTest.class, OnMachine.class)
-                                .anyMatch(
-                                        annotation -> AnnotationSupport.isAnnotated(method.getJavaMethod(), annotation))
-                || source instanceof ClassSource type
-                        && AnnotationSupport.isAnnotated(type.getJavaClass(), OnMachine.class);
+        if (source instanceof MethodSource method) {
+            return Stream.of(SimTest.class, OnMachine.class)
+                    .anyMatch(annotation -> AnnotationSupport.isAnnotated(method.getJavaMethod(), annotation));
+        }
+        return source instanceof ClassSource type
+                && AnnotationSupport.isAnnotated(type.getJavaClass(), OnMachine.class);
     }
 }
