@@ -26,7 +26,7 @@ import picocli.CommandLine;
 
 class MainTest {
     private static final Pattern VERSION =
-            Pattern.compile("ariadne-?[a-z-]*(?:</artifactId>\\s*<version>|:)([0-9][^<\"]*)");
+            Pattern.compile("ariadne-?[a-z-]*(?:</artifactId>\\s*<version>|:)([0-9][^<\":]*)");
 
     @Test
     void child_jvms_start_this_main_class() {
@@ -102,12 +102,14 @@ class MainTest {
                 "template/pom.xml",
                 "template/build.gradle.kts",
                 "docs/install.md",
+                "docs/existing-tests.md",
                 "scenarios/examples/clusters/pom.xml",
                 "scenarios/examples/tutorial/pom.xml"
             })
     void all_version_strings_match_the_program_version(String file) throws IOException {
         Matcher named = VERSION.matcher(Files.readString(Path.of("..", file)));
-        assertThat(named.find()).isTrue();
-        assertThat("Ariadne " + named.group(1)).isEqualTo(CommandLines.VERSION);
+        assertThat(named.results().map(version -> "Ariadne " + version.group(1)))
+                .isNotEmpty()
+                .containsOnly(CommandLines.VERSION);
     }
 }

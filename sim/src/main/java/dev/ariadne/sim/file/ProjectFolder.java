@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -15,11 +16,11 @@ import java.util.TreeSet;
  * folder never changes.
  */
 public final class ProjectFolder {
-    private static final Set<String> BUILD_FOLDERS = Set.of("target", "build");
+    private static final List<String> BUILD_FOLDERS = List.of("target", "build");
 
     /** These folders in a build folder change while tests run, so a seed that could read them would not replay. */
-    private static final Set<String> REPORT_FOLDERS =
-            Set.of("sim", "surefire", "surefire-reports", "failsafe-reports", "test-results", "reports", "tmp");
+    private static final List<String> REPORT_FOLDERS =
+            List.of("sim", "surefire", "surefire-reports", "failsafe-reports", "test-results", "reports", "tmp");
 
     private final Path root;
     private final Set<Path> copied = new TreeSet<>();
