@@ -62,7 +62,7 @@ final class Examples {
         }
 
         @Test
-        @Disabled("not today")
+        @Disabled("an example of a disabled test")
         void disabled() {}
 
         @SimTest(seeds = 1)

@@ -16,8 +16,8 @@ interface Acquisition {
     }
 
     /**
-     * Describes a monitor that the current thread is entering. Programs enter so many monitors that capturing their stacks would take most of a run's
-     * time. The callers of a method do not change while it holds a monitor, so they are read from the owner's stack when they are needed.
+     * Describes a monitor that the current thread is entering. Capturing a stack at every monitor would dominate the time of a traced run.
+     * The callers of a method do not change while it holds a monitor, so a deadlock report reads them from the owner's current stack.
      */
     static Acquisition at(CodeSite site) {
         if (site.kind() != CodeSite.Kind.MONITOR || site.frame().getLineNumber() < 0) {

@@ -31,7 +31,7 @@ public final class ServerException extends IOException {
         this.reason = reason;
     }
 
-    /** Returns an exception for a missing prerequisite. The message says what to install or configure. */
+    /** Returns an exception for a missing prerequisite. The message names the required program or setting. */
     public static ServerException unavailable(String message) {
         return new ServerException(Reason.UNAVAILABLE, message);
     }
