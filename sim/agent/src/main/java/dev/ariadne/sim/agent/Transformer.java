@@ -1,5 +1,6 @@
 package dev.ariadne.sim.agent;
 
+import dev.ariadne.sim.hook.InitHooks;
 import dev.ariadne.sim.hook.LinkOrder;
 import dev.ariadne.sim.hook.ProgramLoader;
 import dev.ariadne.sim.hook.ProgramLoader.Definition;
@@ -59,7 +60,12 @@ final class Transformer implements ClassFileTransformer {
             return true;
         }
         try (InputStream in = loaded.getResourceAsStream("/" + type + ".class")) {
-            return in != null && References.toCallsOf(new ClassReader(in), rules);
+            byte[] file = in == null ? null : in.readAllBytes();
+            return file != null
+                    && (References.toCallsOf(new ClassReader(file), rules)
+                            || (SharedClasses.isOfTestLibrary(type)
+                                    && hasInitializer(file)
+                                    && InitHooks.awaitsInitialization(loaded)));
         }
     }
 
@@ -124,7 +130,8 @@ final class Transformer implements ClassFileTransformer {
             return null; // JUnit 4, whose classes cannot have stack map frames
         }
         boolean needsAll = rules.concerns(type)
-                || (!isLoaded && hasInitializer(file))
+                // Linking a method reference loads a class without initializing it.
+                || ((!isLoaded || SharedClasses.isOfTestLibrary(type)) && hasInitializer(file))
                 || type.equals("java/lang/Thread")
                 || hierarchy.isThread(String.valueOf(reader.getSuperName()))
                 || References.toWaiting(reader);

@@ -169,4 +169,9 @@ public final class InitHooks {
                 ? loader.storage(type)
                 : type;
     }
+
+    /** Returns whether the JVM has not run the static initializer of a class yet. */
+    public static boolean awaitsInitialization(Class<?> type) {
+        return Guest.UNSAFE.shouldBeInitialized(type);
+    }
 }
