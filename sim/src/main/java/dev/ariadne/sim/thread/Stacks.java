@@ -59,7 +59,9 @@ public final class Stacks {
 
     /** Returns the innermost line of the program in an exception's stack trace, or else its innermost line. */
     public static String place(Throwable thrown) {
-        return place(plain(thrown.getStackTrace()));
+        return Guest.of(Thread.currentThread()) instanceof SimThread current
+                ? place(current, thrown)
+                : place(plain(thrown.getStackTrace()));
     }
 
     /** Returns a thread's current line in the program, or else in the JDK. */
