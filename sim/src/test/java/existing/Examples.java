@@ -8,7 +8,9 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Disabled;
@@ -128,6 +131,57 @@ final class Examples {
             CountDownLatch answered = new CountDownLatch(1);
             new Thread(answered::countDown).start();
             assertThat(answered.await(100, TimeUnit.MILLISECONDS)).isTrue();
+        }
+    }
+
+    static class Polling {
+        private final AtomicInteger errors = new AtomicInteger();
+        private final AtomicInteger workers = new AtomicInteger(1);
+
+        @Test
+        void expects_the_worker_to_stop_with_its_error() throws InterruptedException {
+            Thread worker = new Thread(this::work, "worker");
+            worker.start();
+            while (errors.get() == 0) {
+                Thread.sleep(100);
+            }
+            assertThat(workers.get()).isZero();
+        }
+
+        private void work() {
+            LockSupport.parkNanos(50_000_000);
+            errors.incrementAndGet();
+            workers.decrementAndGet();
+        }
+    }
+
+    static class EarlyClient {
+        @Test
+        void connects_to_a_new_server() throws InterruptedException {
+            new Thread(EarlyClient::serve, "server").start();
+            Thread.sleep(1);
+            AtomicInteger connections = new AtomicInteger();
+            Thread client = new Thread(() -> connect(connections), "client");
+            client.start();
+            client.join();
+            assertThat(connections).hasValue(1);
+        }
+
+        private static void serve() {
+            try (ServerSocket server = new ServerSocket(7000)) {
+                server.accept().close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private static void connect(AtomicInteger connections) {
+            try {
+                new Socket("localhost", 7000).close();
+                connections.incrementAndGet();
+            } catch (IOException e) {
+                throw new AssertionError("no server", e);
+            }
         }
     }
 

@@ -80,9 +80,10 @@ class ExistingTestsTest {
     void race_is_explained_and_replays() throws IOException {
         String report = only(run(Examples.Racy.class, "sim.all=true sim.seeds=30"));
         assertThat(report)
-                .startsWith("FAILED Assertion failed at Examples.java")
-                .contains("total", "passing seeds would confirm a fix", "-Dsim.all=true");
-        assertThat(summary()).containsSubsequence("Races:", "Examples$Racy.counts_both_threads (");
+                .startsWith("FAILED Race on total in localhost: ")
+                .contains("Assertion failed at Examples.java", "passing seeds would confirm a fix", "-Dsim.all=true");
+        assertThat(summary())
+                .containsSubsequence("Races:", "Examples$Racy.counts_both_threads (", ")\n    Race on total");
 
         assertThat(only(run(Examples.Racy.class, "sim.all=true sim.plan=" + find("-Dsim.plan=([^\\s']+)", report))))
                 .contains(find("(hash \\w+)", report));
@@ -96,6 +97,26 @@ class ExistingTestsTest {
         assertThat(report).contains("-Dsim.holdMillis=");
         assertThat(Integer.parseInt(find("fails if a thread is delayed by (\\d+) ms", report)))
                 .isBetween(99, 101);
+    }
+
+    @Test
+    void thread_that_lags_behind_a_polling_test_is_found_without_longer_holds() {
+        assertThat(only(run(Examples.Polling.class, "sim.all=reproduce")))
+                .startsWith("FAILED Race on workers in localhost: thread \"main\" calls workers.get at ")
+                .containsSubsequence(
+                        "calls workers.decrementAndGet",
+                        "\nThe test fails if a thread is delayed by 5",
+                        "-Dsim.lag=true")
+                .doesNotContain("-Dsim.holdMillis");
+    }
+
+    @Test
+    void connect_before_the_bind_is_named_although_the_client_prints_a_failed_assertion() {
+        assertThat(only(run(Examples.EarlyClient.class, "sim.all=reproduce")))
+                .containsPattern(
+                        "^FAILED Race on a socket in localhost: thread \"client\" connects a socket at Examples.java:\\d+, "
+                                + "before thread \"server\" binds a socket at Examples.java:\\d+\\.")
+                .doesNotContain("not deterministic");
     }
 
     @Test

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -70,10 +73,67 @@ class RaceSamples {
     @SimTest(seeds = 50)
     void initialization_after_start(Sim sim) {
         sim.client("app", () -> {
-            Thread worker = new Thread(() -> assertThat(isReady).isTrue(), "worker");
-            worker.start(); // cause: start
-            isReady = true;
+            Thread worker = new Thread(() -> assertThat(isReady).isTrue(), "worker"); // cause: early read
+            worker.start();
+            isReady = true; // cause: late write
             worker.join();
+        });
+        sim.run();
+    }
+
+    private static final class Account {
+        volatile long balance;
+    }
+
+    @SimTest(seeds = 50)
+    void same_field_of_another_object(Sim sim) {
+        sim.client("app", () -> {
+            Account shared = new Account();
+            Account unrelated = new Account();
+            Runnable first = () -> shared.balance++; // cause: first deposit
+            concurrently(first, () -> {
+                unrelated.balance++;
+                shared.balance++; // cause: second deposit
+                unrelated.balance++;
+            });
+            assertThat(shared.balance).isEqualTo(2);
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 50)
+    void registration_after_the_check(Sim sim) {
+        sim.client("app", () -> {
+            AtomicBoolean isClosed = new AtomicBoolean();
+            Queue<String> open = new ConcurrentLinkedQueue<>();
+            Runnable register = () -> {
+                if (!isClosed.get()) {
+                    isReady = !isClosed.get();
+                    open.add("connection"); // cause: register
+                }
+            };
+            concurrently(register, () -> {
+                if (!isClosed.get()) {
+                    isClosed.set(true);
+                    open.clear(); // cause: close all
+                }
+            });
+            assertThat(open).isEmpty();
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 50)
+    void exact_duration(Sim sim) {
+        sim.client("app", () -> {
+            long[] nanos = {0};
+            Runnable timed = () -> {
+                long start = System.nanoTime();
+                count = 1;
+                nanos[0] = System.nanoTime() - start;
+            };
+            concurrently(timed, () -> count = 2);
+            assertThat(nanos[0]).isLessThan(1_000_000);
         });
         sim.run();
     }

@@ -23,6 +23,10 @@ class RacesTest {
         return failures.get(0);
     }
 
+    private static String firstLine(String test) {
+        return report(test).lines().findFirst().orElseThrow();
+    }
+
     private static String line(String mark) {
         return SourceLines.of(RaceSamples.class, mark);
     }
@@ -32,7 +36,7 @@ class RacesTest {
         String report = report("register_after_send");
 
         assertThat(report)
-                .contains("Race on pending in caller: thread \"reader\" calls pending.remove at "
+                .startsWith("Race on pending in caller: thread \"reader\" calls pending.remove at "
                         + SourceLines.of(RpcClient.class, "match") + ", before thread \"main\" calls pending.put at "
                         + SourceLines.of(RpcClient.class, "register") + ".")
                 .contains(SourceLines.of(RpcClient.class, "send"));
@@ -58,6 +62,32 @@ class RacesTest {
     }
 
     @Test
+    void race_on_a_plain_field_is_named_although_the_field_is_not_a_switch_point() {
+        assertThat(report("initialization_after_start"))
+                .startsWith("Race on isReady in app: thread \"worker\" reads isReady at " + line("early read")
+                        + ", before thread \"main\" writes isReady at " + line("late write")
+                        + ".\nAssertion failed at ");
+    }
+
+    @Test
+    void same_field_of_another_object_is_not_part_of_the_race() {
+        assertThat(firstLine("same_field_of_another_object"))
+                .startsWith("Race on balance")
+                .contains(line("first deposit"), line("second deposit"));
+    }
+
+    @Test
+    void two_reads_of_a_flag_are_not_a_race() {
+        assertThat(firstLine("registration_after_the_check"))
+                .contains("calls open.clear at " + line("close all"), "calls open.add at " + line("register"));
+    }
+
+    @Test
+    void conflict_that_the_failure_does_not_need_is_not_named() {
+        assertThat(firstLine("exact_duration")).startsWith("Race in app: the failure needs a delay before");
+    }
+
+    @Test
     void wait_without_a_loop_fails_after_a_spurious_wake_up() {
         assertThat(report("wait_without_a_loop")).contains("Spurious wake-up on app", line("wait") + " returned");
     }
@@ -66,7 +96,6 @@ class RacesTest {
     @ParameterizedTest
     @CsvSource({
         "check_then_act_on_a_synchronized_list, calls names.add, add once",
-        "initialization_after_start, continues after worker.start, start",
         "one_reader_among_many_writers, writes count, second write",
         "array_increment, writes an array element, array",
         "unsynchronized_set, continues inside ids.add, set",

@@ -24,6 +24,10 @@ public final class FailureReport {
     private static final int WIDTH = 200;
 
     private final SeedFailure failure;
+
+    /** The sentence about a race, which precedes the failure itself. */
+    private final List<String> lead = new ArrayList<>();
+
     private final List<String> sections = new ArrayList<>();
     private final List<String> fields = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
@@ -60,6 +64,7 @@ public final class FailureReport {
         List<Cause> causes = run.causes();
         boolean isOfOracle = failure.where() instanceof FailureKind.NoStack;
         if (!causes.isEmpty() && !isOfOracle) {
+            run.race().ifPresent(race -> lead.add(race.summary()));
             section("Likely cause:", causes.get(0).lines().stream());
             causes.stream().skip(1).forEach(this::addOtherCause);
         } else if (isOfOracle || chronicle.activities().isEmpty()) {
@@ -121,7 +126,7 @@ public final class FailureReport {
     public List<String> lines() {
         Violation violation = failure.violation();
         String time = failure.hash().isEmpty() ? "" : ", at " + Sentences.seconds(violation.at());
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(lead);
         lines.add(FailureKind.headline(failure) + " (seed " + failure.seed() + time + ")");
         if (!violation.detail().equals("null")) {
             Abbreviation.of(violation.detail()).forEach(line -> lines.add("  " + line));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the few thread switches that a failure needs. It turns the run's random switches into lines of its plan, and shrinks that plan. */
+/** Finds the few thread switches that a failure needs. It turns the run's random switches into lines of its plan, shrinks that plan, and narrows the remaining holds. */
 final class ScheduleShrinker {
     /** The kinds of causes that can be a consequence of a race, and therefore do not rule a race out. */
     private static final Set<Cause.Kind> SYMPTOMS =
@@ -40,7 +40,9 @@ final class ScheduleShrinker {
         for (Plan plan : expansions) {
             RunResult planned = runner.run(sim.seed(), plan);
             if (failsAlike(planned, failed)) {
-                return Optional.of(PlanShrinker.shrink(runner, planned, limit, 1));
+                PlanShrinker.Shrunk shrunk = PlanShrinker.shrink(runner, planned, limit, 1);
+                RunResult narrowed = HoldNarrowing.narrow(runner, shrunk.run(), limit);
+                return Optional.of(new PlanShrinker.Shrunk(narrowed, shrunk.isMinimal(), shrunk.otherFailures()));
             }
         }
         return Optional.empty();

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.story.Abbreviation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +24,12 @@ public final class SimFailure extends AssertionError {
         }
     }
 
-    /** Returns the same failure with another line at the start of its report. */
-    public SimFailure withFirstLine(String line) {
-        return new SimFailure(List.of(line, String.valueOf(getMessage())), this);
+    /** Returns the same failure with another line in its report, at the given index. */
+    public SimFailure withLine(int index, String line) {
+        List<String> lines =
+                new ArrayList<>(String.valueOf(getMessage()).lines().toList());
+        lines.add(index, line);
+        return new SimFailure(lines, this);
     }
 
     /** Returns whether this failure's message already contains all the information in the exception. */

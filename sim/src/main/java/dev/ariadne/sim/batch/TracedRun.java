@@ -4,6 +4,7 @@ import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.Cause;
@@ -74,6 +75,16 @@ public record TracedRun(RunResult result, Chronicle chronicle, List<Cause> cause
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the most likely cause if it is a race and the run has no fault that could also explain the failure. */
+    public Optional<Cause> race() {
+        return causes.stream()
+                .findFirst()
+                .filter(cause -> cause.kind() == Cause.Kind.RACE
+                        && Switches.otherFaults(
+                                        result.plan().upTo(result.violation().at()))
+                                .isEmpty());
     }
 
     private void save(OutputFolder folder, String stem) {

@@ -114,7 +114,8 @@ final class SimTestRun implements SeededTest {
     }
 
     private Class<?> isolate(Sim sim) throws ClassNotFoundException {
-        TestClasses classes = TestClasses.of(type, interleavesFields);
+        TestClasses classes =
+                TestClasses.of(type, interleavesFields, sim.schedule().observesAccesses());
         sim.atEnd(classes::close);
         if (interleavesFields) {
             sim.interleaveFields();

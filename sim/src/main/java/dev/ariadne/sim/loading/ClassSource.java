@@ -44,16 +44,21 @@ public final class ClassSource {
                 interleavesFields);
     }
 
-    private ClassSource(ClassSource plain) {
+    private ClassSource(ClassSource plain, ProgramClasses classes) {
         own = plain.own;
         inherited = plain.inherited;
         files = plain.files;
-        classes = plain.classes.forSeveralProcesses();
+        this.classes = classes;
     }
 
     /** Returns the same classes, rewritten for several processes at once. */
     ClassSource forSeveralProcesses() {
-        return new ClassSource(this);
+        return new ClassSource(this, classes.forSeveralProcesses());
+    }
+
+    /** Returns the same classes, rewritten to report their accesses. */
+    ClassSource observingAccesses() {
+        return new ClassSource(this, classes.observingAccesses());
     }
 
     ProgramClasses classes() {

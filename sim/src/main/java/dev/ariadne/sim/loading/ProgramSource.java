@@ -35,6 +35,7 @@ public final class ProgramSource {
     private final String classPath;
     private final List<Path> classPathEntries;
     private final boolean interleavesFields;
+    private final boolean observesAccesses;
     private final ClassSource classes;
     private final Map<Launched, ClassSource> launched = new ConcurrentHashMap<>();
     private final Map<String, CodeLocation> locations = new ConcurrentHashMap<>();
@@ -50,34 +51,59 @@ public final class ProgramSource {
      * @param parent finds the class files and resources
      * @param interleavesFields whether every field access is a scheduling point
      */
-    public static synchronized ProgramSource of(ClassLoader parent, boolean interleavesFields) {
+    public static ProgramSource of(ClassLoader parent, boolean interleavesFields) {
+        return of(parent, interleavesFields, false);
+    }
+
+    /**
+     * Like {@link #of(ClassLoader, boolean)}.
+     *
+     * @param observesAccesses whether the classes report the objects that they access
+     */
+    public static synchronized ProgramSource of(
+            ClassLoader parent, boolean interleavesFields, boolean observesAccesses) {
         Map<Object, Object> attachments = ProgramLoaders.attachments(parent);
-        String key = ProgramSource.class.getName() + (interleavesFields ? ".interleaved" : "");
+        String key = ProgramSource.class.getName()
+                + (interleavesFields ? ".interleaved" : "")
+                + (observesAccesses ? ".observed" : "");
         ProgramSource source = (ProgramSource) attachments.get(key);
         if (source == null) {
-            source = new ProgramSource(parent, interleavesFields);
+            source = new ProgramSource(parent, interleavesFields, observesAccesses);
             attachments.put(key, source);
         }
         return source;
     }
 
-    private ProgramSource(ClassLoader parent, boolean interleavesFields) {
+    /** Returns the program of another loader, rewritten in the same way as this program. */
+    public ProgramSource withParent(ClassLoader other) {
+        return of(other, interleavesFields, observesAccesses);
+    }
+
+    private ProgramSource(ClassLoader parent, boolean interleavesFields, boolean observesAccesses) {
         this.parent = parent;
         this.interleavesFields = interleavesFields;
+        this.observesAccesses = observesAccesses;
         ClassPath.addEntriesOf(parent);
         classPath = ClassPath.property(parent);
         classPathEntries = ClassPath.visibleEntries(parent);
-        classes = new ClassSource(this::read, type -> Optional.empty(), interleavesFields);
+        classes = newClassSource(this::read, type -> Optional.empty());
         forTests = new ProgramSource(this);
     }
 
     private ProgramSource(ProgramSource plain) {
         parent = plain.parent;
         interleavesFields = plain.interleavesFields;
+        observesAccesses = plain.observesAccesses;
         classPathEntries = plain.classPathEntries;
         classPath = plain.classPath;
         classes = plain.classes.forSeveralProcesses();
         forTests = this;
+    }
+
+    private ClassSource newClassSource(
+            Function<String, Optional<ClassFile>> own, Function<String, Optional<ClassFile>> inherited) {
+        ClassSource source = new ClassSource(own, inherited, interleavesFields);
+        return observesAccesses ? source.observingAccesses() : source;
     }
 
     /** Whether machines use the test's own copy of a class, as they do for the JDK. */
@@ -128,12 +154,11 @@ public final class ProgramSource {
             Function<String, Optional<ClassFile>> inherited = above != null
                     ? above::visible
                     : type -> SharedClasses.contains(type) ? classes.file(type) : Optional.empty();
-            return new ClassSource(
+            return newClassSource(
                     type -> path.isParentFirst(type) && inherited.apply(type).isPresent()
                             ? Optional.empty()
                             : files.read(type),
-                    inherited,
-                    interleavesFields);
+                    inherited);
         });
     }
 

@@ -18,15 +18,13 @@ final class MachineProgram implements Program {
 
     private final Machine machine;
     private final ProgramSource source;
-    private final boolean interleavesFields;
 
     /** The value of the local monotonic clock at the start of the run. The first boot sets it. */
     private long clockOrigin = Long.MIN_VALUE;
 
     private @Nullable MachineProcess last;
 
-    MachineProgram(Machine machine, ProgramSource source, boolean interleavesFields) {
-        this.interleavesFields = interleavesFields;
+    MachineProgram(Machine machine, ProgramSource source) {
         this.machine = machine;
         this.source = source;
     }
@@ -54,7 +52,7 @@ final class MachineProgram implements Program {
 
     ProgramSource source() {
         return machine.body() instanceof Body.Installed installed
-                ? ProgramSource.of(installed.installation().loader(), interleavesFields)
+                ? source.withParent(installed.installation().loader())
                 : source;
     }
 

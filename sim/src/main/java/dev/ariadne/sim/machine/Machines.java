@@ -88,8 +88,9 @@ public final class Machines {
         names.add(id, name);
         world.trace().name(id, name);
         Machine machine = new Machine(this, id, name);
-        MachineProgram program =
-                new MachineProgram(machine, ProgramSource.of(classes, interleavesFields), interleavesFields);
+        MachineProgram program = new MachineProgram(
+                machine,
+                ProgramSource.of(classes, interleavesFields, relay.schedule().observesAccesses()));
         programs.put(id, program);
         supervisor.add(id, program, DiskTiming.SSD);
         network.onRequest(sender -> {

@@ -62,9 +62,18 @@ public final class TestClasses implements AutoCloseable {
      * @param interleavesFields whether every field access is a scheduling point
      */
     public static TestClasses of(Class<?> test, boolean interleavesFields) {
+        return of(test, interleavesFields, false);
+    }
+
+    /**
+     * Like {@link #of(Class, boolean)}.
+     *
+     * @param observesAccesses whether the classes report the objects that they access
+     */
+    public static TestClasses of(Class<?> test, boolean interleavesFields, boolean observesAccesses) {
         Agent.install(); // before ProgramSource is loaded
-        return new TestClasses(
-                ProgramSource.of(test.getClassLoader(), interleavesFields).takeForTest());
+        return new TestClasses(ProgramSource.of(test.getClassLoader(), interleavesFields, observesAccesses)
+                .takeForTest());
     }
 
     /** Returns the loader of these classes. */

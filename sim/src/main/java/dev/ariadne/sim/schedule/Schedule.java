@@ -1,5 +1,6 @@
 package dev.ariadne.sim.schedule;
 
+import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +36,11 @@ public final class Schedule {
     private long longestHoldNanos = DEFAULT_LONGEST_HOLD.toNanos();
     private long planEnd = Long.MAX_VALUE;
     private boolean isCalm;
+    private boolean hasPlannedHold;
+    private boolean holdsAtAccessSite;
+    private boolean chargesMockCalls;
     private @Nullable HoldGenerator generator;
+    private @Nullable LagGenerator lag;
 
     public Schedule(World world, Scheduling scheduling) {
         this.world = world;
@@ -73,6 +78,24 @@ public final class Schedule {
         }
     }
 
+    public long longestHoldNanos() {
+        return longestHoldNanos;
+    }
+
+    /** Also generates holds that last until the sleeping threads have woken up; see {@link LagGenerator}. */
+    public void lagBehindSleepers() {
+        lag = new LagGenerator(world);
+    }
+
+    /** Counts the calls of mocks as work, so that a busy loop of such calls lets simulated time pass sooner. */
+    public void chargeMockCalls() {
+        chargesMockCalls = true;
+    }
+
+    public boolean chargesMockCalls() {
+        return chargesMockCalls;
+    }
+
     /** Stops generating holds and spurious wake-ups, so that the system can recover undisturbed. */
     public void calm() {
         isCalm = true;
@@ -106,7 +129,18 @@ public final class Schedule {
             pending.wakeUps.add(planned.nth());
         } else {
             pending.holds.put(planned.nth(), planned.nanos());
+            hasPlannedHold = true;
+            holdsAtAccessSite |= planned.site().endsWith(CodeSite.ACCESS);
         }
+    }
+
+    /** Returns whether programs must report their accesses, because the run explains a race or its plan names an access site. */
+    public boolean observesAccesses() {
+        return holdsAtAccessSite
+                || world.trace().probe() != null
+                || (hasPlannedHold
+                        && scheduling == Scheduling.PLANNED
+                        && world.trace().keepsActivities());
     }
 
     /** Runs an action when a machine passes a site for the nth time from now on. */
@@ -119,11 +153,11 @@ public final class Schedule {
         return Collections.unmodifiableList(recorded);
     }
 
-    /** Returns the sites that each machine has passed so far, in the order in which it first reached them. Faults cannot be aimed at steps, so those are omitted. */
+    /** Returns the sites that each machine has passed so far, in the order in which it first reached them. Faults cannot be aimed at steps or access sites, so those are omitted. */
     public List<SiteCoverage> coverage() {
         return machines.values().stream()
                 .flatMap(sites -> sites.reached().stream())
-                .filter(site -> site.passes > 0 && !site.code.isStep())
+                .filter(site -> site.passes > 0 && !site.code.isStep() && !site.code.isAccess())
                 .map(site -> new SiteCoverage(
                         site.machine,
                         site.name,
@@ -165,7 +199,8 @@ public final class Schedule {
         return world.now();
     }
 
-    boolean isOwn(String className) {
+    /** Returns whether a class counts as the test's own code, as opposed to a library. */
+    public boolean isOwn(String className) {
         for (String prefix : ownPackages) {
             if (prefix.isEmpty() ? className.indexOf('.') < 0 : className.startsWith(prefix)) {
                 return true;
@@ -202,6 +237,16 @@ public final class Schedule {
     public long generatedHold(Site site, Site previous, Site start, int thread) {
         HoldGenerator holds = generator();
         return holds == null ? NO_HOLD : holds.holdAt(site, previous, start, thread);
+    }
+
+    /** Returns whether {@link #generatedLag} can return a hold. */
+    public boolean lags() {
+        return lag != null && !isCalm && scheduling() == Scheduling.RANDOM;
+    }
+
+    /** Like {@link #generatedHold}, for a hold that outlasts the given remaining sleep of other threads. */
+    public long generatedLag(Site site, long sleepNanos) {
+        return lag == null ? NO_HOLD : lag.holdAt(site, sleepNanos);
     }
 
     /** Like {@link #generatedHold}, for the start of a thread, a bind or a connect. */

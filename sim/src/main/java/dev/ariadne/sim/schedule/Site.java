@@ -39,6 +39,9 @@ public final class Site {
     @Nullable
     List<HoldGenerator.Rule> rules;
 
+    /** How often the {@link LagGenerator} has made a choice here. */
+    int lagChoices;
+
     Site(int machine, CodeSite code, String name, boolean isOwn, long firstNanos) {
         this.name = name;
         this.firstNanos = firstNanos;

@@ -159,7 +159,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public void bind(int socket, InetAddress address, int port) throws IOException {
-        thread().beforeSocketCall(CodeSite.Kind.BIND);
+        thread().beforeSocketCall(CodeSite.Kind.BIND, port);
         inet(socket).bind(address, port);
     }
 
@@ -170,7 +170,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public boolean connect(int socket, InetAddress address, int port) throws IOException {
-        thread().beforeSocketCall(CodeSite.Kind.CONNECT);
+        thread().beforeSocketCall(CodeSite.Kind.CONNECT, port);
         return inet(socket).connect(address, port);
     }
 

@@ -2,7 +2,10 @@ package dev.ariadne.sim.story;
 
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
+import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,15 +26,25 @@ final class Races {
     private static final int SCORE_WITH_FAULTS = 50;
 
     private static final int ROWS_MAX = 12;
+    private static final int CONFLICTING_ROWS_MAX = 4;
+
+    /** If a failure needs a hold to last longer than this after a conflicting step, it depends on something other than that step. */
+    private static final long NARROW_NANOS = 10_000;
+
+    /** If a failure needs more switches than this, a preemption often matters only because it changes which thread the scheduler chooses later. */
+    private static final int PREEMPTIONS_MAX = 3;
 
     private final Evidence run;
+
+    /** The source line that threw the last uncaught exception, or an empty string. */
+    private final String failingLine;
 
     /** The holds, wake-ups and steps. Threads that only repeat another thread's hold are left out. */
     private final List<Activity> steps = new ArrayList<>();
 
     private int similarThreads;
 
-    /** A step of another thread that uses the same field or lock as a held thread. */
+    /** A step of another thread that accesses the same object as the delayed step of a hold. At least one of the two steps changes the object. */
     private record Conflict(Activity hold, Activity other) {}
 
     private record ThreadId(int machine, long number) {
@@ -42,6 +55,10 @@ final class Races {
 
     private Races(Evidence run) {
         this.run = run;
+        failingLine = run.activities().stream()
+                .filter(activity -> activity.kind() == Kind.UNCAUGHT)
+                .map(activity -> activity.origin().line())
+                .reduce("", (earlier, later) -> later);
     }
 
     static List<Cause> find(Evidence run) {
@@ -91,18 +108,26 @@ final class Races {
         Optional<Activity> wakeUp = switches.stream()
                 .filter(step -> step.kind() == Kind.SPURIOUS_WAKE_UP)
                 .findFirst();
-        Optional<Conflict> conflict = switches.stream().flatMap(this::conflicts).findFirst();
-        Activity main = wakeUp.or(() -> conflict.map(Conflict::hold)).orElse(switches.get(0));
+        Optional<Conflict> conflict = switches.stream()
+                .filter(step -> step.kind() == Kind.HOLD)
+                .flatMap(hold -> conflict(hold).stream())
+                .filter(each -> isOfFailingStatement(each) || isDecisive(each, switches.size()))
+                .max(Comparator.comparing((Conflict each) -> isOfFailingStatement(each))
+                        .thenComparingInt(each -> each.other().number()));
+        Activity main = wakeUp.or(() -> conflict.map(Conflict::hold))
+                .orElseGet(() -> Collections.max(
+                        switches, Comparator.comparingLong(Activity::position).thenComparingInt(Activity::number)));
         List<String> details = new ArrayList<>();
         String summary;
         if (wakeUp.isPresent()) {
             summary = "Spurious wake-up on " + run.name(main.machine()) + ": the wait of " + thread(main) + " at "
-                    + main.origin().line() + " returned without a notification.";
+                    + place(main) + " returned without a notification.";
             details.add("Java permits this, so a wait belongs in a loop that checks its condition.");
         } else if (conflict.isPresent()) {
             Activity other = conflict.get().other();
-            summary = "Race on " + other.target() + " in " + run.name(main.machine()) + ": " + step(other) + ", before "
-                    + step(main) + ".";
+            String object = hasName(other) ? other.target() : main.target();
+            summary = "Race on " + object + " in " + run.name(main.machine()) + ": " + step(other, object) + ", before "
+                    + step(main, object) + ".";
         } else {
             summary = "Race in " + run.name(main.machine()) + ": the failure needs a delay before " + step(main) + ".";
             details.add(
@@ -130,49 +155,71 @@ final class Races {
                 rows.size() > 1 ? table(main, rows) : null);
     }
 
-    /** Returns the conflicts that occur during a hold. Conflicts with the delayed step come first, followed by conflicts with the step before it. */
-    private Stream<Conflict> conflicts(Activity hold) {
-        int at = steps.indexOf(hold);
-        List<Activity> others = steps.subList(at + 1, steps.size()).stream()
+    /** Returns the steps of other threads that conflict with the delayed step of a hold, in the order in which they happened. */
+    private List<Activity> conflictingSteps(Activity hold) {
+        return run.afterOnMachine(hold)
+                .filter(step -> step.kind().isOfSchedule())
                 .takeWhile(step -> !isOfSameThread(step, hold))
-                .filter(step -> step.kind() == Kind.STEP && step.machine() == hold.machine())
+                .filter(step -> step.kind() == Kind.STEP && step.position() == hold.id())
                 .toList();
-        return Stream.concat(Stream.of(hold), stepBefore(hold).stream())
-                .flatMap(own -> others.stream().filter(other -> conflict(own, other)))
-                .map(other -> new Conflict(hold, other));
     }
 
-    private Optional<Activity> stepBefore(Activity hold) {
-        return steps.subList(0, steps.indexOf(hold)).stream()
-                .filter(step -> isOfSameThread(step, hold))
-                .reduce((earlier, later) -> later);
+    /**
+     * Selects the conflict that explains a hold. A narrowed hold ends directly after the turn that contains the decisive step, so the first step of
+     * the last turn is selected, unless the failing statement itself makes a conflicting step.
+     */
+    private Optional<Conflict> conflict(Activity hold) {
+        return conflictingSteps(hold).stream()
+                .map(other -> new Conflict(hold, other))
+                .max(Comparator.comparing((Conflict each) -> isOfFailingStatement(each.other()))
+                        .thenComparingLong(each -> each.other().time())
+                        .thenComparingInt(each -> -each.other().number()));
     }
 
-    private static boolean conflict(Activity one, Activity other) {
-        return one.target().equals(other.target()) && !(isRead(one) && isRead(other));
+    /** Returns whether the order of a conflict's steps is likely to be the reason why the failure needs the hold. */
+    private static boolean isDecisive(Conflict conflict, int switches) {
+        Activity hold = conflict.hold();
+        if (hold.position() == 0) {
+            return switches <= PREEMPTIONS_MAX;
+        }
+        // A connection request arrives only some time after the call of connect.
+        return hold.text().equals("binds a socket")
+                || hold.time() + hold.position() - conflict.other().time() <= NARROW_NANOS;
     }
 
-    private static boolean isRead(Activity step) {
-        return step.text().startsWith("reads ");
+    private boolean isOfFailingStatement(Conflict conflict) {
+        return isOfFailingStatement(conflict.other()) || isOfFailingStatement(conflict.hold());
+    }
+
+    private boolean isOfFailingStatement(Activity step) {
+        return step.origin().frames().stream().map(Origin::line).anyMatch(failingLine::equals);
     }
 
     private static boolean isOfSameThread(Activity one, Activity other) {
         return ThreadId.of(one).equals(ThreadId.of(other));
     }
 
-    /** Selects the steps around the main switch for the table. If there is a conflict, only steps on the same field or lock are selected. */
+    /** Selects the steps around the main switch for the table. If there is a conflict, other threads show only their switches and conflicting steps. */
     private List<Activity> rows(Activity main, Optional<Conflict> conflict) {
-        Set<String> targets = new LinkedHashSet<>(List.of(main.target()));
-        conflict.ifPresent(found -> targets.add(found.other().target()));
-        stepBefore(main).ifPresent(step -> targets.add(step.target()));
-        List<Activity> rows = steps.stream()
-                .filter(step -> conflict.isEmpty()
-                        || step.kind() != Kind.STEP
-                        || isOfSameThread(step, main)
-                        || targets.contains(step.target()))
+        List<Activity> conflicting = conflict.map(this::stepsNear).orElse(List.of());
+        List<Activity> rows = Stream.concat(
+                        conflicting.stream(),
+                        steps.stream()
+                                .filter(step ->
+                                        conflict.isEmpty() || step.kind() != Kind.STEP || isOfSameThread(step, main)))
+                .sorted(Comparator.comparingInt(Activity::number))
                 .toList();
         int from = Math.max(0, Math.min(rows.indexOf(main) - ROWS_MAX / 3, rows.size() - ROWS_MAX));
         return rows.subList(from, Math.min(rows.size(), from + ROWS_MAX));
+    }
+
+    /** Returns the selected step of a conflict, and the next few conflicting steps that differ from it and from each other. */
+    private List<Activity> stepsNear(Conflict conflict) {
+        Set<String> seen = new LinkedHashSet<>();
+        return conflictingSteps(conflict.hold()).stream()
+                .filter(step -> step.number() >= conflict.other().number() && seen.add(step(step)))
+                .limit(CONFLICTING_ROWS_MAX)
+                .toList();
     }
 
     private SideBySide table(Activity main, List<Activity> rows) {
@@ -185,8 +232,7 @@ final class Races {
         for (Activity step : rows) {
             boolean isLeft = isOfSameThread(step, main);
             String actor = isLeft || others.size() == 1 ? "" : threadOn(step, main) + " ";
-            cells.add(new SideBySide.Step(
-                    step.time(), isLeft, actor + action(step), step.origin().line()));
+            cells.add(new SideBySide.Step(step.time(), isLeft, actor + action(step), place(step)));
         }
         return new SideBySide(thread(main), others.size() == 1 ? others.get(0) : "other threads", cells);
     }
@@ -208,6 +254,25 @@ final class Races {
     }
 
     private static String step(Activity step) {
-        return thread(step) + " " + step.text() + " at " + step.origin().line();
+        return step(step, step.target());
+    }
+
+    /** Describes a step. If the step knows only the type of its object, the description uses the given name. */
+    private static String step(Activity step, String object) {
+        String action =
+                hasName(step) ? step.text() : step.text().replace(" " + step.target() + ".", " " + object + ".");
+        return thread(step) + " " + action + " at " + place(step);
+    }
+
+    /** If the variable of a step is unknown, its target is the name of a type. */
+    private static boolean hasName(Activity step) {
+        return !step.target().matches("[A-Z].*");
+    }
+
+    private static String place(Activity step) {
+        StackTraceElement library = step.origin().library();
+        return library == null
+                ? step.origin().line()
+                : Origin.line(library) + " (called from " + step.origin().line() + ")";
     }
 }

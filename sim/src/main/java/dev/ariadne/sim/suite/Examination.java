@@ -12,6 +12,7 @@ import dev.ariadne.sim.batch.TracedRun;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.search.FailureRate;
 import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.suite.SimulatedTest.Observation;
 import dev.ariadne.sim.suite.Verdict.Kind;
 import java.util.LinkedHashMap;
@@ -180,12 +181,17 @@ final class Examination {
         }
         boolean isRace = !Switches.of(shown.result().plan()).isEmpty();
         long delay = isRace ? NeededDelay.millis(own.simulation.runner, shown.result()) : 0;
+        Optional<String> race = shown.race().map(Cause::summary);
         String reason = headline(first);
         Kind kind = isRace ? Kind.RACE : Kind.SEED;
         if (delay > Intensity.USUAL.holdMillis()) {
             kind = Kind.DELAY;
             reason = "Fails if delayed by " + delay + " ms: " + reason;
-            failure = failure.withFirstLine("The test fails if a thread is delayed by " + delay + " ms.");
+            failure = failure.withLine(
+                    race.isPresent() ? 1 : 0, "The test fails if a thread is delayed by " + delay + " ms.");
+        }
+        if (race.isPresent()) {
+            reason = race.get() + " " + reason + ".";
         } else if (!shown.causes().isEmpty()) {
             reason += ". " + shown.causes().get(0).summary();
         }

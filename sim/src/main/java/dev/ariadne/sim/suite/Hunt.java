@@ -9,6 +9,10 @@ import java.util.List;
 final class Hunt {
     private static final int FIRST_SEEDS = 8;
     private static final int SEEDS_MAX = 512;
+
+    /** The longest holds begin in the round with this many seeds, or after a third of the budget. */
+    private static final int LAST_RESORT_SEEDS = 64;
+
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(15);
 
     private final Collection<Examination> tests;
@@ -27,13 +31,21 @@ final class Hunt {
             test.runUsualSeeds();
             showProgress();
         }
-        List<Intensity> intensities = settings.mode == Mode.HUNT ? Intensity.HUNT : Intensity.REPRODUCE;
         for (int seeds = FIRST_SEEDS; !isOver(); seeds = Math.min(2 * seeds, SEEDS_MAX)) {
-            for (Intensity intensity : intensities) {
-                for (Examination test : tests) {
-                    if (test.deservesMoreSeeds() && !isSpent()) {
-                        test.runMore(intensity, seeds, this::isSpent);
-                    }
+            runRound(settings.mode == Mode.HUNT ? Intensity.HUNT : Intensity.REPRODUCE, seeds);
+            boolean isLate =
+                    seeds >= LAST_RESORT_SEEDS || spent().multipliedBy(3).compareTo(settings.cpuBudget) >= 0;
+            if (settings.mode == Mode.REPRODUCE && isLate) {
+                runRound(Intensity.LAST_RESORT, seeds);
+            }
+        }
+    }
+
+    private void runRound(List<Intensity> intensities, int seeds) {
+        for (Intensity intensity : intensities) {
+            for (Examination test : tests) {
+                if (test.deservesMoreSeeds() && !isSpent()) {
+                    test.runMore(intensity, seeds, this::isSpent);
                 }
             }
         }

@@ -74,10 +74,8 @@ final class SimulatedTest implements SeededTest {
         Observation observation = new Observation(new Execution(test));
         observations.put(sim, observation);
         latest = observation;
-        sim.holdThreads(Duration.ofMillis(intensity.holdMillis()));
-        if (intensity.interleavesFields()) {
-            sim.interleaveFields();
-        }
+        intensity.applyTo(sim);
+        sim.schedule().chargeMockCalls();
         sim.schedule().declareOwn(test.type().getName());
         Machine machine = sim.lowLevel().machine("localhost", classes);
         settings.build.applyTo(machine);

@@ -52,7 +52,8 @@ final class SuiteSettings {
                 options.get("sim.holdMillis").orElse("").equals("0")
                         ? 0
                         : options.number("sim.holdMillis", 60_000, usual.holdMillis()),
-                options.isOn("sim.fields", false));
+                options.isOn("sim.fields", false),
+                options.isOn("sim.lag", false));
         processors = options.number("sim.processors", 64, USUAL_PROCESSORS);
         hang = Duration.ofSeconds(options.number("sim.hangSeconds", 86_400, 60));
         cpuBudget = options.duration("sim.cpu", Duration.ofMinutes(5));

@@ -23,6 +23,9 @@ final class BusyTime {
 
     private static final long POLLING_POINT_NANOS = 3_000;
 
+    /** Mockito walks the stack at each call of a mock, so a call counts as this many switch points. */
+    private static final int POINTS_PER_MOCK_CALL = 64;
+
     /** The nth iteration of a busy wait takes n divided by this number of nanoseconds, up to {@link #ITERATION_MAX_NANOS}. */
     private static final int ITERATIONS_PER_NANO = 2;
 
@@ -67,6 +70,11 @@ final class BusyTime {
     void readClock() {
         hasReadClock = true;
         polled();
+    }
+
+    void calledMock() {
+        recentPoints += POINTS_PER_MOCK_CALL;
+        points += POINTS_PER_MOCK_CALL;
     }
 
     /** Counts a switch point, and returns how long the thread must pause, which is usually 0. */

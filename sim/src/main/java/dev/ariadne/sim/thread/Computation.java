@@ -77,6 +77,12 @@ final class Computation {
         busy.polled();
     }
 
+    void callsMock() {
+        if (threads.schedule.chargesMockCalls()) {
+            busy.calledMock();
+        }
+    }
+
     void afterPoint() {
         charge(busy.afterPoint());
     }

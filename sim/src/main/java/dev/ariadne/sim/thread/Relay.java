@@ -58,7 +58,7 @@ public final class Relay {
         this.schedule = schedule;
     }
 
-    Schedule schedule() {
+    public Schedule schedule() {
         return schedule;
     }
 

@@ -60,6 +60,9 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
     private final WaitStatistics waited = new WaitStatistics();
     private @Nullable Throwable lastUncaught;
 
+    private boolean isSleeping;
+    private long sleepEnd;
+
     private boolean timedOut;
     private volatile boolean killed;
     private int thrown;
@@ -359,9 +362,24 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         passes.point(use);
     }
 
-    /** Passes the step before a bind or a connect. */
-    public void beforeSocketCall(CodeSite.Kind kind) {
+    @Override
+    public void uses(Object target, int part) {
+        passes.uses(target, part);
+    }
+
+    @Override
+    public void access(int accessSite) {
+        if (!killed) {
+            passes.access(accessSite);
+        }
+    }
+
+    /** Passes the step before a bind or a connect, which accesses a port. */
+    public void beforeSocketCall(CodeSite.Kind kind, int port) {
         checkAlive();
+        if (port != 0) {
+            uses(threads.host, port);
+        }
         passes.beforeSocketCall(kind);
     }
 
@@ -399,6 +417,11 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         computation.afterIterations(count, total);
     }
 
+    @Override
+    public void callsMock() {
+        computation.callsMock();
+    }
+
     /** Counts a poll for the simulated thread that is running the program's code, if there is one. */
     private static void callerPolled() {
         if (current() instanceof SimThread caller) {
@@ -412,9 +435,17 @@ public final class SimThread extends ProcessGuest implements TraceHooks.Listener
         long until = deadline(nanos);
         do {
             showWaiting(true);
+            isSleeping = until != Long.MAX_VALUE;
+            sleepEnd = until;
             waitFor(until == Long.MAX_VALUE ? Long.MAX_VALUE / 2 : until - threads.host.now(), true);
+            isSleeping = false;
             checkSleepInterrupt();
         } while (threads.host.now() < until);
+    }
+
+    /** Returns the time until this thread's finite sleep ends, or 0 if it is not in such a sleep. Any thread that has the turn may call this method. */
+    long remainingSleep() {
+        return isSleeping ? Math.max(0, sleepEnd - threads.host.now()) : 0;
     }
 
     private void checkSleepInterrupt() throws InterruptedException {

@@ -27,6 +27,11 @@ final class SitePasses {
     private @Nullable Site previous;
     private boolean wakesUp;
 
+    /** The object that the thread accesses at its next site. It is kept only until then, and only if the process has a listener. */
+    private @Nullable Object target;
+
+    private int part;
+
     SitePasses(SimThread thread) {
         this.thread = thread;
         threads = thread.threads;
@@ -63,12 +68,32 @@ final class SitePasses {
                 });
     }
 
+    void uses(Object accessed, int accessedPart) {
+        if (threads.accesses != null) {
+            target = accessed;
+            part = accessedPart;
+        }
+    }
+
+    /** Passes an access site. Only a plan can hold the thread there, so the site has no effect on other runs. */
+    void access(int index) {
+        if (thread.loaderDepth > 0) {
+            target = null;
+            return;
+        }
+        Site known = threads.sites.find(index);
+        Site site = known != null ? known : SimThread.simulate(() -> threads.sites.add(index));
+        long nanos = schedule.count(site, Use.MEMORY) ? schedule.plannedHold(site) : Schedule.NO_HOLD;
+        pass(site, previous == null ? site : previous, nanos);
+    }
+
     /** Passes a switch point, at which the thread may be held or preempted. */
     void point(Use use) {
         // The JVM holds a lock of its own while it links a class and calls a loader. Another thread that needs the
         // class
         // would block where the scheduler cannot see it, so threads do not switch inside a loader.
         if (thread.loaderDepth > 0 && thread.hasExtraPoints) {
+            target = null;
             return;
         }
         Site site = current();
@@ -80,6 +105,10 @@ final class SitePasses {
             nanos = schedule.plannedHold(site);
             startsFault = SimThread.simulate(() -> schedule.fireTriggers(site));
         }
+        if (nanos == Schedule.NO_HOLD && schedule.lags()) {
+            long sleepNanos = threads.remainingShortSleep();
+            nanos = sleepNanos == 0 ? Schedule.NO_HOLD : schedule.generatedLag(site, sleepNanos);
+        }
         // A process with a single thread cannot have a race.
         if (nanos == Schedule.NO_HOLD && threads.areSeveral()) {
             nanos = schedule.generatedHold(site, before, start == null ? site : start, thread.number());
@@ -87,11 +116,7 @@ final class SitePasses {
         if (nanos == Schedule.NO_HOLD && threads.preempts(site)) {
             nanos = 0;
         }
-        if (nanos != Schedule.NO_HOLD) {
-            hold(site, before, nanos);
-        } else if (threads.switches != null) {
-            threads.switches.passed(thread, site);
-        }
+        pass(site, before, nanos);
         if (startsFault) {
             thread.holdFor(1); // the fault begins in a separate event
         }
@@ -116,6 +141,7 @@ final class SitePasses {
     /** A step is never preempted, because a preemption takes no time and the next switch point has the same effect. */
     private void step(Site call, CodeSite.Kind kind) {
         if (!thread.hasExtraPoints || thread.loaderDepth > 0) {
+            target = null;
             return;
         }
         Site step = SimThread.simulate(() -> threads.sites.step(call, kind));
@@ -123,26 +149,35 @@ final class SitePasses {
         if (nanos == Schedule.NO_HOLD) {
             nanos = schedule.generatedDelay(step);
         }
-        if (nanos != Schedule.NO_HOLD) {
-            hold(step, step, nanos);
-        } else if (threads.switches != null) {
-            threads.switches.passed(thread, step);
+        pass(step, step, nanos);
+    }
+
+    /** Holds the thread unless the duration is {@link Schedule#NO_HOLD}, and reports the pass to the listener. */
+    private void pass(Site site, Site before, long nanos) {
+        AccessListener listener = threads.accesses;
+        if (listener == null) {
+            if (nanos != Schedule.NO_HOLD) {
+                hold(site, nanos);
+            }
+            return;
+        }
+        Access access = new Access(thread, site, target, part);
+        target = null;
+        if (nanos == Schedule.NO_HOLD) {
+            listener.passed(access);
+        } else {
+            listener.held(access, before, nanos);
+            hold(site, nanos);
+            listener.resumed(access);
         }
     }
 
-    private void hold(Site site, Site before, long nanos) {
+    private void hold(Site site, long nanos) {
         schedule.recordHold(site, nanos);
-        SwitchRecorder recorder = threads.switches;
-        if (recorder != null) {
-            recorder.held(thread, site, before, nanos);
-        }
         if (nanos == 0) {
             thread.requeue();
         } else {
             thread.holdFor(nanos);
-        }
-        if (recorder != null) {
-            recorder.resumed(thread, site);
         }
     }
 
@@ -173,8 +208,8 @@ final class SitePasses {
     void beforeWait() {
         Site site = current();
         wakesUp = schedule.wakesUpAt(site);
-        if (wakesUp && threads.switches != null) {
-            threads.switches.wakesSpuriously(thread, site);
+        if (wakesUp && threads.accesses != null) {
+            threads.accesses.wakesSpuriously(thread, site);
         }
     }
 

@@ -1,94 +1,142 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.process.ThreadedHost;
+import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Site;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Records each thread switch of one process, and what other threads do while a thread is held. It is used only in traced runs with a planned
  * schedule.
  */
-final class SwitchRecorder {
-    /** The number of steps of each kind that are recorded during one hold. */
-    private static final int STEPS_MAX = 6;
+final class SwitchRecorder implements AccessListener {
+    /** The number of steps that are recorded during one hold if they conflict with the delayed step. */
+    private static final int CONFLICTS_MAX = 256;
+
+    /** The number of other switch points in the user's code that are recorded during one hold. */
+    private static final int OTHERS_MAX = 6;
+
+    private static final int FRAMES_MAX = 8;
 
     private final ThreadedHost host;
+    private final Schedule schedule;
     private final List<Hold> active = new ArrayList<>();
 
     private static final class Hold {
-        final SimThread thread;
-        final Site site;
-        final Site before;
+        final Access delayed;
         int conflicts;
         int others;
 
-        Hold(SimThread thread, Site site, Site before) {
-            this.thread = thread;
-            this.site = site;
-            this.before = before;
-        }
-
-        boolean conflictsWith(Site other) {
-            String subject = other.code().subject();
-            return subject.equals(site.code().subject())
-                    || subject.equals(before.code().subject());
+        Hold(Access delayed) {
+            this.delayed = delayed;
         }
     }
 
-    SwitchRecorder(ThreadedHost host) {
+    SwitchRecorder(ThreadedHost host, Schedule schedule) {
         this.host = host;
+        this.schedule = schedule;
     }
 
-    void held(SimThread thread, Site site, Site before, long nanos) {
-        if (!before.equals(site)) {
-            add(Kind.STEP, thread, before, 0);
+    @Override
+    public void held(Access access, Site before, long nanos) {
+        if (!before.equals(access.site)) {
+            add(Kind.STEP, access.thread, before, false, 0);
         }
-        add(Kind.HOLD, thread, site, nanos);
-        active.add(new Hold(thread, site, before));
+        add(Kind.HOLD, access.thread, access.site, true, nanos);
+        active.add(new Hold(access));
     }
 
-    void resumed(SimThread thread, Site site) {
-        active.removeIf(hold -> hold.thread.equals(thread));
-        add(Kind.STEP, thread, site, 0);
+    @Override
+    public void resumed(Access access) {
+        active.removeIf(hold -> hold.delayed.equals(access));
+        if (!addConflicts(access)) {
+            add(Kind.STEP, access.thread, access.site, true, 0);
+        }
     }
 
-    void passed(SimThread thread, Site site) {
+    @Override
+    public void passed(Access access) {
+        if (active.isEmpty()
+                || addConflicts(access)
+                || !access.site.isOwn()
+                || access.site.code().isAccess()) {
+            return;
+        }
         boolean isOfInterest = false;
         for (Hold hold : active) {
-            if (hold.conflictsWith(site)) {
-                isOfInterest |= hold.conflicts++ < STEPS_MAX;
-            } else if (site.isOwn()) {
-                isOfInterest |= hold.others++ < STEPS_MAX;
-            }
+            isOfInterest |= hold.others++ < OTHERS_MAX;
         }
         if (isOfInterest) {
-            add(Kind.STEP, thread, site, 0);
+            add(Kind.STEP, access.thread, access.site, true, 0);
         }
     }
 
-    void wakesSpuriously(SimThread thread, Site site) {
-        add(Kind.SPURIOUS_WAKE_UP, thread, site, 0);
+    /** Records a step once for each delayed step that it conflicts with. Returns whether it was recorded. */
+    private boolean addConflicts(Access access) {
+        boolean isAdded = false;
+        for (Hold hold : active) {
+            if (hold.conflicts < CONFLICTS_MAX && hold.delayed.conflictsWith(access)) {
+                hold.conflicts++;
+                add(Kind.STEP, access.thread, access.site, true, hold.delayed.thread.number());
+                isAdded = true;
+            }
+        }
+        return isAdded;
     }
 
-    private void add(Kind kind, SimThread thread, Site site, long nanos) {
-        SimThread.simulate(() -> {
-            Origin origin = new Origin(thread.name(), List.of(site.code().frame()), false);
-            String subject = site.code().subject();
-            host.trace()
-                    .add(
-                            host.worldNow(),
-                            host.id(),
-                            origin,
-                            kind,
-                            subject,
-                            0,
-                            thread.number(),
-                            nanos,
-                            0,
-                            site.code().action());
-        });
+    @Override
+    public void wakesSpuriously(SimThread thread, Site site) {
+        add(Kind.SPURIOUS_WAKE_UP, thread, site, true, 0);
+    }
+
+    /** @param isCurrent whether the thread is still at the site, so that its stack shows the callers */
+    private void add(Kind kind, SimThread thread, Site site, boolean isCurrent, long position) {
+        SimThread.simulate(() -> host.trace()
+                .add(
+                        host.worldNow(),
+                        host.id(),
+                        origin(thread, site.code(), isCurrent ? ownFrames() : List.of()),
+                        kind,
+                        site.code().subject(),
+                        0,
+                        thread.number(),
+                        position,
+                        0,
+                        site.code().action()));
+    }
+
+    private Origin origin(SimThread thread, CodeSite code, List<StackTraceElement> callers) {
+        StackTraceElement site = code.frame();
+        // A constructor that binds or connects a socket has no site, so the step belongs to an earlier site.
+        if (!callers.isEmpty() && (isAccessor(site) || code.isStep() || code.equals(CodeSite.UNKNOWN))) {
+            return new Origin(thread.name(), callers, false);
+        } else if (!callers.isEmpty() && !schedule.isOwn(site.getClassName())) {
+            return new Origin(thread.name(), callers, false, site);
+        }
+        // The site of a synchronized method has no line, and the site of a new thread belongs to the thread that
+        // started it.
+        return new Origin(
+                thread.name(),
+                Stream.concat(Stream.of(site), callers.stream()).distinct().toList(),
+                false);
+    }
+
+    private List<StackTraceElement> ownFrames() {
+        return Arrays.stream(Stacks.plain(new Throwable().getStackTrace()))
+                .filter(frame -> Stacks.isOfProgram(frame) && schedule.isOwn(frame.getClassName()))
+                .filter(frame -> !isAccessor(frame))
+                .limit(FRAMES_MAX)
+                .toList();
+    }
+
+    /** Before Java 11, a nested class uses a private field through a generated method, whose line is that of the class declaration. */
+    private static boolean isAccessor(StackTraceElement frame) {
+        return frame.getMethodName().startsWith("access$");
     }
 }

@@ -3,11 +3,13 @@ package dev.ariadne.sim.thread;
 import static com.google.common.base.Verify.verify;
 
 import dev.ariadne.sim.process.ThreadedHost;
+import dev.ariadne.sim.schedule.LagGenerator;
 import dev.ariadne.sim.schedule.MachineSites;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.schedule.Site;
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.HoldProbe;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,8 +57,8 @@ public final class Threads {
     final Schedule schedule;
     final MachineSites sites;
 
-    /** Null unless the run is traced and its schedule is planned. */
-    final @Nullable SwitchRecorder switches;
+    /** Null unless the run has a probe, or is traced and has a planned schedule. */
+    final @Nullable AccessListener accesses;
 
     /** Whether the schedule knows the main class or the test of this process. */
     boolean isEntryKnown;
@@ -115,7 +117,13 @@ public final class Threads {
         activities = new ActivityRecorder(host, owner::isUserClass);
         schedule = relay.schedule();
         sites = schedule.sitesOf(host.id());
-        switches = activities.isOn() && scheduling() == Scheduling.PLANNED ? new SwitchRecorder(host) : null;
+        HoldProbe probe = trace.probe();
+        if (probe != null) {
+            accesses = new ProbeRecorder(host, probe);
+        } else {
+            accesses =
+                    activities.isOn() && scheduling() == Scheduling.PLANNED ? new SwitchRecorder(host, schedule) : null;
+        }
         startNanos = host.now();
         monitors = new Monitors(host.draws("thread.notify"), false);
         choice = host.draws("thread.choice");
@@ -134,6 +142,16 @@ public final class Threads {
 
     boolean areSeveral() {
         return all.size() > 1;
+    }
+
+    /** Returns the time until the last thread that is about to end a sleep does so, or 0 if there is no such thread. */
+    long remainingShortSleep() {
+        long longest = 0;
+        for (SimThread thread : all) {
+            long left = thread.remainingSleep();
+            longest = left > LagGenerator.LONGEST_SLEEP_NANOS ? longest : Math.max(longest, left);
+        }
+        return longest;
     }
 
     /** Starts a thread from outside the process, such as its main thread. */

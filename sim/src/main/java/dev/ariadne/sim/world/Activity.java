@@ -93,7 +93,7 @@ public record Activity(
         LOCK_HELD(Category.THREAD, "hold"),
         /**
          * A step that a thread takes shortly before or after a {@link #HOLD}. The target is a field or lock, the ID is the thread's
-         * number, and the text is the action.
+         * number, and the text is the action. If the step conflicts with the delayed step of a held thread, the position is that thread's number.
          */
         STEP(Category.THREAD, ""),
         /** A thread is held before a step. The position is the duration, which is 0 for a preemption. */

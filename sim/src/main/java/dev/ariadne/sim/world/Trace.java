@@ -45,6 +45,7 @@ public final class Trace {
     private long hash;
     private long records;
     private @Nullable Signals signals;
+    private @Nullable HoldProbe probe;
 
     /** The lowest byte of the hash after each record; null unless the trace {@linkplain #withRecordHashes keeps them}. */
     private byte @Nullable [] recordHashes;
@@ -115,6 +116,18 @@ public final class Trace {
     public Trace withSignals() {
         signals = new Signals();
         return this;
+    }
+
+    /** Makes the run fill a probe, and returns this trace. The hash does not change. */
+    @Internal
+    public Trace withProbe(HoldProbe filled) {
+        probe = filled;
+        return this;
+    }
+
+    @Internal
+    public @Nullable HoldProbe probe() {
+        return probe;
     }
 
     /** Makes the trace keep one byte for each record, and returns this trace. The bytes show where a run that cannot be repeated differs from another. */

@@ -164,6 +164,9 @@ final class ClassRules {
                 generator + "(Lorg/mockito/internal/creation/bytebuddy/MockFeatures;)" + CLASS,
                 generator + "Static(" + CLASS + ")V",
                 generator + "Construction(" + CLASS + ")V");
+        rules.before(
+                "org/mockito/internal/handler/MockHandlerImpl.handle(Lorg/mockito/invocation/Invocation;)" + OBJECT,
+                "LoopHooks.callsMock");
         // After the first mock, every call of Object.equals looks its receiver up in this map. That must not assign
         // identity hashes.
         rules.callWithin(

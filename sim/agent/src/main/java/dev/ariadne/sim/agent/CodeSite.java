@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,13 @@ public final class CodeSite {
         /** The step before a call at this site connects a socket. */
         CONNECT,
     }
+
+    /** The end of the name of an access site. */
+    public static final String ACCESS = "~access";
+
+    private static final Pattern READING_METHODS = Pattern.compile(
+            "(get(?!And)|is|has|contains|peek|await|to)([A-Z].*)?|.*(Value|[iI]terator|[sS]tream|[iI]ndexOf)"
+                    + "|size|length|sum|values|keySet|entrySet|forEach|equals|hashCode|first|last|element|join|available.*");
 
     private static final Map<String, CodeSite> KNOWN = new HashMap<>();
     private static volatile CodeSite[] all = new CodeSite[1024];
@@ -86,6 +94,20 @@ public final class CodeSite {
         return kind == Kind.START || kind == Kind.BIND || kind == Kind.CONNECT;
     }
 
+    /** Returns whether this site is an access without a switch point. Only observed code has such sites, and only a plan can hold a thread there. */
+    public boolean isAccess() {
+        return name.endsWith(ACCESS);
+    }
+
+    /** Returns whether the instruction leaves its object unchanged. For a call, the name of the method decides. */
+    public boolean onlyReads() {
+        return switch (kind) {
+            case READ, VOLATILE_READ, CONNECT -> true;
+            case CALL, QUERY -> READING_METHODS.matcher(method).matches();
+            default -> false;
+        };
+    }
+
     public int index() {
         return index;
     }
@@ -104,10 +126,7 @@ public final class CodeSite {
         return kind;
     }
 
-    /**
-     * Returns the name of the field or variable that the instruction uses, or the type of the object if no name is known. Sites with equal subjects
-     * probably use the same object.
-     */
+    /** Returns the name of the field or variable that the instruction uses, or the type of the object if no name is known. */
     public String subject() {
         return subject;
     }

@@ -153,6 +153,16 @@ final class Hierarchy {
         return false;
     }
 
+    /** Whether a field is final. The fields of a class that is not part of the program count as final. */
+    boolean isFinal(String type, String field) {
+        for (String at = type; at != null && isOfProgram(at); at = info(at).parent) {
+            if (info(at).variables.contains(field)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     boolean isPublic(String type) {
         return info(type).isPublic;
     }
@@ -215,6 +225,9 @@ final class Hierarchy {
 
         final Set<String> volatiles = new HashSet<>();
 
+        /** The fields that are not final. */
+        final Set<String> variables = new HashSet<>();
+
         /** All methods, by name and descriptor. */
         final Set<String> methods = ConcurrentHashMap.newKeySet();
 
@@ -259,6 +272,9 @@ final class Hierarchy {
         @Override
         public @Nullable FieldVisitor visitField(
                 int access, String name, String descriptor, @Nullable String signature, @Nullable Object value) {
+            if ((access & Opcodes.ACC_FINAL) == 0) {
+                info.variables.add(name);
+            }
             if ((access & Opcodes.ACC_VOLATILE) != 0) {
                 info.volatiles.add(name);
             }

@@ -17,6 +17,8 @@ import org.objectweb.asm.Opcodes;
  * are extra locals: one for the bounded loops, and one for the open loops if there are any.
  */
 final class LoopCounters {
+    static final int COUNTERS_MAX = 2;
+
     private final MethodVisitor out;
     private final Loops loops;
     private final int counters;
@@ -37,7 +39,7 @@ final class LoopCounters {
     LoopCounters(MethodVisitor out, Loops loops) {
         this.out = out;
         this.loops = loops;
-        counters = loops.open().isEmpty() ? 1 : 2;
+        counters = loops.open().isEmpty() ? 1 : COUNTERS_MAX;
     }
 
     void initialize() {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.agent;
 
 import dev.ariadne.sim.agent.Rules.Hook;
 import dev.ariadne.sim.hook.ClassShape;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ final class ProgramClass extends ClassVisitor {
      *
      * @param interleavesFields whether every field access is a scheduling point
      * @param swapsStatics whether several processes use the class at once, each with its own static fields
+     * @param observedMethods the methods that report their accesses, each with the number of its locals; see {@link AccessTargets}
      * @param leanMethods methods that exceed the JVM's size limit unless optional code is left out
      * @param retainingBootstraps collects the bootstrap methods whose results could keep objects from an earlier process
      */
@@ -43,6 +45,7 @@ final class ProgramClass extends ClassVisitor {
             ClassShape shape,
             boolean interleavesFields,
             boolean swapsStatics,
+            Map<String, Integer> observedMethods,
             Set<String> leanMethods,
             Set<String> retainingBootstraps) {}
 
@@ -73,7 +76,8 @@ final class ProgramClass extends ClassVisitor {
             Hierarchy hierarchy,
             boolean isReusable,
             boolean interleavesFields,
-            boolean swapsStatics) {
+            boolean swapsStatics,
+            boolean observesAccesses) {
         ClassShape shape = new ClassShape();
         shape.isReusable = isReusable;
         shape.hasCheck = isReusable && hierarchy.isInitialized(reader.getClassName());
@@ -84,6 +88,7 @@ final class ProgramClass extends ClassVisitor {
                 shape,
                 interleavesFields,
                 swapsStatics,
+                observesAccesses ? AccessTargets.localsOf(reader) : new HashMap<>(),
                 new HashSet<>(),
                 new HashSet<>());
         while (true) {
@@ -94,7 +99,9 @@ final class ProgramClass extends ClassVisitor {
                 return new RewrittenClass(writer.toByteArray(), shape, List.copyOf(context.retainingBootstraps));
             } catch (MethodTooLargeException e) {
                 String method = e.getMethodName().startsWith(ClassShape.GENERATED) ? "<clinit>" : e.getMethodName();
-                if (!context.leanMethods.add(method + e.getDescriptor())) {
+                // A method keeps its switch points if possible, because observing a run must not change it.
+                if (context.observedMethods.remove(method + e.getDescriptor()) == null
+                        && !context.leanMethods.add(method + e.getDescriptor())) {
                     throw e;
                 }
             }

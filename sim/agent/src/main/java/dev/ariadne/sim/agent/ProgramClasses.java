@@ -18,6 +18,7 @@ public final class ProgramClasses {
     private final Hierarchy hierarchy;
     private final boolean interleavesFields;
     private final boolean swapsStatics;
+    private final boolean observesAccesses;
     private volatile boolean retainsConstants;
 
     /**
@@ -27,10 +28,12 @@ public final class ProgramClasses {
      */
     public ProgramClasses(
             Function<String, byte @Nullable []> files, Predicate<String> isOfProgram, boolean interleavesFields) {
-        this(new Hierarchy(files, isOfProgram), interleavesFields, false);
+        this(new Hierarchy(files, isOfProgram), interleavesFields, false, false);
     }
 
-    private ProgramClasses(Hierarchy hierarchy, boolean interleavesFields, boolean swapsStatics) {
+    private ProgramClasses(
+            Hierarchy hierarchy, boolean interleavesFields, boolean swapsStatics, boolean observesAccesses) {
+        this.observesAccesses = observesAccesses;
         this.hierarchy = hierarchy;
         this.interleavesFields = interleavesFields;
         this.swapsStatics = swapsStatics;
@@ -41,7 +44,12 @@ public final class ProgramClasses {
 
     /** Returns a rewriter for classes that several processes use at once. Its code is slower, because it checks before every static access. */
     public ProgramClasses forSeveralProcesses() {
-        return new ProgramClasses(hierarchy, interleavesFields, true);
+        return new ProgramClasses(hierarchy, interleavesFields, true, observesAccesses);
+    }
+
+    /** Returns a rewriter whose code reports the objects that it accesses. The code is slower, but it gives the same runs. */
+    public ProgramClasses observingAccesses() {
+        return new ProgramClasses(hierarchy, interleavesFields, swapsStatics, true);
     }
 
     /** Returns the internal name of the class in a class file. */
@@ -69,7 +77,8 @@ public final class ProgramClasses {
     public RewrittenClass rewriteReusable(byte[] file) {
         RewrittenClass rewritten = rewrite(file, reader -> {
             hierarchy.addIfUnknown(reader);
-            return ProgramClass.rewrite(reader, rules, hierarchy, true, interleavesFields, swapsStatics);
+            return ProgramClass.rewrite(
+                    reader, rules, hierarchy, true, interleavesFields, swapsStatics, observesAccesses);
         });
         if (!rewritten.retainingBootstraps().isEmpty()) {
             retainsConstants = true;
@@ -82,7 +91,7 @@ public final class ProgramClasses {
         return rewrite(
                 file,
                 reader -> ProgramClass.rewrite(
-                        reader, rules, hierarchy.withOnly(reader), false, interleavesFields, false));
+                        reader, rules, hierarchy.withOnly(reader), false, interleavesFields, false, observesAccesses));
     }
 
     private static RewrittenClass rewrite(byte[] file, Function<ClassReader, RewrittenClass> rewriter) {

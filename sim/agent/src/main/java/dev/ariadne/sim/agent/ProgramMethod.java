@@ -78,8 +78,7 @@ final class ProgramMethod extends CallRewriter {
         isJvmInitializer = method.equals("<clinit>") && !context.shape().isReusable;
         isSynchronized = (access & Opcodes.ACC_SYNCHRONIZED) != 0 || isJvmInitializer;
         isLoadClass = !isStatic && (method + descriptor).equals("loadClass(Ljava/lang/String;)Ljava/lang/Class;");
-        points = new SwitchPoints(
-                mv, context, method, source, !context.leanMethods().contains(method + descriptor));
+        points = new SwitchPoints(mv, context, method, descriptor, source);
         hasFrames = version >= Opcodes.V1_6;
         canLinkLate = version >= Opcodes.V1_7;
         counters = loops == null ? null : new LoopCounters(mv, loops);
@@ -104,6 +103,7 @@ final class ProgramMethod extends CallRewriter {
             call(Rules.hook("ThreadHooks.begins"), "(Ljava/lang/Thread;)V");
         }
         if (isSynchronized) {
+            pushMonitor();
             if (!isJvmInitializer) {
                 points.beforeMonitor(SwitchPoints.simpleName(owner) + (isStatic ? ".class" : ""));
             }
@@ -117,6 +117,7 @@ final class ProgramMethod extends CallRewriter {
     /** Emits the code that runs last, whether the method returns or throws. */
     private void leave() {
         if (isSynchronized) {
+            pushMonitor();
             monitor("leave");
         }
         if (isLoadClass) {
@@ -164,12 +165,15 @@ final class ProgramMethod extends CallRewriter {
         super.visitInsn(Opcodes.NOP);
     }
 
-    private void monitor(String hook) {
+    private void pushMonitor() {
         if (isStatic) {
             super.visitLdcInsn(Type.getObjectType(owner));
         } else {
             super.visitVarInsn(Opcodes.ALOAD, 0);
         }
+    }
+
+    private void monitor(String hook) {
         if (isJvmInitializer) {
             call(Rules.hook("JvmInitializers." + hook), "(Ljava/lang/Class;)V");
         } else {

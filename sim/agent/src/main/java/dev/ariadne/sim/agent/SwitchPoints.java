@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.MethodVisitor;
@@ -17,9 +18,13 @@ import org.objectweb.asm.Type;
  *
  * <p>Plans that were saved with the legacy scheduler depend on exactly which sites call {@code point}. Every other switch point must call
  * {@code extraPoint}, which such plans ignore.
+ *
+ * <p>An observed method also reports the target of each access. An access that is not a switch point gets an {@linkplain CodeSite#isAccess access
+ * site}, which does not affect the names of the other sites.
  */
 final class SwitchPoints {
     private static final String CONDITION = "java/util/concurrent/locks/Condition";
+    private static final String ARRAY_ELEMENT = "an array element";
 
     private static final Set<String> MAYBE_CONCURRENT =
             Set.of("java/util/Map", "java/util/Set", "java/util/Queue", "java/util/Deque");
@@ -56,6 +61,11 @@ final class SwitchPoints {
     private final @Nullable String source;
     private final boolean isOn;
 
+    /** Null unless the method is observed. */
+    private final @Nullable AccessTargets targets;
+
+    private final Map<Integer, Integer> accessesOnLine = new HashMap<>();
+
     private int line = -1;
     private final Map<Integer, Integer> sitesOnLine = new HashMap<>();
 
@@ -74,14 +84,19 @@ final class SwitchPoints {
     /** The name of the only local variable of each type, or an empty string if there are several. */
     private final Map<String, String> variables = new HashMap<>();
 
-    /** @param isOn false if the method is too large for switch points */
     SwitchPoints(
-            MethodVisitor out, ProgramClass.Context context, String method, @Nullable String source, boolean isOn) {
+            MethodVisitor out,
+            ProgramClass.Context context,
+            String method,
+            String descriptor,
+            @Nullable String source) {
         this.out = out;
         this.context = context;
         this.method = method;
         this.source = source;
-        this.isOn = isOn;
+        isOn = !context.leanMethods().contains(method + descriptor);
+        Integer locals = context.observedMethods().get(method + descriptor);
+        targets = locals == null ? null : new AccessTargets(out, context.hierarchy(), locals);
         className = context.name().replace('/', '.');
     }
 
@@ -101,9 +116,17 @@ final class SwitchPoints {
         boolean isRead = opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC;
         boolean isVolatile = context.hierarchy().isVolatile(type, name);
         String variable = name.startsWith("val$") ? name.substring("val$".length()) : name;
+        Kind kind = !isRead ? Kind.WRITE : isVolatile ? Kind.VOLATILE_READ : Kind.READ;
+        // A constructor may write fields before its object can be passed to a method.
+        boolean mayBeUninitialized =
+                opcode == Opcodes.PUTFIELD && method.equals("<init>") && type.equals(context.name());
+        boolean isObserved = !mayBeUninitialized
+                && !context.hierarchy().isFinal(type, name)
+                && observe(target -> target.field(opcode, type, name, descriptor));
         if (isVolatile || context.interleavesFields()) {
-            Kind kind = !isRead ? Kind.WRITE : isVolatile ? Kind.VOLATILE_READ : Kind.READ;
             emit(context.interleavesFields() ? "point" : "extraPoint", site(kind, variable, ""));
+        } else if (isObserved) {
+            emit("access", accessSite(kind, variable, ""));
         }
         if (isRead) {
             fieldsOnLine.put(descriptor, variable);
@@ -122,15 +145,32 @@ final class SwitchPoints {
                         .computeIfAbsent(lastVariable, any -> new ArrayList<>())
                         .add(site);
             }
-        } else if (isOn && context.interleavesFields() && (loads || stores)) {
-            emit("extraPoint", site(loads ? Kind.READ : Kind.WRITE, "an array element", ""));
+        } else if (isOn && (loads || stores)) {
+            boolean isObserved = observe(target -> target.element(opcode));
+            Kind kind = loads ? Kind.READ : Kind.WRITE;
+            if (context.interleavesFields()) {
+                emit("extraPoint", site(kind, ARRAY_ELEMENT, ""));
+            } else if (isObserved) {
+                emit("access", accessSite(kind, ARRAY_ELEMENT, ""));
+            }
         }
     }
 
+    /** Reports the target of the next instruction if the method is observed. Returns true if a switch point or an access site must follow. */
+    private boolean observe(Consumer<AccessTargets> report) {
+        if (targets == null || !hasStableName()) {
+            return false;
+        }
+        report.accept(targets);
+        return true;
+    }
+
+    /** The object to be locked must be on top of the stack. */
     CodeSite beforeMonitor(String subject) {
         if (!isOn) {
             return CodeSite.UNKNOWN;
         }
+        observe(AccessTargets::monitor);
         CodeSite site = site(Kind.MONITOR, subject, "");
         emit("at", site);
         return site;
@@ -147,6 +187,13 @@ final class SwitchPoints {
             return false;
         }
         boolean hasReceiver = opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE;
+        boolean isObserved = hasReceiver
+                && !name.equals("wait")
+                && AccessTargets.isAccessedByCalls(type)
+                && observe(target -> target.call(type, name, descriptor, receiver(type)));
+        if (isObserved && !isLegacyPoint(type) && !SYNCHRONIZED.contains(type)) {
+            emit("access", named(type, accessSite(Kind.CALL, receiver(type), name)));
+        }
         if (opcode == Opcodes.INVOKESPECIAL) {
             if (type.startsWith("java/io/File") || type.equals("java/io/RandomAccessFile")) {
                 emit("at", site(Kind.CALL, simpleName(type), "new"));
@@ -252,22 +299,38 @@ final class SwitchPoints {
     }
 
     private CodeSite call(Kind kind, String type, String name) {
+        return named(type, site(kind, receiver(type), name));
+    }
+
+    private String receiver(String type) {
+        return fieldsOnLine.getOrDefault("L" + type + ";", simpleName(type));
+    }
+
+    /** Lets a call whose receiver is not a field get the name of a local variable at the end of the method. */
+    private CodeSite named(String type, CodeSite site) {
         String descriptor = "L" + type + ";";
-        String field = fieldsOnLine.get(descriptor);
-        CodeSite site = site(kind, field == null ? simpleName(type) : field, name);
-        if (field == null && !site.equals(CodeSite.UNKNOWN)) {
+        if (!fieldsOnLine.containsKey(descriptor) && !site.equals(CodeSite.UNKNOWN)) {
             unnamed.computeIfAbsent(descriptor, any -> new ArrayList<>()).add(site);
         }
         return site;
     }
 
+    /** The name of a generated class can contain a counter that is not the same in every run. */
+    private boolean hasStableName() {
+        return line >= 0 || context.shape().isReusable;
+    }
+
     private CodeSite site(Kind kind, String subject, String called) {
-        // The name of a generated class can contain a counter that is not the same in every run.
-        if (line < 0 && !context.shape().isReusable) {
-            return CodeSite.UNKNOWN;
-        }
-        int number = sitesOnLine.merge(line, 1, Integer::sum);
-        String name = className + "." + method + ":" + Math.max(0, line) + (number == 1 ? "" : "." + number);
+        return hasStableName() ? site(sitesOnLine, "", kind, subject, called) : CodeSite.UNKNOWN;
+    }
+
+    private CodeSite accessSite(Kind kind, String subject, String called) {
+        return site(accessesOnLine, CodeSite.ACCESS, kind, subject, called);
+    }
+
+    private CodeSite site(Map<Integer, Integer> onLine, String suffix, Kind kind, String subject, String called) {
+        int number = onLine.merge(line, 1, Integer::sum);
+        String name = className + "." + method + ":" + Math.max(0, line) + (number == 1 ? "" : "." + number) + suffix;
         StackTraceElement frame = new StackTraceElement(className, method, source, line);
         return CodeSite.of(name.replace(' ', '_'), frame, kind, subject, called);
     }
@@ -281,10 +344,14 @@ final class SwitchPoints {
         hook(hook, "(I)V");
     }
 
-    /** Pushes an index in two parts, because one constant for each site could overflow the constant pool of a large class. */
     private void push(CodeSite site) {
-        out.visitIntInsn(Opcodes.SIPUSH, site.index() & Short.MAX_VALUE);
-        out.visitLdcInsn(site.index() & ~Short.MAX_VALUE);
+        push(out, site.index());
+    }
+
+    /** Pushes an index in two parts, because one constant for each index could overflow the constant pool of a large class. */
+    static void push(MethodVisitor out, int index) {
+        out.visitIntInsn(Opcodes.SIPUSH, index & Short.MAX_VALUE);
+        out.visitLdcInsn(index & ~Short.MAX_VALUE);
         out.visitInsn(Opcodes.IOR);
     }
 

@@ -180,6 +180,14 @@ public abstract class Guest {
     /** Marks a scheduling point, at which another thread may be chosen to run. */
     public abstract void point();
 
+    /** Reports the object, and the part of it, that the program accesses at the next switch point or access site. */
+    public void uses(Object target, int part) {}
+
+    /** Passes the access site with the given index. */
+    public void access(int accessSite) {}
+
+    public void callsMock() {}
+
     /** Reports that the program is about to wait at the current {@link #site}. */
     public void beforeWait() {}
 

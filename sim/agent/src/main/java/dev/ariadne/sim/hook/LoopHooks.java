@@ -24,4 +24,12 @@ public final class LoopHooks {
             }
         }
     }
+
+    /** Reports a call of a mock. Mockito is shared, so its code has no switch points that show how long the call takes. */
+    public static void callsMock(Object handler) {
+        Guest guest = Guest.current();
+        if (guest != null) {
+            guest.callsMock();
+        }
+    }
 }

@@ -47,8 +47,31 @@ public final class SiteHooks {
         if (collection instanceof Vector
                 || collection instanceof CopyOnWriteArrayList
                 || SYNCHRONIZED_COLLECTION.isInstance(collection)) {
+            uses(collection, 0);
             extraPoint(site);
         }
+    }
+
+    // The accesses of observed code.
+
+    /** @param target null for a static field */
+    public static void uses(@Nullable Object target, int part) {
+        Guest guest = Guest.current();
+        if (guest != null) {
+            guest.uses(target == null ? SiteHooks.class : part == 0 ? storage(target) : target, part);
+        }
+    }
+
+    public static void access(int site) {
+        Guest guest = Guest.current();
+        if (guest != null) {
+            guest.access(site);
+        }
+    }
+
+    /** Returns the map that holds the elements of a hash set, or else the given object. */
+    private static Object storage(Object collection) {
+        return collection instanceof HashSet ? Guest.UNSAFE.getReference(collection, MAP_OF_SET) : collection;
     }
 
     // Steps inside the JDK's collections. Only a collection that the program has called directly has switch points,
@@ -58,8 +81,7 @@ public final class SiteHooks {
         Guest guest = Guest.current();
         if (guest != null && guest.hasExtraPoints) {
             guest.collectionSite = site;
-            guest.collection =
-                    collection instanceof HashSet ? Guest.UNSAFE.getReference(collection, MAP_OF_SET) : collection;
+            guest.collection = collection == null ? null : storage(collection);
         }
     }
 
@@ -69,6 +91,7 @@ public final class SiteHooks {
         Guest guest = Guest.current();
         if (guest != null && guest.collection == collection) {
             guest.site = guest.collectionSite;
+            guest.uses(collection, 0);
             guest.point();
         }
     }
