@@ -10,8 +10,11 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -190,6 +193,35 @@ final class Examples {
         @ValueSource(ints = {1, 2})
         void fails_everywhere(int number) {
             assertThat(number).isOne();
+        }
+    }
+
+    /** These tests fail on a machine before they use the network, so only the comparison with the real JVM shows what they need. */
+    static class Outgoing {
+        @Test
+        void connects_to_a_real_server() throws IOException {
+            assertThat(isOnMachine()).isFalse();
+            new Socket(InetAddress.getLoopbackAddress(), Integer.getInteger("existing.port")).close();
+        }
+
+        @Test
+        void connects_to_a_real_unix_socket() throws IOException {
+            assertThat(isOnMachine()).isFalse();
+            SocketChannel.open(UnixDomainSocketAddress.of("target/absent.sock")).close();
+        }
+
+        @Test
+        void starts_a_program() throws IOException {
+            assertThat(isOnMachine()).isFalse();
+            new ProcessBuilder("true").start();
+        }
+
+        @Test
+        void connects_to_its_own_server() throws IOException {
+            assertThat(isOnMachine()).isFalse();
+            try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                new Socket(server.getInetAddress(), server.getLocalPort()).close();
+            }
         }
     }
 

@@ -8,6 +8,10 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,6 +149,27 @@ class ExistingTestsTest {
                 .startsWith("ABORTED Not simulated. It fails on every seed, but passes on the real JVM");
         assertThat(results.get("dumps_the_heap()")).startsWith("ABORTED Not simulated. It calls ");
         assertThat(summary()).containsSubsequence("Not simulated:", "Examples$Unsuitable.dumps_the_heap");
+    }
+
+    @Test
+    void comparison_with_the_real_jvm_reaches_no_real_server() throws IOException {
+        try (ServerSocketChannel server =
+                ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+            int port = server.socket().getLocalPort();
+            System.setProperty("existing.port", Integer.toString(port));
+            Map<String, String> results = run(Examples.Outgoing.class, "sim.all=true");
+
+            assertThat(results.get("connects_to_a_real_server()"))
+                    .contains("tries to use the server at 127.0.0.1:" + port);
+            assertThat(results.get("connects_to_a_real_unix_socket()")).contains("the server at target/absent.sock");
+            assertThat(results.get("starts_a_program()")).contains("tries to use the program true");
+            assertThat(results.get("connects_to_its_own_server()")).contains("passes on the real JVM");
+            server.configureBlocking(false);
+            assertThat(server.accept()).isNull();
+            SocketChannel.open(server.getLocalAddress()).close(); // the restriction has ended
+        } finally {
+            System.clearProperty("existing.port");
+        }
     }
 
     @Test

@@ -48,6 +48,11 @@ class JunitResultsTest {
     }
 
     @Test
+    void test_on_a_machine_must_run_its_clients() {
+        assertThat(run("forgets_its_client")).singleElement().asString().contains("FAILED", "writer never ran");
+    }
+
+    @Test
     void failed_assumption_skips_only_its_seed() throws IOException {
         assertThat(run("assumes_an_even_seed")).containsExactly("SUCCESSFUL 4 seeds: ");
         assertThat(read("assumes_an_even_seed/report.txt")).contains("2 seeds passed", "Skipped: 2 seeds");
@@ -221,6 +226,12 @@ class JunitResultsTest {
         @OnMachine
         void assumes_on_a_machine() {
             assumeTrue(false);
+        }
+
+        @Test
+        @OnMachine
+        void forgets_its_client(Sim sim) {
+            sim.client("writer", () -> {});
         }
 
         @SimTest(seeds = 2)

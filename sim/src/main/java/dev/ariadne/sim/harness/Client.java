@@ -15,6 +15,7 @@ public final class Client {
     private static final long PAUSE_MAX_MILLIS = 500;
 
     private final int id;
+    private final String name;
     private final Machine machine;
     private final BooleanSupplier faultsAreActive;
     private boolean isFinished;
@@ -37,8 +38,9 @@ public final class Client {
         T call(Client client) throws Exception;
     }
 
-    Client(int id, Machine machine, BooleanSupplier faultsAreActive) {
+    Client(int id, String name, Machine machine, BooleanSupplier faultsAreActive) {
         this.id = id;
+        this.name = name;
         this.machine = machine;
         this.faultsAreActive = faultsAreActive;
     }
@@ -48,9 +50,9 @@ public final class Client {
         return id;
     }
 
-    /** Returns the host name of this client's machine. */
+    /** Returns the host name of this client's machine. If the test itself runs on a machine, the result is the name of the client's thread. */
     public String name() {
-        return machine.name();
+        return name;
     }
 
     /** Returns whether faults can still begin. A loop on this condition keeps the client working for the whole fault window. */

@@ -99,6 +99,10 @@ public final class Sim {
     private final List<String> warnings = new ArrayList<>();
     private final Workload workload = new Workload(this);
     private @Nullable Machines machines;
+
+    /** Null unless the test itself runs on a machine. */
+    private @Nullable TestMachine testMachine;
+
     private DiskModel diskModel;
     private boolean running;
     private boolean healed;
@@ -200,17 +204,17 @@ public final class Sim {
      * @param name the machine's host name
      */
     public Machine server(String name, Class<?> mainClass, String... arguments) {
-        return server(name, JavaProgram.of(mainClass), arguments);
+        return onDriver(() -> server(name, JavaProgram.of(mainClass), arguments));
     }
 
     /** Adds a {@linkplain #server(String, Class, String...) server} that runs a jar or another program with its own class path. */
     public Machine server(String name, JavaProgram program, String... arguments) {
-        return workload.server(lowLevel().machine(name), program, List.of(arguments));
+        return onDriver(() -> workload.server(lowLevel().machine(name), program, List.of(arguments)));
     }
 
     /** Adds a {@linkplain #server(String, Class, String...) server} that runs test code, such as a stub. An uncaught exception fails the run. */
     public Machine server(String name, Task code) {
-        return workload.server(lowLevel().machine(name), code);
+        return onDriver(() -> workload.server(lowLevel().machine(name), code));
     }
 
     /** Adds {@linkplain #server servers} with the same arguments. Their host names are {@code name} followed by 1, 2 and so on. */
@@ -220,7 +224,7 @@ public final class Sim {
 
     /** Adds {@linkplain #server servers} with arguments that depend on the node. */
     public Cluster cluster(String name, int size, Class<?> mainClass, Function<Cluster.Node, List<String>> arguments) {
-        return cluster(name, size, JavaProgram.of(mainClass), arguments);
+        return onDriver(() -> cluster(name, size, JavaProgram.of(mainClass), arguments));
     }
 
     /** Adds servers that run a jar or another program with the same arguments. */
@@ -230,7 +234,7 @@ public final class Sim {
 
     /** Adds servers that run a jar or another program, with arguments that depend on the node. */
     public Cluster cluster(String name, int size, JavaProgram program, Function<Cluster.Node, List<String>> arguments) {
-        return workload.cluster(name, size, program, arguments);
+        return onDriver(() -> workload.cluster(name, size, program, arguments));
     }
 
     /**
@@ -262,27 +266,27 @@ public final class Sim {
      * @throws IllegalArgumentException if one of the fault kinds cannot occur on this run's machines
      */
     public void run(Faults faults) {
-        workload.run(faults);
+        runOnDriver(() -> workload.run(faults));
     }
 
     /** Waits until the servers are ready, and runs the clients to their end without faults. */
     public void run() {
-        workload.run(null);
+        runOnDriver(() -> workload.run(null));
     }
 
     /** Adds a client, {@linkplain #run() runs} it without faults, and returns its result. Use it to prepare or read the servers' data. */
     public <T extends @Nullable Object> T call(Callable<T> code) {
-        return workload.call(client -> code.call(), code);
+        return onDriver(() -> workload.call(client -> code.call(), code));
     }
 
     /** {@linkplain #call(Callable) Calls} code that uses {@link Client} to retry operations. */
     public <T extends @Nullable Object> T call(Client.Query<T> code) {
-        return workload.call(code, code);
+        return onDriver(() -> workload.call(code, code));
     }
 
     /** Waits until all servers are ready, except those that the test has stopped. Call it between servers that must start in order. */
     public void awaitReady() {
-        workload.awaitReady();
+        runOnDriver(workload::awaitReady);
     }
 
     /** Sets how long servers may take to become ready, and how long clients may take once faults have ended. The default is two minutes. */
@@ -292,6 +296,28 @@ public final class Sim {
 
     Workload workload() {
         return workload;
+    }
+
+    void runsTestOn(TestMachine machine) {
+        testMachine = machine;
+    }
+
+    @Nullable
+    TestMachine testMachine() {
+        return testMachine;
+    }
+
+    /** Runs code that adds machines or advances time. If the test runs on a machine, it waits while the event loop's thread runs the code. */
+    @Internal
+    public <T extends @Nullable Object> T onDriver(Supplier<T> code) {
+        return testMachine != null && testMachine.isCaller() ? testMachine.onDriver(code) : code.get();
+    }
+
+    private void runOnDriver(Runnable code) {
+        onDriver(() -> {
+            code.run();
+            return code;
+        });
     }
 
     // The simulated world.
@@ -596,12 +622,19 @@ public final class Sim {
 
     /** @param condition null for none */
     private boolean advance(@Nullable BooleanSupplier condition, Duration time) {
+        checkArgument(!time.isNegative(), "time cannot run backwards by %s", time);
+        if (testMachine != null && testMachine.isCaller()) {
+            return testMachine.poll(condition, time);
+        }
         checkState(
                 !running,
                 "Only the test method can advance simulated time. Code on a machine waits with Thread.sleep, and callbacks must not wait.");
-        checkArgument(!time.isNegative(), "time cannot run backwards by %s", time);
-        long wanted = Math.addExact(world.now(), time.toNanos());
         workload.startServers();
+        return runEvents(condition, time);
+    }
+
+    boolean runEvents(@Nullable BooleanSupplier condition, Duration time) {
+        long wanted = Math.addExact(world.now(), time.toNanos());
         if (machines != null) {
             TestClasses.awaitRealThreads();
         }
@@ -808,26 +841,26 @@ public final class Sim {
     /** @deprecated Use {@link #server} for code that keeps running, and {@link #client} for code that finishes. */
     @Deprecated
     public Machine machine(String name) {
-        return lowLevel().machine(name);
+        return onDriver(() -> lowLevel().machine(name));
     }
 
     /** @deprecated Use {@link #server} with {@link JavaProgram#of(String, ClassLoader)}. */
     @Deprecated
     public Machine machine(String name, ClassLoader programs) {
-        return lowLevel().machine(name, programs);
+        return onDriver(() -> lowLevel().machine(name, programs));
     }
 
     /** @deprecated Use {@link #run(Faults)}. */
     @Deprecated
     @Internal
     public void faults(FaultLimits limits) {
-        lowLevel().faults(limits);
+        runOnDriver(() -> lowLevel().faults(limits));
     }
 
     /** @deprecated Use {@link #run(Faults)}, which ends all faults before it returns. */
     @Deprecated
     public void heal() {
-        lowLevel().heal();
+        runOnDriver(lowLevel()::heal);
     }
 
     /** @deprecated Use {@link #await}, which explains a timeout instead of returning false. */

@@ -30,6 +30,10 @@ public final class UnfinishedWork {
      * returns at once. Code that has not finished causes a warning.
      */
     public static <E extends Throwable> void checkAfter(Sim sim, TestMethod<E> test) throws E {
+        if (sim.testMachine() != null) { // the test's machine checks the clients when the whole lifecycle has ended
+            test.call();
+            return;
+        }
         try {
             test.call();
         } finally {
@@ -61,10 +65,17 @@ public final class UnfinishedWork {
         }
     }
 
-    private static void check(Sim sim) {
+    /** Fails the run if the test has added clients and has not run them. Returns whether all clients have started. */
+    static boolean checkClients(Sim sim) {
         String unstarted = sim.workload().unstartedClients();
         if (unstarted != null) {
             sim.violated("Client never started", unstarted);
+        }
+        return unstarted == null;
+    }
+
+    private static void check(Sim sim) {
+        if (!checkClients(sim)) {
             return;
         }
         List<Machine> pending = pending(sim);

@@ -10,7 +10,10 @@ import dev.ariadne.sim.nemesis.FaultWindow;
 import dev.ariadne.sim.nemesis.Faults;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -25,9 +28,13 @@ final class Workload {
     private final Sim sim;
     private final List<Machine> unstartedServers = new ArrayList<>();
     private final List<Client> clients = new ArrayList<>();
-    private final List<Client> unstartedClients = new ArrayList<>();
+
+    /** The clients that the next run starts, each with the action that starts it. */
+    private final Map<Client, Runnable> unstartedClients = new LinkedHashMap<>();
+
     private Duration timeout = Duration.ofMinutes(2);
     private @Nullable FaultWindow window;
+    private boolean isRunning;
     private boolean clientsAreRunning;
     private boolean awaitsServers;
     private boolean requiresFaults;
@@ -72,14 +79,22 @@ final class Workload {
      */
     Machine client(@Nullable String name, Client.Code code, Object testCode) {
         int id = clients.size() + 1;
-        Machine machine = sim.lowLevel().machine(name == null ? "client" + id : name);
-        Client client = new Client(id, machine, () -> window != null);
-        Services.installClient(machine, () -> client.run(code), testCode);
+        String own = name == null ? "client" + id : name;
+        TestMachine test = sim.testMachine();
+        Machine machine = test == null ? sim.lowLevel().machine(own) : test.machine();
+        Client client = new Client(id, own, machine, () -> window != null);
+        Runnable start;
+        if (test == null) {
+            Services.installClient(machine, () -> client.run(code), testCode);
+            start = () -> Services.startFirstTime(machine);
+        } else { // the test's objects, such as a connection pool, work only in the process that created them
+            start = () -> Services.startThread(machine, own, () -> client.run(code));
+        }
         clients.add(client);
         if (clientsAreRunning) {
-            machine.start();
+            start.run();
         } else {
-            unstartedClients.add(client);
+            unstartedClients.put(client, start);
         }
         return machine;
     }
@@ -97,22 +112,41 @@ final class Workload {
         unstartedServers.clear();
     }
 
+    boolean hasUnstartedServers() {
+        return !unstartedServers.isEmpty();
+    }
+
+    /** Returns whether a call of {@link #run} is in progress. */
+    boolean isRunning() {
+        return isRunning;
+    }
+
     void run(@Nullable Faults faults) {
+        isRunning = true;
+        try {
+            runClients(faults);
+        } finally {
+            isRunning = false;
+        }
+    }
+
+    private void runClients(@Nullable Faults faults) {
         if (faults != null && FaultWindow.coversStartup(faults)) {
             startUnderFaults(faults);
         } else {
             awaitReady();
         }
-        List<Machine> starting = unstartedClients.stream().map(Client::machine).toList();
+        List<Machine> starting = machinesOfUnstartedClients();
+        List<Runnable> starts = List.copyOf(unstartedClients.values());
         boolean hasClients = !starting.isEmpty();
         BooleanSupplier isActive = () -> !hasClients || !unfinished().isEmpty();
         window = faults == null ? null : sim.openWindow(faults, starting, isActive);
-        if (hasClients && clients.size() == starting.size()) {
+        if (hasClients && clients.size() == starts.size()) {
             sim.schedule().restart(); // the servers' startup has used up the initial rate of holds
         }
         unstartedClients.clear();
         clientsAreRunning = true;
-        starting.forEach(Services::startFirstTime);
+        starts.forEach(Runnable::run);
         if (window != null) {
             runUnderFaults(window, isActive);
             awaitReady();
@@ -122,14 +156,20 @@ final class Workload {
         awaitReady();
     }
 
+    private List<Machine> machinesOfUnstartedClients() {
+        return unstartedClients.keySet().stream()
+                .map(Client::machine)
+                .distinct()
+                .toList();
+    }
+
     /** Injects faults until the servers are ready. They end early if a server exits, because a server that cannot start would only repeat that. */
     private void startUnderFaults(Faults faults) {
         startServers();
         if (notReady().isEmpty()) {
             return;
         }
-        FaultWindow startup = sim.openStartupWindow(
-                faults, unstartedClients.stream().map(Client::machine).toList());
+        FaultWindow startup = sim.openStartupWindow(faults, machinesOfUnstartedClients());
         hasServerExited = false;
         Waits.poll(sim, timeout, () -> notReady().isEmpty() || hasServerExited);
         sim.closeStartupWindow(startup);
@@ -180,7 +220,7 @@ final class Workload {
             return;
         }
         List<Client> late = unfinished();
-        List<Machine> machines = late.stream().map(Client::machine).toList();
+        List<Machine> machines = late.stream().map(Client::machine).distinct().toList();
         Exception failure = late.get(0).lastFailure();
         throw sim.stop(
                 "Client did not finish",
@@ -188,13 +228,13 @@ final class Workload {
                         + Waits.states(machines)
                         + (failure == null
                                 ? "\nNote that a read without a timeout waits forever if its peer loses power."
-                                : "\nThe last operation of " + machines.get(0) + " failed with " + failure)
+                                : "\nThe last operation of " + late.get(0).name() + " failed with " + failure)
                         + TIMEOUT_REMEDY);
     }
 
     private List<Client> unfinished() {
         return clients.stream()
-                .filter(client -> !client.isFinished() && !unstartedClients.contains(client))
+                .filter(client -> !client.isFinished() && !unstartedClients.containsKey(client))
                 .filter(client -> !Services.isHeldDown(client.machine()))
                 .toList();
     }
@@ -228,7 +268,7 @@ final class Workload {
     String unstartedClients() {
         return unstartedClients.isEmpty()
                 ? null
-                : "The code of " + names(unstartedClients) + " never ran. Call sim.run after adding clients.";
+                : "The code of " + names(unstartedClients.keySet()) + " never ran. Call sim.run after adding clients.";
     }
 
     boolean requiresFaults() {
@@ -247,7 +287,7 @@ final class Workload {
         return counts;
     }
 
-    private static String names(List<Client> some) {
+    private static String names(Collection<Client> some) {
         return some.stream().map(Client::name).collect(Collectors.joining(", "));
     }
 }

@@ -1,9 +1,11 @@
 package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -25,6 +27,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 final class NestedJupiter {
     static final String AUTODETECTION = "junit.jupiter.extensions.autodetection.enabled";
 
+    private static final ThreadLocal<Sim> CURRENT = new ThreadLocal<>();
     private static final String IS_NESTED = "sim.nested";
     private static final String ENGINE_SEGMENT = "[engine:junit-jupiter]";
 
@@ -79,10 +82,18 @@ final class NestedJupiter {
     }
 
     /** Executes the test on the current thread, from {@code @BeforeAll} to {@code @AfterAll}. */
-    void execute(NestedResults results) {
+    void execute(Sim sim, NestedResults results) {
+        CURRENT.set(sim);
         try (session) {
             launcher.execute(plan, results);
+        } finally {
+            CURRENT.remove();
         }
+    }
+
+    /** Returns the run whose test the current thread executes. */
+    static Sim currentRun() {
+        return Objects.requireNonNull(CURRENT.get(), "an extension has moved the simulated test to another thread");
     }
 
     private static TestEngine jupiter() {

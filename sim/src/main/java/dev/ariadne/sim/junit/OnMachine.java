@@ -15,6 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>Each run loads the test class anew and executes the whole lifecycle on the machine, from {@code @BeforeAll} to {@code @AfterAll}, including
  * extensions. {@code @Timeout} measures real time.
+ *
+ * <p>A test or lifecycle method can have a parameter of type {@code Sim}, to add servers and faults. Its clients are threads on the test's machine.
  */
 @Documented
 @Inherited

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -82,6 +81,9 @@ final class OnMachineRunner {
             if (failure != null && results.isDynamic(failure.where())) {
                 return failedNodes(sim, failure, results);
             } else if (failure != null) {
+                SpringTests.findMissingServer(context, failure.where()).ifPresent(error -> {
+                    throw error;
+                });
                 throw diagnose(result);
             } else if (result.assumption() == null) {
                 nodes = results.dynamicNodes(thrown -> thrown);
@@ -122,13 +124,6 @@ final class OnMachineRunner {
         TestClasses classes = TestClasses.of(context.getRequiredTestClass());
         sim.atEnd(classes::close);
         Thread.currentThread().setContextClassLoader(classes.loader()); // the batch created this thread
-        NestedJupiter jupiter = new NestedJupiter(context, Map.of(), true);
-        AtomicBoolean isOver = new AtomicBoolean();
-        classes.run(sim.lowLevel().machine("localhost"), () -> {
-            jupiter.execute(results);
-            results.rethrow();
-            isOver.set(true);
-        });
-        sim.always("the test ends", sim.lowLevel().runUntil(isOver::get, atMost), () -> "not within " + atMost);
+        MachineExecution.run(sim, context, classes, results, atMost);
     }
 }

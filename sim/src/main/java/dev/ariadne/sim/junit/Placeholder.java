@@ -34,11 +34,17 @@ abstract class Placeholder implements ExecutionCondition, TestInstancePreConstru
 
     @Override
     public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context) {
-        if (!NestedJupiter.contains(context)
-                && context.getTestMethod().isPresent()
+        if (NestedJupiter.contains(context)) {
+            return;
+        }
+        if (context.getTestMethod().isPresent()
                 && factory.getTestClass() == context.getRequiredTestClass()
                 && !TestShape.hasConditionOnInstance(context.getRequiredTestClass(), context.getRequiredTestMethod())) {
             blank(context);
+        }
+        Class<?> type = factory.getTestClass();
+        if (type == context.getRequiredTestClass() && !isBlank(type, context) && SpringTests.contain(type)) {
+            SpringTests.objectToOuterContext(type, this instanceof SimTestExtension);
         }
     }
 

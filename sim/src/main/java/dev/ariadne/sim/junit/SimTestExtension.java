@@ -62,7 +62,7 @@ final class SimTestExtension extends Placeholder implements TestTemplateInvocati
 
     @Override
     public @Nullable Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return NestedJupiter.contains(context) ? SimTestRun.current() : null; // the outer call is skipped
+        return NestedJupiter.contains(context) ? NestedJupiter.currentRun() : null; // the outer call is skipped
     }
 
     @Override
@@ -121,7 +121,7 @@ final class SimTestExtension extends Placeholder implements TestTemplateInvocati
             return Stream.of(new TestTemplateInvocationContext() {
                 @Override
                 public String getDisplayName(int index) {
-                    return "seed " + SimTestRun.current().seed();
+                    return "seed " + NestedJupiter.currentRun().seed();
                 }
             });
         }

@@ -5,12 +5,12 @@ import dev.ariadne.sim.batch.BadSettingException;
 import dev.ariadne.sim.batch.SeededTest;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.TestClasses;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance;
@@ -20,7 +20,8 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 
 /** Performs one run of a {@link SimTest}: it chooses the classes, and executes the test with its lifecycle on the current thread. */
 final class SimTestRun implements SeededTest {
-    private static final ThreadLocal<Sim> CURRENT = new ThreadLocal<>();
+    /** The budget of the run ends a test on a machine before this time. */
+    private static final Duration NO_LIMIT = Duration.ofDays(36_500);
 
     private final ExtensionContext context;
     private final Class<?> type;
@@ -29,6 +30,7 @@ final class SimTestRun implements SeededTest {
     private final boolean detectsExtensions;
     private final boolean hasClassLifecycle;
     private final boolean hasManagedStatics;
+    private final boolean isOnMachine;
     private final Set<Map<String, String>> entries = Collections.synchronizedSet(new LinkedHashSet<>());
 
     /** Runs the test on JUnit's own classes; null if the test needs a nested engine. */
@@ -55,13 +57,10 @@ final class SimTestRun implements SeededTest {
                 && context.getTestInstanceLifecycle().orElse(null) != TestInstance.Lifecycle.PER_CLASS
                 && TestShape.isPlain(type, context.getRequiredTestMethod());
         direct = isPlain ? new DirectCall(type, method) : null;
+        isOnMachine = SpringTests.contain(type);
         // Isolation needs the agent. Without the agent, the methods of the class that add no machine can still run.
-        isIsolated = (TestClasses.useMachines(type) && Agent.tryInstall()) || (!isPlain && hasManagedStatics);
-    }
-
-    /** Returns the run whose test the current thread executes. */
-    static Sim current() {
-        return Objects.requireNonNull(CURRENT.get(), "an extension has moved the @SimTest to another thread");
+        isIsolated =
+                isOnMachine || (TestClasses.useMachines(type) && Agent.tryInstall()) || (!isPlain && hasManagedStatics);
     }
 
     @Override
@@ -105,7 +104,11 @@ final class SimTestRun implements SeededTest {
         ClassLoader before = thread.getContextClassLoader();
         sim.atEnd(() -> thread.setContextClassLoader(before));
         try {
-            run(sim, isIsolated ? isolate(sim) : type);
+            if (isOnMachine) {
+                runOnMachine(sim, isolate(sim));
+            } else {
+                run(sim, isIsolated ? isolate(sim).find(type) : type);
+            }
         } finally {
             if (sim.hasMachines()) {
                 hasAddedMachine = true;
@@ -113,7 +116,7 @@ final class SimTestRun implements SeededTest {
         }
     }
 
-    private Class<?> isolate(Sim sim) throws ClassNotFoundException {
+    private TestClasses isolate(Sim sim) {
         TestClasses classes =
                 TestClasses.of(type, interleavesFields, sim.schedule().observesAccesses());
         sim.atEnd(classes::close);
@@ -121,7 +124,17 @@ final class SimTestRun implements SeededTest {
             sim.interleaveFields();
         }
         Thread.currentThread().setContextClassLoader(classes.loader());
-        return classes.find(type);
+        return classes;
+    }
+
+    private void runOnMachine(Sim sim, TestClasses classes) {
+        NestedResults results = new NestedResults(() -> {});
+        try {
+            MachineExecution.run(sim, context, classes, results, NO_LIMIT);
+        } finally {
+            entries.addAll(results.entries());
+            SpringTests.findMissingServer(context, sim.checks().where()).ifPresent(error -> rejection = error);
+        }
     }
 
     private void run(Sim sim, Class<?> own) throws Exception {
@@ -143,16 +156,13 @@ final class SimTestRun implements SeededTest {
             thread.setContextClassLoader(SharedClassLifecycle.loader(loader, detectsExtensions));
         }
         NestedResults results = new NestedResults(() -> thread.setContextClassLoader(loader));
-        CURRENT.set(sim);
         try {
-            jupiter.execute(results);
+            jupiter.execute(sim, results);
             entries.addAll(results.entries());
             results.rethrow();
         } catch (ParameterResolutionException | ExtensionConfigurationException | BadSettingException e) {
             rejection = e;
             throw e;
-        } finally {
-            CURRENT.remove();
         }
     }
 }

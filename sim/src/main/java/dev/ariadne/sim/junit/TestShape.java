@@ -80,7 +80,8 @@ final class TestShape {
 
     private static boolean usesOuterState(Method method) {
         return has(method, "MethodSource", "FieldSource", "EnabledIf", "DisabledIf")
-                || AnnotationSupport.isAnnotated(method, SimTest.class);
+                || (AnnotationSupport.isAnnotated(method, SimTest.class)
+                        && !SpringTests.contain(method.getDeclaringClass()));
     }
 
     private static boolean isConditionOfInstance(Field field) {
@@ -115,9 +116,20 @@ final class TestShape {
         return false;
     }
 
-    private static boolean hasExtension(AnnotatedElement element) {
+    /** Returns whether a test class, or a class that it extends or is nested in, declares the extension with the given class name. */
+    static boolean hasExtension(Class<?> type, String name) {
+        return types(type)
+                .flatMap(TestShape::extensions)
+                .anyMatch(extension -> extension.getName().equals(name));
+    }
+
+    private static Stream<Class<?>> extensions(AnnotatedElement element) {
         return AnnotationSupport.findRepeatableAnnotations(element, ExtendWith.class).stream()
-                .flatMap(annotation -> Arrays.stream(annotation.value()))
+                .flatMap(annotation -> Arrays.stream(annotation.value()));
+    }
+
+    private static boolean hasExtension(AnnotatedElement element) {
+        return extensions(element)
                 .anyMatch(extension -> !Placeholder.class.isAssignableFrom(extension)
                         && !extension.getName().startsWith("org.junit.jupiter.api.condition."));
     }

@@ -7,6 +7,7 @@ import com.google.common.base.Splitter;
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.process.SimProcess;
+import dev.ariadne.sim.socket.Routing;
 import dev.ariadne.sim.stack.NetworkStack;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -36,6 +37,7 @@ public final class Machine {
     private Consumer<String> reader = line -> {};
     private final List<String> allowedNativeCode = new ArrayList<>();
     private int loopsPerSecond;
+    Routing routing = Routing.DIRECT;
     private @Nullable Body body;
 
     /** The arguments with which the machine was added. A later program inherits them unless it has its own. */

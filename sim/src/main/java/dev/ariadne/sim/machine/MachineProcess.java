@@ -108,6 +108,7 @@ final class MachineProcess implements Booted, ThreadOwner {
         SimNetwork network = machine.machines().network();
         sockets = new Sockets(host, machine.machines().names(), activities, () -> network.requestSent(host.id()));
         sockets.limitBusyLoops(machine.loopsPerSecond());
+        sockets.route(machine.routing);
         failures = new Failures(host, machine.name(), activities);
         assertions =
                 new ProgramAssertions(machine.machines().checks(), host, machine.name(), line -> printed("out", line));
@@ -181,13 +182,27 @@ final class MachineProcess implements Booted, ThreadOwner {
     // Lifecycle.
 
     @Override
-    @SuppressWarnings("ThreadPriorityCheck") // nothing relies on the priority, but programs can query it
     public void started() {
-        Thread first = new Thread(group, this::runMain, "main", 0, false);
-        first.setDaemon(false); // regardless of the driver thread's daemon status
-        first.setPriority(Thread.NORM_PRIORITY);
-        first.setContextClassLoader(space);
-        main = threads.start(first);
+        main = start("main", this::runMain);
+    }
+
+    void startTask(String name, Task task) {
+        start(name, () -> {
+            try {
+                task.run();
+            } catch (Exception e) {
+                throw sneak(e);
+            }
+        });
+    }
+
+    @SuppressWarnings("ThreadPriorityCheck") // nothing relies on the priority, but programs can query it
+    private SimThread start(String name, Runnable code) {
+        Thread thread = new Thread(group, code, name, 0, false);
+        thread.setDaemon(false); // regardless of the driver thread's daemon status
+        thread.setPriority(Thread.NORM_PRIORITY);
+        thread.setContextClassLoader(space);
+        return threads.start(thread);
     }
 
     private void runMain() {

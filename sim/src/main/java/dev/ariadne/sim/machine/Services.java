@@ -5,7 +5,9 @@ import static com.google.common.base.Preconditions.checkState;
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.MachineHooks;
+import dev.ariadne.sim.socket.Routing;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,19 @@ public final class Services {
     public static void installClient(Machine machine, Task task, Object testCode) {
         machine.install(Body.Code.of(task, testCode));
         machine.machines().supervisor().spare(machine.id());
+    }
+
+    /** Starts a thread in the running process of a machine. */
+    public static void startThread(Machine machine, String name, Task task) {
+        ProcessControl.run(
+                machine.machines().world(),
+                () -> Objects.requireNonNull(machine.machines().lastProcess(machine.id()))
+                        .startTask(name, task));
+    }
+
+    /** Sets the routing of a machine's later processes. */
+    public static void route(Machine machine, Routing routing) {
+        machine.routing = routing;
     }
 
     /** Starts a machine, unless the test has already started or stopped it. */

@@ -51,6 +51,7 @@ public final class Sockets extends NetCalls {
     private final TreeMap<String, UnixSocket> unixSockets = new TreeMap<>();
     private final TreeMap<Integer, Descriptor> open = new TreeMap<>();
     private int next = FIRST;
+    private Routing routing = Routing.DIRECT;
 
     /** Detects a loop that only opens and closes descriptors, which would also stop the clock. */
     private final PollingLoop churn = new PollingLoop();
@@ -80,6 +81,10 @@ public final class Sockets extends NetCalls {
     /** Limits the requests on each new outgoing TCP connection, and the idle selections of each selector. The value 0 means no limit. */
     public void limitBusyLoops(int perSecond) {
         traffic.loopsPerSecond = perSecond;
+    }
+
+    public void route(Routing rules) {
+        routing = rules;
     }
 
     private int add(Descriptor descriptor) {
@@ -171,7 +176,11 @@ public final class Sockets extends NetCalls {
     @Override
     public boolean connect(int socket, InetAddress address, int port) throws IOException {
         thread().beforeSocketCall(CodeSite.Kind.CONNECT, port);
-        return inet(socket).connect(address, port);
+        routing.beforeUse();
+        InetSocketAddress target = address.isLoopbackAddress() ? routing.forwarded(port) : null;
+        return target == null
+                ? inet(socket).connect(address, port)
+                : inet(socket).connect(target.getAddress(), target.getPort());
     }
 
     @Override
@@ -490,6 +499,7 @@ public final class Sockets extends NetCalls {
 
     @Override
     public InetAddress[] addresses(String name) throws UnknownHostException {
+        routing.beforeUse();
         InetAddress found = names.find(name);
         if (found == null) {
             throw new UnknownHostException(name + ": Name or service not known");

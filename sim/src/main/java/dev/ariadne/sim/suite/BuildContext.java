@@ -19,9 +19,9 @@ record BuildContext(Map<String, String> properties, Map<String, String> environm
     private static final Pattern OF_COMMAND = Pattern.compile(
             "test|user\\.dir|(sim|surefire|maven|env|idea|org\\.gradle|jdk\\.module)\\..*|java\\.(class|library)\\.path");
 
-    /** Matches the variables that describe the computer, the shell or the command. */
-    private static final Pattern OF_SHELL =
-            Pattern.compile("_|HOME|HOSTNAME|LANG|LOGNAME|(OLD)?PWD|SHLVL|USER|(SIM|MAVEN|LC)_.*");
+    /** Matches the variables that describe the computer, its Docker daemon, the shell or the command. */
+    private static final Pattern OF_SHELL = Pattern.compile(
+            "_|HOME|HOSTNAME|LANG|LOGNAME|(OLD)?PWD|SHLVL|USER|(SIM|MAVEN|LC|DOCKER|TESTCONTAINERS)_.*");
 
     static BuildContext ofThisJvm() {
         Set<String> explicit = new HashSet<>();

@@ -9,6 +9,8 @@ import dev.ariadne.sim.batch.Seeds;
 import dev.ariadne.sim.batch.SimFailure;
 import dev.ariadne.sim.batch.TestParts;
 import dev.ariadne.sim.batch.TracedRun;
+import dev.ariadne.sim.harness.TestMachine;
+import dev.ariadne.sim.hook.RealServerFence;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.search.FailureRate;
 import dev.ariadne.sim.story.Abbreviation;
@@ -22,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 /** Runs the seeds of one test, and decides whether a failure is the fault of the test or of the simulation. */
@@ -51,6 +54,7 @@ final class Examination {
     private @Nullable Failed failed;
     private @Nullable String obstacle;
     private boolean isConcurrent;
+    private boolean hasContainers;
 
     Examination(ExistingTest test, SuiteSettings settings) {
         this.test = test;
@@ -109,6 +113,7 @@ final class Examination {
         own.lastSeed = run.seed();
         Observation seen = own.simulation.observationOf(run);
         Execution execution = seen == null ? null : seen.execution;
+        hasContainers |= seen != null && seen.hasContainers;
         isConcurrent |= seen != null && seen.isConcurrent;
         if (run.failure() == null) {
             passed = passed == null ? execution : passed;
@@ -125,6 +130,7 @@ final class Examination {
         String detail = run.violation().detail();
         String cause = switch (run.violation().check()) {
             case "WayOut" -> detail.replaceFirst("^localhost", "It").replaceFirst("(?s)(is not simulated\\.).*", "$1");
+            case TestMachine.NOT_SIMULATED, "Server unavailable", "Server failed", "Server stuck" -> detail;
             case "Hang" ->
                 "It took more than " + settings.hang.toSeconds()
                         + " s of real time; -Dsim.hangSeconds raises that limit.";
@@ -201,25 +207,29 @@ final class Examination {
 
     /** Executes a test that fails on every seed without a simulation, first alone and then with the other tests of its class. */
     private Verdict compareWithRealJvm(Failed first) {
+        String replay =
+                first.series().simulation.command("sim.seed", first.run().seed());
         Optional<String> server = OutsideServers.neededBy(
                 Objects.requireNonNull(first.run().failure()).where());
-        if (server.isPresent()) {
+        if (hasContainers) {
+            String reason =
+                    "It fails on every seed with simulated containers: " + describe(first) + ". Replay: " + replay;
+            return verdict(Kind.NOT_SIMULATED, reason, null, null);
+        } else if (server.isPresent()) {
             return verdict(Kind.NOT_SIMULATED, "It needs " + server.get() + ".", null, null);
         }
-        try {
-            Execution alone = new Execution(test);
-            Launchers.execute(
-                    test.engineClass(), DiscoverySelectors.selectUniqueId(test.id()), settings.parameters, alone);
+        try (RealServerFence fence = RealServerFence.open()) {
+            Execution alone = executeOnRealJvm(DiscoverySelectors.selectUniqueId(test.id()));
             if (alone.failure() == null) {
                 String reason = "It fails on every seed, but passes on the real JVM: " + describe(first) + ". Replay: "
-                        + first.series()
-                                .simulation
-                                .command("sim.seed", first.run().seed());
+                        + replay;
+                return verdict(Kind.NOT_SIMULATED, reason, null, null);
+            } else if (!fence.blocked().isEmpty()) {
+                String reason = "It fails on every seed: " + describe(first) + ". On the real JVM, it tries to use "
+                        + String.join(" and ", fence.blocked()) + ".";
                 return verdict(Kind.NOT_SIMULATED, reason, null, null);
             }
-            Execution together = new Execution(test);
-            Launchers.execute(
-                    test.engineClass(), DiscoverySelectors.selectClass(test.type()), settings.parameters, together);
+            Execution together = executeOnRealJvm(DiscoverySelectors.selectClass(test.type()));
             return together.wasFound() && together.failure() == null
                     ? verdict(
                             Kind.NOT_SIMULATED,
@@ -227,9 +237,17 @@ final class Examination {
                             null,
                             null)
                     : verdict(Kind.FAILED, "It also fails on the real JVM: " + headline(first), alone.failure(), alone);
+        }
+    }
+
+    private Execution executeOnRealJvm(DiscoverySelector tests) {
+        Execution execution = new Execution(test);
+        try {
+            Launchers.execute(test.engineClass(), tests, settings.parameters, execution);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Cannot create the test engine " + test.engineClass(), e);
         }
+        return execution;
     }
 
     private static String headline(Failed failed) {

@@ -8,7 +8,9 @@ import dev.ariadne.sim.batch.SeededTest;
 import dev.ariadne.sim.file.ProjectFolder;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.TestMachine;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.machine.TestProcess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +34,7 @@ final class SimulatedTest implements SeededTest {
         final Execution execution;
         volatile boolean isOver;
         volatile boolean isConcurrent;
+        volatile boolean hasContainers;
 
         Observation(Execution execution) {
             this.execution = execution;
@@ -77,19 +80,24 @@ final class SimulatedTest implements SeededTest {
         intensity.applyTo(sim);
         sim.schedule().chargeMockCalls();
         sim.schedule().declareOwn(test.type().getName());
-        Machine machine = sim.lowLevel().machine("localhost", classes);
+        TestMachine host = new TestMachine(sim, classes);
+        Machine machine = host.machine();
         settings.build.applyTo(machine);
-        sim.atEnd(() -> observation.isConcurrent = TestProcess.isConcurrent(machine));
+        sim.atEnd(() -> {
+            observation.isConcurrent = TestProcess.isConcurrent(machine);
+            observation.hasContainers = host.hasForwardedPorts();
+        });
         new TestProcess(
                         test.type().getName(),
-                        () -> execute(observation),
+                        () -> execute(host, observation),
                         new ProjectFolder(project),
                         settings.processors)
                 .startOn(machine);
-        sim.await(
-                "the end of the test",
-                LONGEST_TEST,
-                () -> observation.isOver || machine.exitStatus().isPresent());
+        sim.always(
+                "the test ends",
+                host.runUntil(() -> observation.isOver || machine.exitStatus().isPresent(), LONGEST_TEST),
+                () -> "It is still running after " + LONGEST_TEST.toMinutes() + " simulated minutes. "
+                        + Services.state(machine));
         sim.always(
                 DOES_NOT_EXIT,
                 observation.isOver,
@@ -97,7 +105,8 @@ final class SimulatedTest implements SeededTest {
         sim.always(IS_FOUND, observation.execution.wasFound(), () -> test.id() + " was not executed");
     }
 
-    private void execute(Observation observation) throws Exception {
+    private void execute(TestMachine host, Observation observation) throws Exception {
+        host.enter();
         Launchers.execute(
                 test.engineClass(),
                 DiscoverySelectors.selectUniqueId(test.id()),

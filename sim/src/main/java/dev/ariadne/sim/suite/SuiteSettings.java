@@ -55,7 +55,7 @@ final class SuiteSettings {
                 options.isOn("sim.fields", false),
                 options.isOn("sim.lag", false));
         processors = options.number("sim.processors", 64, USUAL_PROCESSORS);
-        hang = Duration.ofSeconds(options.number("sim.hangSeconds", 86_400, 60));
+        hang = Duration.ofSeconds(options.number("sim.hangSeconds", 86_400, 180));
         cpuBudget = options.duration("sim.cpu", Duration.ofMinutes(5));
         Optional<String> requested = options.get("sim.seeds");
         hasExplicitSeeds = requested.isPresent();

@@ -6,20 +6,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The operating system's view of a process: its number, its children and its native libraries. */
 @SuppressWarnings("DoNotCallSuggester") // the JDK calls them
 public final class ProcessHooks {
+    /** The key in {@link Guest#statics} of the commands that the process can start: a map from each name to a function that returns the process. */
+    public static final String COMMANDS = "commands";
+
     private static final long MILLI = 1_000_000;
 
     private ProcessHooks() {}
-
-    /** Fails in the same way as when the executable does not exist. */
-    public static Process start(ProcessBuilder builder) {
-        throw Privileged.rethrow(missingProgram(builder.command()));
-    }
 
     /**
      * Replaces the JDK method through which all commands start. Libraries run commands to probe the system, and use a fallback if a command is
@@ -32,13 +31,16 @@ public final class ProcessHooks {
             ProcessBuilder.Redirect @Nullable [] redirects,
             boolean mergesErrors)
             throws IOException {
-        throw missingProgram(Arrays.asList(command));
-    }
-
-    private static IOException missingProgram(List<String> command) {
+        @SuppressWarnings("unchecked") // see COMMANDS
+        Map<String, Function<List<String>, Process>> commands = (Map<String, Function<List<String>, Process>>)
+                Guest.required().statics().get(COMMANDS);
+        Function<List<String>, Process> program = commands == null ? null : commands.get(command[0]);
+        if (program != null) {
+            return program.apply(Arrays.asList(command));
+        }
         Guest.required()
                 .note("command", "not started, because machines have no other programs: " + String.join(" ", command));
-        return new IOException("error=2, No such file or directory");
+        throw new IOException("error=2, No such file or directory");
     }
 
     /** Returns the initial environment of a {@link ProcessBuilder}. */

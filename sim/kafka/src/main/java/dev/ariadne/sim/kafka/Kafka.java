@@ -60,7 +60,7 @@ public final class Kafka {
      * @throws IllegalStateException if the broker's classes are not on the test's class path
      */
     public static Kafka on(Sim sim, String name) {
-        return new Kafka(sim, List.of(name));
+        return sim.onDriver(() -> new Kafka(sim, List.of(name)));
     }
 
     /**
@@ -72,8 +72,8 @@ public final class Kafka {
         if (brokers < 1) {
             throw new IllegalArgumentException("The number of brokers must be at least 1, but is " + brokers + ".");
         }
-        return new Kafka(
-                sim, IntStream.rangeClosed(1, brokers).mapToObj(i -> name + i).toList());
+        return sim.onDriver(() -> new Kafka(
+                sim, IntStream.rangeClosed(1, brokers).mapToObj(i -> name + i).toList()));
     }
 
     static Class<?> requireClass(String name, ClassLoader classPath) {
@@ -152,7 +152,8 @@ public final class Kafka {
      */
     public List<@Nullable String> values(String topic) {
         sim.awaitReady();
-        return TopicReader.read(sim, broker(1).name() + "-reader" + ++readers, bootstrapServers(), topic);
+        String reader = broker(1).name() + "-reader" + ++readers;
+        return sim.onDriver(() -> TopicReader.read(sim, reader, bootstrapServers(), topic));
     }
 
     /** Returns the machine of the broker with the given {@code node.id}, counted from 1. */

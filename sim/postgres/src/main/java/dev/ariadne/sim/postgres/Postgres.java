@@ -42,11 +42,13 @@ public final class Postgres {
 
     /** Adds a server whose database "app" has the given contents. */
     public static Postgres on(Sim sim, String name, Schema schema) {
-        try {
-            return new Postgres(PostgresServer.add(sim, name, Images.of(Installation.find(), schema.recipe)));
-        } catch (IOException e) {
-            throw sim.fail(String.valueOf(e.getMessage()));
-        }
+        return sim.onDriver(() -> {
+            try {
+                return new Postgres(PostgresServer.add(sim, name, Images.of(Installation.find(), schema.recipe)));
+            } catch (IOException e) {
+                throw sim.fail(String.valueOf(e.getMessage()));
+            }
+        });
     }
 
     /** Returns a sentence that says what to install, or nothing if this computer can run PostgreSQL in a simulation. */
@@ -65,17 +67,32 @@ public final class Postgres {
      * @throws IllegalArgumentException if the value would make the server nondeterministic or reachable from outside
      */
     public Postgres setting(String name, String value) {
-        if (bridge.hasStarted()) {
-            throw new IllegalStateException(bridge.server().name()
-                    + " has already started. Call setting() before any query, and before simulated time passes.");
-        }
+        requireUnstarted("setting");
         bridge.server().settings().put(name, value);
         return this;
     }
 
+    /** Gives the database "app" another name, before the server starts. */
+    public Postgres database(String name) {
+        requireUnstarted("database");
+        if (name.isEmpty() || name.equals("template1")) {
+            throw new IllegalArgumentException(
+                    "The name of a database must not be empty or template1, but is '" + name + "'.");
+        }
+        bridge.server().database = name;
+        return this;
+    }
+
+    private void requireUnstarted(String method) {
+        if (bridge.hasStarted()) {
+            throw new IllegalStateException(bridge.server().name() + " has already started. Call " + method
+                    + "() before any query, and before simulated time passes.");
+        }
+    }
+
     /** Returns the JDBC URL, such as {@code jdbc:postgresql://db/app}. */
     public String url() {
-        return "jdbc:postgresql://" + machine().name() + "/" + PostgresServer.DATABASE;
+        return "jdbc:postgresql://" + machine().name() + "/" + bridge.server().database;
     }
 
     /** Returns the machine, for example to restart it or to aim faults at it. */

@@ -31,6 +31,9 @@ final class PostgresServer implements RealServer {
 
     private final Set<String> knownRoles = new HashSet<>(Set.of("", "postgres", DATABASE));
 
+    /** The name that the database {@link #DATABASE} gets when the server first starts. */
+    String database = DATABASE;
+
     private @Nullable Cluster cluster;
     private @Nullable Backends backends;
     private @Nullable DirectSession testSession;
@@ -61,6 +64,7 @@ final class PostgresServer implements RealServer {
                     "The fault WIPE hit " + name()
                             + ", whose data is not on the simulated disk. Aim it at other machines with Faults.on.");
         }
+        boolean isFirstStart = cluster == null;
         if (cluster == null) {
             cluster = image.copy();
             backends = new Backends(
@@ -70,6 +74,15 @@ final class PostgresServer implements RealServer {
                     bridge.sim().draws("postgres", bridge.machine().id()));
         }
         cluster.start(name(), settings, bridge.epochMicros());
+        if (isFirstStart && !database.equals(DATABASE)) {
+            DirectSession session = new DirectSession(name(), backends(), "template1");
+            session.query("alter database " + DATABASE + " rename to " + quoted(database));
+            session.close();
+        }
+    }
+
+    private static String quoted(String identifier) {
+        return "\"" + identifier.replace("\"", "\"\"") + "\"";
     }
 
     @Override
@@ -123,7 +136,7 @@ final class PostgresServer implements RealServer {
     /** Runs the test's own statements. */
     List<List<@Nullable String>> query(String sql) throws IOException {
         if (testSession == null || !testSession.isOpen()) {
-            testSession = new DirectSession(name(), backends(), DATABASE);
+            testSession = new DirectSession(name(), backends(), database);
         }
         return testSession.query(sql);
     }
@@ -182,8 +195,8 @@ final class PostgresServer implements RealServer {
         }
         DirectSession session = null;
         try {
-            session = new DirectSession(name(), backends(), DATABASE);
-            session.query("create role \"" + user.replace("\"", "\"\"") + "\" superuser login");
+            session = new DirectSession(name(), backends(), database);
+            session.query("create role " + quoted(user) + " superuser login");
         } catch (IllegalStateException e) {
             // Either the role exists, or PostgreSQL now tells the client that it does not.
             if (session == null) {

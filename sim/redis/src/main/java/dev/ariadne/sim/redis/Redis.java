@@ -41,7 +41,7 @@ public final class Redis {
 
     /** Adds a server with no data, which programs reach at {@code name:6379}. The run fails if no server is installed. */
     public static Redis on(Sim sim, String name) {
-        return new Redis(sim, name);
+        return sim.onDriver(() -> new Redis(sim, name));
     }
 
     /** Returns whether an executable of Redis or Valkey can be found, for example to skip a test without one. */

@@ -1,0 +1,172 @@
+package dev.ariadne.sim.harness;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.ProcessHooks;
+import dev.ariadne.sim.machine.DriverCalls;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.socket.Routing;
+import dev.ariadne.sim.thread.SimThread;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The machine on which a whole test runs, with its framework and its fixtures. The test can still add servers and advance the simulation, because
+ * {@link Sim} passes those calls to the driver.
+ */
+@Internal
+public final class TestMachine {
+    /** The name of the violation with which {@link #reject} ends a run. */
+    public static final String NOT_SIMULATED = "Not simulated";
+
+    private static final String KEY = "test machine";
+    private static final long POLL_NANOS = 10_000_000;
+
+    /** A service of an optional artifact, which prepares the machine before the test starts. */
+    public interface Customizer {
+        void customize(TestMachine test);
+    }
+
+    private final Sim sim;
+    private final Machine machine;
+    private final DriverCalls calls = new DriverCalls();
+    private final Map<Integer, InetSocketAddress> forwardedPorts = new TreeMap<>();
+    private final Map<String, Function<List<String>, Process>> commands = new TreeMap<>();
+    private int threadsAwaitingServers;
+
+    /** Adds the machine "localhost" to a run. The caller starts the test on it, and the test calls {@link #enter} first. */
+    public TestMachine(Sim sim, ClassLoader classes) {
+        this.sim = sim;
+        machine = sim.lowLevel().machine("localhost", classes);
+        sim.runsTestOn(this);
+        Services.route(machine, new Routing() {
+            @Override
+            public void beforeUse() {
+                awaitNewServers();
+            }
+
+            @Override
+            public @Nullable InetSocketAddress forwarded(int port) {
+                return forwardedPorts.get(port);
+            }
+        });
+        ServiceLoader.load(Customizer.class, classes).forEach(customizer -> customizer.customize(this));
+    }
+
+    /** Marks the current process as the test's. */
+    public void enter() {
+        Guest thread = Objects.requireNonNull(Guest.current());
+        SimThread.simulate(() -> {
+            thread.statics().put(KEY, this);
+            thread.statics().put(ProcessHooks.COMMANDS, commands);
+        });
+    }
+
+    /** Returns the test machine on which the current thread runs. The agent must be installed. */
+    public static Optional<TestMachine> current() {
+        Guest thread = Guest.current();
+        return Optional.ofNullable(
+                thread == null ? null : (TestMachine) thread.statics().get(KEY));
+    }
+
+    public Sim sim() {
+        return sim;
+    }
+
+    public Machine machine() {
+        return machine;
+    }
+
+    /** Runs the simulation and the test's calls until a condition holds or the time is up. Returns whether the condition holds. */
+    public boolean runUntil(BooleanSupplier isOver, Duration atMost) {
+        long end = sim.world().now() + atMost.toNanos();
+        while (sim.runEvents(
+                () -> calls.arePending() || isOver.getAsBoolean(),
+                Duration.ofNanos(Math.max(0, end - sim.world().now())))) {
+            if (isOver.getAsBoolean()) {
+                UnfinishedWork.checkClients(sim);
+                return true;
+            }
+            calls.runPending();
+        }
+        return false;
+    }
+
+    boolean isCaller() {
+        return current().equals(Optional.of(this));
+    }
+
+    <T extends @Nullable Object> T onDriver(Supplier<T> code) {
+        checkState(
+                !sim.workload().isRunning(),
+                "sim.run has not returned yet, so this thread cannot add servers or call sim.run. Do that in the test method.");
+        return calls.call(code);
+    }
+
+    /** Waits on the test's own thread, so that the condition can use the test's objects and connections. */
+    boolean poll(@Nullable BooleanSupplier condition, Duration timeout) {
+        long end = Math.addExact(sim.world().now(), timeout.toNanos());
+        if (sim.workload().hasUnstartedServers() && !sim.workload().isRunning()) {
+            calls.call(() -> {
+                sim.workload().startServers();
+                return true;
+            });
+        }
+        while (condition == null || !condition.getAsBoolean()) {
+            long left = end - sim.world().now();
+            if (left <= 0) {
+                return false;
+            }
+            DriverCalls.sleep(condition == null ? left : Math.min(left, POLL_NANOS));
+        }
+        return true;
+    }
+
+    /** Time passes all the while for this test, so a new server starts only when the test needs it. Until then, the test can configure it. */
+    private void awaitNewServers() {
+        if ((sim.workload().hasUnstartedServers() || threadsAwaitingServers > 0)
+                && !sim.workload().isRunning()) {
+            threadsAwaitingServers++;
+            calls.call(() -> {
+                sim.awaitReady();
+                return threadsAwaitingServers--;
+            });
+        }
+    }
+
+    /** Forwards the connections to a loopback port of this machine to a server, as a container's published port does. */
+    public void forward(int port, Machine server, int serverPort) {
+        forwardedPorts.put(port, new InetSocketAddress(server.address(), serverPort));
+    }
+
+    public boolean hasForwardedPorts() {
+        return !forwardedPorts.isEmpty();
+    }
+
+    /** Makes {@code ProcessBuilder} call a function instead of a program. The function receives the name and the arguments, on the calling thread. */
+    public void addCommand(String name, Function<List<String>, Process> command) {
+        commands.put(name, command);
+    }
+
+    /**
+     * Ends the run because the test needs something that is not simulated.
+     *
+     * @param reason full sentences, which name the remedy if there is one
+     */
+    public Error reject(String reason) {
+        return SimThread.simulate(() -> sim.stop(NOT_SIMULATED, reason));
+    }
+}

@@ -1,0 +1,50 @@
+package dev.ariadne.sim.junit;
+
+import com.google.common.base.Throwables;
+import dev.ariadne.sim.batch.BadSettingException;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** Recognizes the tests of Spring's TestContext framework. Their context opens connections and starts threads, so it must start on a machine. */
+final class SpringTests {
+    private static final String EXTENSION = "org.springframework.test.context.junit.jupiter.SpringExtension";
+
+    private SpringTests() {}
+
+    static boolean contain(Class<?> test) {
+        return TestShape.hasExtension(test, EXTENSION);
+    }
+
+    /** Returns the error to report if a context has failed to start because no machine offers one of its servers. */
+    static Optional<BadSettingException> findMissingServer(ExtensionContext test, @Nullable Throwable failure) {
+        if (failure == null || !String.valueOf(failure.getMessage()).startsWith("Failed to load ApplicationContext")) {
+            return Optional.empty();
+        }
+        return Throwables.getCausalChain(failure).stream()
+                .filter(cause -> cause.getCause() instanceof ConnectException
+                        || cause.getCause() instanceof UnknownHostException)
+                .findFirst()
+                .map(
+                        cause -> new BadSettingException(
+                                test.getRequiredTestClass().getName()
+                                        + ": the Spring context starts before the test method, and connects to a server outside the simulation ("
+                                        + String.valueOf(cause.getMessage()).replaceFirst("(?s)\\.( .*)?$", "") + ": "
+                                        + cause.getCause()
+                                        + "). A simulated test never reaches a real server. Add the server with"
+                                        + " Postgres.on, Redis.on or Kafka.on in a @BeforeAll method of an @OnMachine class, or with a @SimulatedServer field."));
+    }
+
+    /** Handles a test whose context JUnit would also start outside the simulation, for the instance that only reports the result. */
+    static void objectToOuterContext(Class<?> test, boolean isSimTest) {
+        String text = test.getName()
+                + ": Spring's context would also start outside the simulation, where it can reach real servers."
+                + " Use JUnit 5.12 or later, and remove @EnabledIf and @DisabledIf from the test.";
+        if (isSimTest) {
+            throw new BadSettingException(text);
+        }
+        System.err.println(text);
+    }
+}
