@@ -38,6 +38,8 @@
     <module>sim/lockstep</module>
     <module>sim/postgres</module>
     <module>sim/redis</module>
+    <module>sim/containers</module>
+    <module>sim/spring</module>
     <module>scenarios</module>
   </modules>
 

@@ -57,7 +57,7 @@ class DocumentedBlocksTest {
                     README.md | @SimTest | TemplateTest
                     README.md | Assertion failed | example
                     README.md | mvn test | .ci/run
-                    README.md | mvn dev.ariadne | .ci/engines
+                    README.md | mvn dev.ariadne | .ci/existing-tests
                     README.md | mvn install | .ci/template
                     CONTRIBUTING.md | RunReport | ShownExamplesTest
                     CONTRIBUTING.md | mvn test -pl sim | NoteServerTest
@@ -94,7 +94,7 @@ class DocumentedBlocksTest {
                     determinism.md | The test is not | example
                     determinism.md | seed 6 | example
                     disks.md | mvn test | RealFileSystemTest
-                    existing-tests.md | mvn dev.ariadne | .ci/engines
+                    existing-tests.md | mvn dev.ariadne | .ci/existing-tests
                     existing-tests.md | mvn test -Dsim.all | ExistingTestsTest
                     failures.md | Assertion failed | example
                     failures.md | Check "FreshRead" | ExplainedBugsTest
@@ -128,6 +128,7 @@ class DocumentedBlocksTest {
                     kafka.md | @SimTest | .ci/run
                     redis.md | @SimTest | .ci/servers
                     redis.md | Minimal faults | example
+                    spring-tests.md |  | .ci/existing-tests
                     spring-boot.md | mvn test | .ci/examples
                     spring-boot.md | @SimTest | TemplateTest
                     spring-boot.md | Likely cause | example

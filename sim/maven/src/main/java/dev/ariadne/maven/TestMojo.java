@@ -73,6 +73,7 @@ public final class TestMojo extends AbstractMojo {
             for (OldFramework framework : OldFramework.values()) {
                 framework.replaceIn(project, configuration).ifPresent(getLog()::info);
             }
+            ContainerSupport.addIfNeeded(project, configuration, self.getVersion());
             plugins.executeMojo(session, new MojoExecution(goal, configuration));
         } catch (PluginNotFoundException
                 | PluginResolutionException

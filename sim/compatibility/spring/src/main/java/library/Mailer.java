@@ -1,0 +1,8 @@
+package library;
+
+import org.springframework.stereotype.Component;
+
+@Component
+public class Mailer {
+    public void confirm(String reader) {}
+}
