@@ -8,8 +8,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
@@ -119,6 +122,39 @@ class RaceSamples {
                 }
             });
             assertThat(open).isEmpty();
+        });
+        sim.run();
+    }
+
+    private static final class Key {
+        private final int value;
+
+        Key(int value) {
+            this.value = value;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(value);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Key key && key.value == value;
+        }
+    }
+
+    @SimTest(seeds = 50)
+    void removal_of_a_key_with_its_own_hash_code(Sim sim) {
+        sim.client("app", () -> {
+            Key key = new Key(1);
+            Map<Key, String> running = new ConcurrentHashMap<>(Map.of(key, "task"));
+            Runnable finish = () -> {
+                count = 1;
+                running.remove(key); // cause: remove
+            };
+            concurrently(
+                    finish, () -> assertThat(count == 0 || running.isEmpty()).isTrue());
         });
         sim.run();
     }

@@ -83,6 +83,12 @@ class RacesTest {
     }
 
     @Test
+    void call_of_a_map_is_named_instead_of_the_hash_code_that_it_computes_first() {
+        assertThat(firstLine("removal_of_a_key_with_its_own_hash_code"))
+                .contains("calls running.isEmpty", "calls running.remove at " + line("remove"));
+    }
+
+    @Test
     void conflict_that_the_failure_does_not_need_is_not_named() {
         assertThat(firstLine("exact_duration")).startsWith("Race in app: the failure needs a delay before");
     }

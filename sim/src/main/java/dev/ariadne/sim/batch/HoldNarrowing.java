@@ -28,6 +28,7 @@ final class HoldNarrowing {
     /** The duration of a hold that replaces several preemptions. */
     private static final long LENGTHENED_NANOS = 1_000_000;
 
+    private static final int ENCLOSING_CALLS_MAX = 3;
     private static final int STRIDE_FACTOR = 4;
 
     private final Runner runner;
@@ -114,11 +115,14 @@ final class HoldNarrowing {
         if (without.sim() == null) {
             return; // a run that hung may still be filling its probe
         }
+        List<Step> steps = probe.steps();
         if (without.failsLike(failed)) {
             fails(without.plan()); // narrowing the other holds has made this hold unnecessary
-        } else {
-            move(probe.laterSteps());
-            shorten();
+        } else if (!steps.isEmpty()) {
+            int at = move(steps);
+            if (!shorten()) {
+                tryEnclosingCalls(steps.subList(0, at + 1));
+            }
         }
     }
 
@@ -130,31 +134,31 @@ final class HoldNarrowing {
         return (Hold) failed.plan().faults().get(line).fault();
     }
 
-    private void move(List<Step> steps) {
+    /** Moves the hold from the first step to the last step at which the run fails, and returns the index of that step. */
+    private int move(List<Step> steps) {
         RunResult unmoved = failed;
-        Hold hold = hold();
-        IntPredicate failsAt = index -> failsWith(
-                new Hold(hold.node(), steps.get(index).site(), steps.get(index).nth(), hold.nanos()));
-        int at = -1;
+        int at = 0;
         while (true) {
             List<Integer> later = outsideNewLocks(steps, at);
-            int last = lastThatFails(later.size(), index -> failsAt.test(later.get(index)));
+            int last = lastThatFails(later.size(), index -> failsAt(steps.get(later.get(index))));
             at = last < 0 ? at : later.get(last);
-            // The race may be inside the critical section that begins here, if the other thread does not take the lock.
-            if (at + 1 == steps.size() || later.contains(at + 1) || !failsAt.test(at + 1)) {
+            // The race may be inside the next critical section, if the other thread does not take the lock.
+            if (at + 1 == steps.size() || later.contains(at + 1) || !failsAt(steps.get(at + 1))) {
                 break;
             }
             at++;
         }
         if (at + 1 == HoldProbe.STEPS_MAX) {
             failed = unmoved; // the place of the hold does not matter
+            return 0;
         }
+        return at;
     }
 
     /** Returns the later steps outside the critical sections that begin after the given step. A hold inside them could block the other thread. */
     private static List<Integer> outsideNewLocks(List<Step> steps, int after) {
         List<Integer> found = new ArrayList<>();
-        int locks = after < 0 ? 0 : steps.get(after).locks();
+        int locks = steps.get(after).locks();
         for (int index = after + 1; index < steps.size(); index++) {
             if (steps.get(index).locks() <= locks) {
                 locks = steps.get(index).locks();
@@ -164,15 +168,35 @@ final class HoldNarrowing {
         return found;
     }
 
-    private void shorten() {
+    /** Ends the hold directly after a conflicting access. Returns whether there is such an access with which the run still fails. */
+    private boolean shorten() {
         Hold hold = hold();
         HoldProbe probe = newProbe();
-        if (hold.nanos() > 0 && !isOver() && run(failed.plan(), probe).sim() != null) {
-            List<Long> times = Lists.reverse(probe.conflictNanos());
-            lastThatFails(
-                    times.size(),
-                    index -> failsWith(new Hold(hold.node(), hold.site(), hold.nth(), times.get(index) + 1)));
+        if (isOver() || run(failed.plan(), probe).sim() == null) {
+            return false;
         }
+        List<Long> times = Lists.reverse(probe.conflictNanos());
+        IntPredicate failsAfter =
+                index -> failsWith(new Hold(hold.node(), hold.site(), hold.nth(), times.get(index) + 1));
+        return hold.nanos() == 0 ? !times.isEmpty() : lastThatFails(times.size(), failsAfter) >= 0;
+    }
+
+    /**
+     * Moves the hold back to a call that is in progress at the last step, if that call has a conflict. For example, a map calls {@code hashCode}
+     * before it changes, so the last access at which the run fails is inside that method.
+     */
+    private void tryEnclosingCalls(List<Step> steps) {
+        RunResult unmoved = failed;
+        long depth = Long.MAX_VALUE;
+        int calls = 0;
+        for (Step step : Lists.reverse(steps)) {
+            boolean encloses = step.depth() < depth && depth != Long.MAX_VALUE && step.isCall();
+            if (encloses && calls++ < ENCLOSING_CALLS_MAX && failsAt(step) && shorten()) {
+                return;
+            }
+            depth = Math.min(depth, step.depth());
+        }
+        failed = unmoved;
     }
 
     /** Returns an index that fails and whose successor does not, or −1 if the first index does not fail. The search prefers small indexes. */
@@ -197,6 +221,10 @@ final class HoldNarrowing {
 
     private RunResult run(Plan plan, HoldProbe probe) {
         return runner.runTraced(plan.seed(), plan, new Trace().withProbe(probe));
+    }
+
+    private boolean failsAt(Step step) {
+        return failsWith(new Hold(hold().node(), step.site(), step.nth(), hold().nanos()));
     }
 
     private boolean failsWith(Hold hold) {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.agent.CodeSite;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.schedule.Site;
 import dev.ariadne.sim.world.HoldProbe;
@@ -7,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Fills the {@link HoldProbe} of a run from the accesses of one process. */
 final class ProbeRecorder implements AccessListener {
+    private static final StackWalker WALKER = StackWalker.getInstance();
+
     private final ThreadedHost host;
     private final HoldProbe probe;
 
@@ -37,15 +40,25 @@ final class ProbeRecorder implements AccessListener {
         if (isProbed(access.site)) {
             followed = access.thread;
             firstMonitors = monitors(access.thread);
+            addStep(access);
         } else if (isFollowed(access) && access.hasTarget()) {
-            int locks = monitors(access.thread) - firstMonitors + explicitLocks;
-            probe.addStep(new HoldProbe.Step(access.site.code().name(), access.site.passes(), locks));
+            addStep(access);
         }
         performs(access);
     }
 
+    private void addStep(Access access) {
+        CodeSite code = access.site.code();
+        int locks = monitors(access.thread) - firstMonitors + explicitLocks;
+        long depth = SimThread.simulate(() -> WALKER.walk(
+                frames -> frames.filter(frame -> !frame.getClassName().startsWith("dev.ariadne.sim."))
+                        .count()));
+        probe.addStep(new HoldProbe.Step(
+                code.name(), access.site.passes(), !code.called().isEmpty(), locks, depth));
+    }
+
     private boolean isFollowed(Access access) {
-        return access.thread.equals(followed) && probe.laterSteps().size() < HoldProbe.STEPS_MAX;
+        return access.thread.equals(followed) && probe.steps().size() < HoldProbe.STEPS_MAX;
     }
 
     private void performs(Access access) {

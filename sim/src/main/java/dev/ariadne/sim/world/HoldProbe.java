@@ -14,13 +14,14 @@ public final class HoldProbe {
      * A pass of a code site.
      *
      * @param locks the number of locks that the thread holds, minus their number at the probed pass
+     * @param depth the number of frames on the thread's stack
      */
-    public record Step(String site, long nth, int locks) {}
+    public record Step(String site, long nth, boolean isCall, int locks, long depth) {}
 
     private final int machine;
     private final String site;
     private final long nth;
-    private final List<Step> laterSteps = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
     private final List<Long> conflictNanos = new ArrayList<>();
 
     public HoldProbe(int machine, String site, long nth) {
@@ -34,12 +35,12 @@ public final class HoldProbe {
     }
 
     public void addStep(Step step) {
-        laterSteps.add(step);
+        steps.add(step);
     }
 
-    /** Returns the later accesses of the probed thread, if the thread was not held. The list ends after {@link #STEPS_MAX} steps. */
-    public List<Step> laterSteps() {
-        return laterSteps;
+    /** Returns the probed pass and the later accesses of its thread, if the thread was not held. The list ends after {@link #STEPS_MAX} steps. */
+    public List<Step> steps() {
+        return steps;
     }
 
     public void addConflict(long nanos) {
