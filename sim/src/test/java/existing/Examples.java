@@ -3,6 +3,7 @@ package existing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
@@ -22,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Disabled;
@@ -152,7 +152,7 @@ final class Examples {
         }
 
         private void work() {
-            LockSupport.parkNanos(50_000_000);
+            Uninterruptibles.sleepUninterruptibly(50, TimeUnit.MILLISECONDS);
             errors.incrementAndGet();
             workers.decrementAndGet();
         }

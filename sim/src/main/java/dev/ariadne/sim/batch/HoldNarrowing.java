@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.nemesis.Fault.Hold;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 
 /**
  * Finds the two accesses of a race by experiment. A hold that a failure needs usually begins before the access that matters, and lasts longer than
@@ -27,6 +27,9 @@ final class HoldNarrowing {
 
     /** The duration of a hold that replaces several preemptions. */
     private static final long LENGTHENED_NANOS = 1_000_000;
+
+    /** The number of lengthened holds that are narrowed before the original switches are. */
+    private static final int LENGTHENED_MAX = 3;
 
     private static final int ENCLOSING_CALLS_MAX = 3;
     private static final int STRIDE_FACTOR = 4;
@@ -52,26 +55,29 @@ final class HoldNarrowing {
      */
     static RunResult narrow(Runner runner, RunResult failed, Duration limit) {
         HoldNarrowing narrowing = new HoldNarrowing(runner, failed, limit);
-        int holdsLeft = SWITCHES_MAX;
-        if (narrowing.lengthenOne()) {
-            narrowing.dropEarlierSwitches();
-            holdsLeft = 1; // the other switches only prepare the race
-        }
-        List<TimedFault> lines = narrowing.failed.plan().faults();
-        for (int line = lines.size() - 1; line >= 0 && holdsLeft > 0; line--) {
-            if (lines.get(line).fault() instanceof Hold && !narrowing.isOver()) {
-                holdsLeft--;
-                narrowing.narrow(line);
-            }
+        if (!narrowing.lengthenOne()) {
+            narrowing.narrowEach();
         }
         return narrowing.failed;
     }
 
+    private void narrowEach() {
+        List<TimedFault> lines = failed.plan().faults();
+        int holdsLeft = SWITCHES_MAX;
+        for (int index = lines.size() - 1; index >= 0 && holdsLeft > 0; index--) {
+            if (lines.get(index).fault() instanceof Hold) {
+                holdsLeft--;
+                narrow(index);
+            }
+        }
+    }
+
     /**
      * Tries to replace several switches with one longer hold, which usually achieves the same. Each hold is first tried alone, and then with the
-     * other switches. Returns whether the run still fails with one of these plans, whose last switch is then the lengthened hold.
+     * other switches. Returns true if such a hold has a conflicting access, and otherwise keeps the original run.
      */
     private boolean lengthenOne() {
+        RunResult original = failed;
         Plan plan = failed.plan();
         List<TimedFault> switches = Switches.of(plan);
         long permitted = Objects.requireNonNull(failed.sim()).schedule().longestHoldNanos();
@@ -93,8 +99,18 @@ final class HoldNarrowing {
                 prepared.add(0, all);
             }
         }
-        return Stream.concat(alone.stream(), prepared.stream())
-                .anyMatch(lines -> fails(Switches.withOnly(plan, lines)));
+        int attempts = 0;
+        for (List<TimedFault> lines : Iterables.concat(alone, prepared)) {
+            if (attempts < LENGTHENED_MAX && fails(Switches.withOnly(plan, lines))) {
+                attempts++;
+                dropEarlierSwitches();
+                if (narrow(Switches.of(failed.plan()).size() - 1)) {
+                    return true;
+                }
+                failed = original;
+            }
+        }
+        return false;
     }
 
     private void dropEarlierSwitches() {
@@ -106,24 +122,26 @@ final class HoldNarrowing {
         }
     }
 
-    private void narrow(int index) {
+    /** Narrows the hold in a line of the plan. Returns whether it has a conflicting access. */
+    private boolean narrow(int index) {
         line = index;
         List<TimedFault> others = new ArrayList<>(failed.plan().faults());
         others.remove(line);
         HoldProbe probe = newProbe();
-        RunResult without = run(failed.plan().withFaults(others), probe);
-        if (without.sim() == null) {
-            return; // a run that hung may still be filling its probe
+        RunResult without = isOver() ? null : run(failed.plan().withFaults(others), probe);
+        if (without == null || without.sim() == null) {
+            return false; // a run that hung may still be filling its probe
+        }
+        if (without.failsLike(failed)) {
+            fails(without.plan()); // changing the other holds has made this hold unnecessary
+            return false;
         }
         List<Step> steps = probe.steps();
-        if (without.failsLike(failed)) {
-            fails(without.plan()); // narrowing the other holds has made this hold unnecessary
-        } else if (!steps.isEmpty()) {
-            int at = move(steps);
-            if (!shorten()) {
-                tryEnclosingCalls(steps.subList(0, at + 1));
-            }
+        if (steps.isEmpty()) {
+            return false;
         }
+        int at = move(steps);
+        return shorten() || tryEnclosingCalls(steps.subList(0, at + 1));
     }
 
     private boolean isOver() {
@@ -185,18 +203,19 @@ final class HoldNarrowing {
      * Moves the hold back to a call that is in progress at the last step, if that call has a conflict. For example, a map calls {@code hashCode}
      * before it changes, so the last access at which the run fails is inside that method.
      */
-    private void tryEnclosingCalls(List<Step> steps) {
+    private boolean tryEnclosingCalls(List<Step> steps) {
         RunResult unmoved = failed;
         long depth = Long.MAX_VALUE;
         int calls = 0;
         for (Step step : Lists.reverse(steps)) {
             boolean encloses = step.depth() < depth && depth != Long.MAX_VALUE && step.isCall();
             if (encloses && calls++ < ENCLOSING_CALLS_MAX && failsAt(step) && shorten()) {
-                return;
+                return true;
             }
             depth = Math.min(depth, step.depth());
         }
         failed = unmoved;
+        return false;
     }
 
     /** Returns an index that fails and whose successor does not, or −1 if the first index does not fail. The search prefers small indexes. */
