@@ -20,6 +20,16 @@ public final class ProcessHooks {
 
     private ProcessHooks() {}
 
+    /** @deprecated call {@link ProcessBuilder#start}, which is simulated */
+    @Deprecated
+    public static Process start(ProcessBuilder builder) {
+        try {
+            return start(builder.command().toArray(new String[0]), null, null, null, false);
+        } catch (IOException e) {
+            throw Privileged.rethrow(e);
+        }
+    }
+
     /**
      * Replaces the JDK method through which all commands start. Libraries run commands to probe the system, and use a fallback if a command is
      * missing.
