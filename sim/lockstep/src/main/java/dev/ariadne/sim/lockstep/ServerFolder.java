@@ -10,6 +10,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -72,15 +73,33 @@ public final class ServerFolder implements Closeable {
         return Path.of(System.getProperty(PARENT_PROPERTY, otherwise)).toAbsolutePath();
     }
 
-    /** Returns a folder for libraries. It is not in shared memory, which is often mounted with {@code noexec}. */
-    static Path rootForLibraries() throws IOException {
-        return root(configuredOr(System.getProperty("java.io.tmpdir"))).path;
+    /** Copies a library to a temporary folder, because the server's user may be unable to read the cache. */
+    static Path publishLibrary(Path library) throws IOException {
+        Path preferred = configuredOr(System.getProperty("java.io.tmpdir"));
+        return publishLibrary(library, List.of(preferred, Path.of("/tmp"), Path.of("/var/tmp"), MEMORY));
+    }
+
+    /** The loader splits {@code LD_PRELOAD} at spaces and colons, expands dollar signs, and ignores a library on a {@code noexec} mount. */
+    static Path publishLibrary(Path library, List<Path> parents) throws IOException {
+        for (Path parent : parents) {
+            if (parent.toString().matches("[^ :$]*") && Files.isWritable(parent)) {
+                Path copy = Files.copy(library, root(parent).path.resolve(library.getFileName()));
+                Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("r-xr-xr-x"));
+                if (Files.isExecutable(copy)) {
+                    return copy;
+                }
+                Files.delete(copy);
+            }
+        }
+        throw ServerException.unavailable("Servers cannot load a library from " + parents + ", so use -D"
+                + PARENT_PROPERTY + " to name a writable folder that is not mounted with noexec and has no space,"
+                + " colon or dollar sign in its path.");
     }
 
     private static synchronized Root root(Path parent) throws IOException {
         Root root = roots.get(parent);
         if (root == null) {
-            Path program = NativeCode.keeper();
+            Path program = NativeCode.program(ServerFolder.class, "keeper.c");
             Process keeper = new ProcessBuilder(program.toString(), "folder", parent.toString())
                     .redirectErrorStream(true)
                     .start();
