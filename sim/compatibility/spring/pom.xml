@@ -69,7 +69,7 @@
     <dependency>
       <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-sim-spring</artifactId>
-      <version>0.2.0</version>
+      <version>0.3.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
