@@ -239,7 +239,7 @@ class RewriteCacheTest {
         Path jar = folder.resolve("agent.jar");
         Files.createDirectories(folder.resolve("lib"));
         for (int changed = -1; changed < 3; changed++) {
-            Files.writeString(folder.resolve("lib/modules"), changed == 0 ? "b" : "a");
+            Files.writeString(folder.resolve("lib/modules"), "index".repeat(1 << 20) + (changed == 0 ? "b" : "a"));
             Files.writeString(folder.resolve("lib/A.class"), changed == 1 ? "b" : "a");
             try (OutputStream out = Files.newOutputStream(jar);
                     ZipOutputStream zip = new ZipOutputStream(out)) {

@@ -50,19 +50,12 @@ final class RewriterVersion {
         return false;
     }
 
-    /**
-     * The file of the JDK's classes is too large to read at each start. Its index has the name, offset and size of each class, and unlike a
-     * timestamp, the index stays the same when a CI job installs the JDK again.
-     */
+    /** Adds the contents of all classes of the JDK. Unlike a timestamp, they stay the same when a CI job installs the JDK again. */
     static void addJdk(File home, EntryWriter inputs) throws IOException {
-        File image = new File(home, "lib/modules");
         inputs.string(System.getProperty("java.vm.vendor") + " " + System.getProperty("java.runtime.version"));
-        inputs.number(image.length());
-        byte[] index = new byte[2 << 20];
-        try (InputStream in = new FileInputStream(image)) {
-            in.readNBytes(index, 0, index.length);
+        try (InputStream in = new FileInputStream(new File(home, "lib/modules"))) {
+            inputs.number(Fingerprint.of(in));
         }
-        inputs.number(Fingerprint.of(index));
     }
 
     private static File locationOf(Class<?> type) throws IOException, URISyntaxException {
@@ -86,8 +79,9 @@ final class RewriterVersion {
                 ZipEntry entry = entries.nextElement();
                 String name = entry.getName();
                 if (packages.contains(name.substring(0, name.lastIndexOf('/') + 1))) {
-                    inputs.number(entry.getCrc());
-                    inputs.number(entry.getSize());
+                    try (InputStream in = jar.getInputStream(entry)) {
+                        inputs.number(Fingerprint.of(in.readAllBytes()));
+                    }
                 }
             }
         }

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.cache;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
@@ -14,12 +16,28 @@ public final class Fingerprint {
         return of(bytes, bytes.length);
     }
 
+    /** Returns the fingerprint of the rest of a stream. */
+    public static long of(InputStream in) throws IOException {
+        CRC32 high = new CRC32();
+        CRC32C low = new CRC32C();
+        byte[] buffer = new byte[1 << 16];
+        for (int length; (length = in.read(buffer)) >= 0; ) {
+            high.update(buffer, 0, length);
+            low.update(buffer, 0, length);
+        }
+        return combine(high, low);
+    }
+
     /** Returns the fingerprint of the first bytes of an array. */
     static long of(byte[] bytes, int length) {
         CRC32 high = new CRC32();
         CRC32C low = new CRC32C();
         high.update(bytes, 0, length);
         low.update(bytes, 0, length);
+        return combine(high, low);
+    }
+
+    private static long combine(CRC32 high, CRC32C low) {
         return high.getValue() << Integer.SIZE | low.getValue();
     }
 }
