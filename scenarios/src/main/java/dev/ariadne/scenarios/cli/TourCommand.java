@@ -5,6 +5,7 @@ import dev.ariadne.kvstore.cli.CommandLines;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.sim.agent.AgentMain;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Option;
         })
 final class TourCommand extends BaseCommand implements Callable<Integer> {
     private static final Path DEFAULT_DIRECTORY = Path.of("target", "tour");
+    private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
     @Option(
             names = "--dir",
@@ -61,7 +63,7 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
         out.println("  Server: " + project.server());
         out.println("  Test:   " + project.test());
         out.println();
-        int status = runTest(project.compile(), out);
+        int status = runWithArchive(project.compile(), out);
         if (status != TourRunner.PASSED && status != TourRunner.FAILED) {
             throw new UsageException("the test in " + directory + " could not run; see the message above");
         }
@@ -77,11 +79,37 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
+    /** Runs the test with the {@link ClassArchive}, or creates the archive for later tours. The launcher names its folder. */
+    private int runWithArchive(Path classes, PrintWriter out) throws IOException, InterruptedException {
+        String libraries = System.getProperty("java.class.path");
+        String classPath = classes + File.pathSeparator + libraries;
+        String archives = System.getProperty("ariadne.archives");
+        if (archives == null) {
+            return runTest(List.of("-cp", classPath), out);
+        }
+        ClassArchive archive = new ClassArchive(Path.of(archives), libraries);
+        if (archive.isComplete()) {
+            return runTest(archive.options(classes), out);
+        }
+        Path loaded = Files.createTempFile("ariadne-classes", ".list");
+        int status = runTest(List.of("-XX:DumpLoadedClassList=" + loaded, "-cp", classPath), out);
+        try {
+            if (status == TourRunner.PASSED || status == TourRunner.FAILED) {
+                archive.create(JAVA, loaded);
+            }
+        } catch (IOException e) {
+            // The archive only saves time, and a read-only checkout must work too.
+        } finally {
+            Files.delete(loaded);
+        }
+        return status;
+    }
+
     /** Runs the test in a new JVM, as a build tool would, and returns the exit status of {@link TourRunner}. */
-    private int runTest(String classPath, PrintWriter out) throws IOException, InterruptedException {
+    private int runTest(List<String> classOptions, PrintWriter out) throws IOException, InterruptedException {
         Path agent = agentJar();
         List<String> java = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JAVA.toString(),
                 "-ea",
                 "-XX:TieredStopAtLevel=1", // The run is too short for the optimizing compiler to pay off.
                 "-XX:ReservedCodeCacheSize=240m",
@@ -91,7 +119,8 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
                 "-XX:-PrintWarnings", // Hides the JVM's note that the agent restricts class data sharing.
                 "-Dsim.command=" + command()));
         properties.forEach((name, value) -> java.add("-D" + name + "=" + value));
-        java.addAll(List.of("-cp", classPath, TourRunner.class.getName(), TourProject.TEST_CLASS));
+        java.addAll(classOptions);
+        java.addAll(List.of(TourRunner.class.getName(), TourProject.TEST_CLASS));
         Process process = new ProcessBuilder(java).redirectErrorStream(true).start();
         try (BufferedReader output = process.inputReader()) {
             output.lines().forEach(out::println);

@@ -6,7 +6,6 @@ import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.sim.harness.Sim;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -52,8 +51,8 @@ record TourProject(Path directory) {
         return directory.resolve("src/test/java/" + TEST_CLASS.replace('.', '/') + ".java");
     }
 
-    /** Compiles all sources unless their classes are up to date, and returns the class path that runs them. */
-    String compile() throws IOException {
+    /** Compiles all sources unless their classes are up to date, and returns the directory of the classes. */
+    Path compile() throws IOException {
         Path classes = directory.resolve("target/tour-classes");
         Path stamp = classes.resolve("inputs.txt");
         String libraries = System.getProperty("java.class.path");
@@ -65,7 +64,7 @@ record TourProject(Path directory) {
             compile(sources, libraries, classes);
             Files.write(stamp, inputs);
         }
-        return classes + File.pathSeparator + libraries;
+        return classes;
     }
 
     /** Returns everything that the compiled classes depend on. Each build of the simulator changes the time of its class files. */
@@ -123,7 +122,7 @@ record TourProject(Path directory) {
         }
     }
 
-    private static List<Path> filesBelow(Path directory) throws IOException {
+    static List<Path> filesBelow(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile).sorted().toList();
         }

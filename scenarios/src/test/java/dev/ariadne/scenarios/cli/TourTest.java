@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,10 +21,24 @@ class TourTest {
     @TempDir
     Path directory;
 
+    @AfterEach
+    void forgetArchives() {
+        System.clearProperty("ariadne.archives");
+    }
+
+    /** The first tour creates the {@link ClassArchive}, so the replay also shows that the archive does not change the hash. */
     @Test
     @Tag("live")
-    void tour_finds_the_bug_replays_it_and_passes_after_the_fix() throws IOException {
+    void tour_finds_the_bug_replays_it_and_passes_after_the_fix(@TempDir Path archives) throws IOException {
+        System.setProperty("ariadne.archives", archives.toString());
+        List<ProcessHandle> others = ProcessHandle.current().children().toList();
         String report = tour(0);
+        ProcessHandle.current()
+                .children()
+                .filter(child -> !others.contains(child))
+                .forEach(dump -> dump.onExit().join());
+        assertUsable(new ClassArchive(archives, System.getProperty("java.class.path")));
+
         Path server = TourProject.in(directory).server();
         List<String> source = new ArrayList<>(Files.readAllLines(server));
         int write = 1 + source.indexOf(find("(?m)^( +notes\\.write\\(.*)", String.join("\n", source)));
@@ -72,6 +88,18 @@ class TourTest {
         Path own = Files.writeString(directory.resolve("pom.xml"), "mine");
         assertThat(tour(2)).hasLineCount(1).contains(directory + " is not empty", "--dir");
         assertThat(own).hasContent("mine");
+    }
+
+    /** A JVM silently ignores an archive that does not match its options, so only its log shows that it shares classes. */
+    private void assertUsable(ClassArchive archive) throws IOException {
+        assertThat(archive.isComplete()).isTrue();
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        List<String> command = new ArrayList<>(List.of(java, "-Xlog:class+load", "--dry-run"));
+        command.addAll(archive.options(directory));
+        command.add(TourRunner.class.getName());
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains(TourRunner.class.getName() + " source: shared objects file");
     }
 
     private String tour(int expectedStatus, String... options) {

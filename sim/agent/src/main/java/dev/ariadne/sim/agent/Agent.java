@@ -127,9 +127,7 @@ public final class Agent {
         Rules rules = JdkRules.all();
         Hierarchy hierarchy = new Hierarchy(Agent::file, type -> false);
         try {
-            Path hooks = AgentJars.hooks();
-            hooks.toFile().deleteOnExit();
-            instrumentation.appendToBootstrapClassLoaderSearch(new JarFile(hooks.toFile()));
+            addHooks(instrumentation);
             open(instrumentation);
             for (String file : AgentJars.hookClasses()) {
                 boolean isForThisJdk = JdkRules.HAS_CONTINUATIONS || !file.startsWith(Rules.HOOKS + "Continuation");
@@ -161,6 +159,15 @@ public final class Agent {
             throw new IllegalStateException(e);
         }
         return rules;
+    }
+
+    /** Appending to the boot class path ends the sharing of application classes, so a JVM that has an archive starts with the hooks there. */
+    private static void addHooks(Instrumentation instrumentation) throws IOException {
+        if (ClassLoader.getPlatformClassLoader().getResource(Rules.HOOKS + "Gone.class") == null) {
+            Path hooks = AgentJars.hooks();
+            hooks.toFile().deleteOnExit();
+            instrumentation.appendToBootstrapClassLoaderSearch(new JarFile(hooks.toFile()));
+        }
     }
 
     /** Opens the packages of {@code java.base} that the hooks and the simulator use. */
