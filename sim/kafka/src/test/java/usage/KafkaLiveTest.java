@@ -64,6 +64,30 @@ class KafkaLiveTest {
         assertThat(kafka.values("numbers")).containsAll(values);
     }
 
+    @SimTest(seeds = 1, hangSeconds = 300)
+    void values_includes_the_records_behind_an_abandoned_transaction(Sim sim) {
+        Kafka kafka = Kafka.on(sim, "kafka").topic("orders");
+        sim.call(() -> {
+            Map<String, Object> config = Map.of(
+                    "bootstrap.servers",
+                    kafka.bootstrapServers(),
+                    "transactional.id",
+                    "old",
+                    "transaction.timeout.ms",
+                    5_000);
+            var abandoned = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+            abandoned.initTransactions();
+            abandoned.beginTransaction();
+            abandoned.send(new ProducerRecord<>("orders", "never committed")).get();
+            try (var producer = producer(kafka.bootstrapServers())) {
+                return producer.send(new ProducerRecord<>("orders", "acknowledged"))
+                        .get();
+            }
+        });
+
+        assertThat(kafka.values("orders")).containsExactly("acknowledged");
+    }
+
     private static KafkaProducer<String, String> producer(String bootstrapServers) {
         Map<String, Object> config = Map.of("bootstrap.servers", bootstrapServers, "acks", "all");
         return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());

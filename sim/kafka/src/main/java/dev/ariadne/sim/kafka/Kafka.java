@@ -149,6 +149,8 @@ public final class Kafka {
     /**
      * Reads the committed values of a topic as UTF-8 text, ordered by partition and then by offset. A tombstone is null. A consumer on a new
      * machine reads them, so simulated time passes, and only the test method can call this. The run fails if the topic does not exist.
+     *
+     * <p>An open transaction hides all later records of its partition, so this method waits until that transaction ends or times out.
      */
     public List<@Nullable String> values(String topic) {
         sim.awaitReady();

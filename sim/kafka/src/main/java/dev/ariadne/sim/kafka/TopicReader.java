@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +35,7 @@ final class TopicReader {
     private final Class<?> partitionType = classes.loadClass(PACKAGE + "common.TopicPartition");
     private final Object consumer;
 
-    private TopicReader(String bootstrapServers) throws ReflectiveOperationException {
+    private TopicReader(String bootstrapServers, String isolationLevel) throws ReflectiveOperationException {
         String deserializer = PACKAGE + "common.serialization.ByteArrayDeserializer";
         Map<String, String> settings = Map.of(
                 "bootstrap.servers",
@@ -44,7 +45,7 @@ final class TopicReader {
                 "value.deserializer",
                 deserializer,
                 "isolation.level",
-                "read_committed",
+                isolationLevel,
                 "auto.offset.reset",
                 "earliest",
                 "allow.auto.create.topics",
@@ -72,24 +73,47 @@ final class TopicReader {
 
     /** The arguments are the bootstrap servers and the topic. */
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException, InterruptedException {
-        Files.write(Path.of(FILE), new TopicReader(arguments[0]).lines(arguments[1]));
+        // Under read_committed, a partition would appear to end where its oldest open transaction begins.
+        Map<Object, Long> ends = new TopicReader(arguments[0], "read_uncommitted").endOffsets(arguments[1]);
+        Files.write(Path.of(FILE), new TopicReader(arguments[0], "read_committed").lines(ends));
         MachineHooks.out(System.out).println(DONE);
         TimeUnit.DAYS.sleep(1); // until the test kills it, because a server that exits is restarted
     }
 
-    private List<String> lines(String topic) throws ReflectiveOperationException {
+    /** Returns the end offset of each partition, in the order of the partitions. */
+    private Map<Object, Long> endOffsets(String topic) throws ReflectiveOperationException {
         int partitions = ((List<?>) call("partitionsFor", String.class, topic)).size();
         if (partitions == 0) {
             throw new AssertionError(
                     "The topic " + topic + " does not exist. Check its name, or declare it with topic().");
         }
-        List<String> lines = new ArrayList<>();
+        Map<Object, Long> ends = new LinkedHashMap<>();
         for (int index = 0; index < partitions; index++) {
             Object partition =
                     partitionType.getConstructor(String.class, int.class).newInstance(topic, index);
+            ends.put(partition, endOffset(partition));
+        }
+        return ends;
+    }
+
+    private long endOffset(Object partition) throws ReflectiveOperationException {
+        Map<?, ?> ends = (Map<?, ?>) call("endOffsets", Collection.class, List.of(partition));
+        return (Long) Objects.requireNonNull(ends.get(partition));
+    }
+
+    /** Reads up to the given offsets, which requires every transaction that began before them to end. */
+    private List<String> lines(Map<Object, Long> ends) throws ReflectiveOperationException {
+        List<String> lines = new ArrayList<>();
+        for (Map.Entry<Object, Long> entry : ends.entrySet()) {
+            Object partition = entry.getKey();
+            long end = entry.getValue();
             consumerType.getMethod("assign", Collection.class).invoke(consumer, List.of(partition));
-            Map<?, ?> ends = (Map<?, ?>) call("endOffsets", Collection.class, List.of(partition));
-            long end = (Long) Objects.requireNonNull(ends.get(partition));
+            long stable = endOffset(partition);
+            if (stable < end) { // the test shows this line if its timeout expires first
+                MachineHooks.out(System.out)
+                        .println("Waiting for the open transaction at offset " + stable + " of " + partition
+                                + " to end, or to reach its transaction.timeout.ms.");
+            }
             while ((Long) call("position", partitionType, partition) < end) {
                 for (Object record : (Iterable<?>) call("poll", Duration.class, Duration.ofSeconds(1))) {
                     byte[] value = (byte[]) record.getClass().getMethod("value").invoke(record);
