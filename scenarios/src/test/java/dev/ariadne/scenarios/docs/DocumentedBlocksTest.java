@@ -69,6 +69,10 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/findings | .ci/findings
                     CONTRIBUTING.md | .ci/nightly | by hand
                     CONTRIBUTING.md | .ci/speed | by hand
+                    CONTRIBUTING.md | .ci/examples | .ci/nightly
+                    CONTRIBUTING.md | .ci/archive | .ci/nightly
+                    CONTRIBUTING.md | .ci/operators | .ci/nightly
+                    CONTRIBUTING.md | .ci/debugger | .ci/nightly
                     CONTRIBUTING.md | .ci | .ci/run
                     architecture.md |  raft | drawing
                     assertions.md | Assert. | AntithesisSamples
@@ -88,9 +92,9 @@ class DocumentedBlocksTest {
                     linearizability.md | History | ShownExamplesTest
                     linearizability.md | (require | ShownExamplesTest
                     linearizability.md | mvn test | FuzzTest
-                    clusters.md | .ci/examples | .ci/run
+                    clusters.md | .ci/examples | .ci/nightly
                     clusters.md |  | TemplateTest
-                    compatibility.md | .ci/examples | .ci/run
+                    compatibility.md | .ci/examples | .ci/nightly
                     compatibility.md | .ci/frameworks | .ci/run
                     demo.md | 00:35 | example
                     determinism.md | ./ariadne prove | SimTestTest
