@@ -3,11 +3,11 @@ package dev.ariadne.raft.host;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.storage.Directories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -141,8 +141,6 @@ public final class KnownPeers {
             channel.force(true);
         }
         Files.move(temporary, file, ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(file.resolveSibling("."), READ)) {
-            directory.force(true);
-        }
+        Directories.sync(file.resolveSibling("."));
     }
 }

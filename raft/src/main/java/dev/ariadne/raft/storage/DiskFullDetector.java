@@ -19,6 +19,7 @@ final class DiskFullDetector {
      */
     private static final Set<String> WORDS = words(
             "No space left on device",
+            "There is not enough space on the disk", // Windows
             "Disk quota exceeded",
             "Der zugewiesene Plattenplatz (Quota) ist \u00fcberschritten",
             "D\u00e9bordement du quota d'espace disque",
@@ -28,6 +29,9 @@ final class DiskFullDetector {
 
     private static Set<String> words(String... known) {
         Set<String> words = new LinkedHashSet<>(Arrays.asList(known));
+        if (System.getProperty("os.name").startsWith("Windows")) {
+            return words; // the name would denote an ordinary file
+        }
         try (FileOutputStream full = new FileOutputStream(ALWAYS_FULL)) {
             full.write(0);
         } catch (IOException e) {

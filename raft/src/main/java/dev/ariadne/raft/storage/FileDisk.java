@@ -74,7 +74,7 @@ public final class FileDisk implements Disk, Closeable {
         try {
             if (Files.notExists(directory)) {
                 Files.createDirectory(directory);
-                syncDirectory(directory.toAbsolutePath().resolve(".."));
+                Directories.sync(directory.toAbsolutePath().resolve(".."));
             }
             return new FileDisk(directory, DirectoryLock.take(directory));
         } catch (IOException e) {
@@ -152,7 +152,7 @@ public final class FileDisk implements Disk, Closeable {
     @Override
     public void syncDirectory() throws IOException {
         try {
-            syncDirectory(directory);
+            Directories.sync(directory);
         } catch (IOException e) {
             throw failed("sync directory", directory, e);
         }
@@ -177,12 +177,6 @@ public final class FileDisk implements Disk, Closeable {
     private Path path(String name) {
         checkArgument(NAME.matcher(name).matches(), "'%s' is not a valid file name in a flat directory", name);
         return directory.resolve(name);
-    }
-
-    private static void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, READ)) {
-            channel.force(true);
-        }
     }
 
     private static IOException failed(String action, Path path, IOException e) {

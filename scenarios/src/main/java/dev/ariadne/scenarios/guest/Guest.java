@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.guest;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.sim.machine.ProgramFiles;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -127,7 +128,7 @@ public record Guest(String name, String title, String dependencies, List<String>
         int status;
         try {
             Process maven = new ProcessBuilder(
-                            "mvn",
+                            File.separatorChar == '/' ? "mvn" : "mvn.cmd",
                             "-q",
                             "-B",
                             "-Dstyle.color=never",

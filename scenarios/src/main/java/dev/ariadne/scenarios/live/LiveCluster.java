@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.live;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,6 +12,7 @@ import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.live.ClusterFile.Place;
 import dev.ariadne.scenarios.live.ClusterFile.State;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -241,6 +243,9 @@ public final class LiveCluster implements Closeable {
 
     /** Suspends a node, as {@code kill -STOP} does. */
     void pause(int id) throws IOException, InterruptedException {
+        checkArgument(
+                File.separatorChar == '/',
+                "Windows cannot pause a process; run the cluster in WSL or a Linux container");
         paused.add(id);
         signal("-STOP", process(id));
     }
