@@ -46,9 +46,14 @@
         <configuration>
           <!-- The release option forbids internal packages of java.base, so this module uses source and target instead. -->
           <release combine.self="override"/>
+          <!-- The newer API ignores -XDignore.symbol.file. -->
+          <forceLegacyJavacApi>true</forceLegacyJavacApi>
           <compilerArgs combine.children="append">
             <arg>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
             <arg>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</arg>
+            <arg>--add-exports=java.base/sun.nio.ch=ALL-UNNAMED</arg>
+            <!-- Suppresses the warning that sun.nio.ch is an internal API. -->
+            <arg>-XDignore.symbol.file</arg>
             <!-- Concatenate strings without invokedynamic, because linking the call site would run intercepted code. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
@@ -107,6 +112,7 @@
               <additionalOptions combine.children="append">
                 <option>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</option>
                 <option>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</option>
+                <option>--add-exports=java.base/sun.nio.ch=ALL-UNNAMED</option>
               </additionalOptions>
             </configuration>
           </plugin>

@@ -18,9 +18,9 @@ class UnsupportedSystemTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            -Dos.name=Mac OS X          | fuzz zookeeper --seeds 4  | 0 | cannot simulate machines on Mac OS X
-            -Dos.name=Mac OS X          | prove zookeeper --seeds 2 | 0 | cannot simulate machines on Mac OS X
-            -Dos.name=Mac OS X          | replay zookeeper --seed 1 | 3 | cannot simulate machines on Mac OS X
+            -Dos.name=FreeBSD           | fuzz zookeeper --seeds 4  | 0 | cannot simulate machines on FreeBSD
+            -Dos.name=FreeBSD           | prove zookeeper --seeds 2 | 0 | cannot simulate machines on FreeBSD
+            -Dos.name=FreeBSD           | replay zookeeper --seed 1 | 3 | cannot simulate machines on FreeBSD
             -XX:+DisableAttachMechanism | fuzz zookeeper --seeds 4  | 0 | cannot attach an agent to this JVM
             """)
     void command_ends_with_one_sentence(String option, String arguments, int planLines, String reason)

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.batch;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +68,7 @@ public enum BuildTool {
         String command = "mvn " + System.getProperty("sim.goal", "test") + " "; // the Maven plugin sets its own goal
         return path.toString().isEmpty()
                 ? command
-                : command + "-pl " + path + " -am -Dsurefire.failIfNoSpecifiedTests=false ";
+                : command + "-pl " + withSlashes(path) + " -am -Dsurefire.failIfNoSpecifiedTests=false ";
     }
 
     private static String gradle() {
@@ -78,9 +79,13 @@ public enum BuildTool {
             top = top.getParent();
         }
         boolean isKnown = top.getParent() != null;
-        String project = isKnown ? top.relativize(module()).toString().replace('/', ':') : "";
+        String project = isKnown ? withSlashes(top.relativize(module())).replace('/', ':') : "";
         String command = isKnown && Files.exists(top.resolve("gradlew")) ? "./gradlew " : "gradle ";
         return command + (project.isEmpty() ? "test" : ":" + project + ":test");
+    }
+
+    static String withSlashes(Path path) {
+        return path.toString().replace(File.separatorChar, '/');
     }
 
     /** Returns the folder of the module under test. */

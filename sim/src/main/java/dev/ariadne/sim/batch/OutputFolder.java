@@ -81,10 +81,9 @@ public record OutputFolder(String test, Path folder, Path base) {
         }
     }
 
-    /** Returns the path of a file, or of a pattern, for a report. */
+    /** Returns the path of a file, or of a pattern, for a report. It has forward slashes on every system, which Windows also accepts. */
     public String pathOf(String name) {
-        return (folder.startsWith(base) ? base.relativize(folder) : folder)
-                .resolve(name)
-                .toString();
+        String path = BuildTool.withSlashes(folder.startsWith(base) ? base.relativize(folder) : folder);
+        return path.isEmpty() ? name : path + "/" + name;
     }
 }

@@ -234,7 +234,7 @@ public final class IoFiles {
         } catch (FileSystemException e) {
             return parent == null
                     ? path.toString()
-                    : Path.of(canonical(parent))
+                    : MachinePaths.of(canonical(parent))
                             .resolve(path.getFileName())
                             .normalize()
                             .toString();

@@ -5,6 +5,7 @@ import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
 import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.SharedMemory;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -158,7 +159,8 @@ final class PageCache implements SharedMemory {
             file.collect(0, Long.MAX_VALUE);
             file.share(null);
             long size = channel.size();
-            if (size > 0) {
+            // Windows cannot truncate a mapped file, so it frees the memory when the mappings are garbage-collected.
+            if (size > 0 && File.separatorChar == '/') {
                 channel.truncate(0).write(ByteBuffer.allocate(1), size - 1);
             }
         }

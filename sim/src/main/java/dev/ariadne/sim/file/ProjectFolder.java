@@ -27,9 +27,10 @@ public final class ProjectFolder {
 
     /** @param root an absolute and normalized path */
     public ProjectFolder(Path root) {
-        this.root = root;
+        this.root = MachinePaths.of(root.toString());
     }
 
+    /** Returns the folder as a machine names it. */
     public Path root() {
         return root;
     }

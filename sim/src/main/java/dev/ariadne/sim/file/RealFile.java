@@ -43,7 +43,11 @@ record RealFile(SimFiles files, String given, Path path) implements ExternalFile
 
     @Override
     public Content open() throws IOException {
-        return files.services.outside(
-                () -> new RealContent(files, path.toString(), FileChannel.open(path), Files.isDirectory(path)));
+        return files.services.outside(() -> {
+            boolean isDirectory = Files.isDirectory(path);
+            // Windows cannot open a directory. No data is read from one, so the null device takes its place.
+            Path opened = isDirectory && MachinePaths.DIFFER_FROM_HOST ? Path.of("NUL") : path;
+            return new RealContent(files, path.toString(), FileChannel.open(opened), isDirectory);
+        });
     }
 }

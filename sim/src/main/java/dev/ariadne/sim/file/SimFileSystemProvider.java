@@ -208,9 +208,9 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         PermissionChecks.readLink(link.toString());
         ExternalFile external = files.external(text(link), false);
         if (external != null) {
-            return Path.of(external.readLink());
+            return MachinePaths.of(external.readLink());
         }
-        return Path.of(files.call(() -> files.tree().readLink(text(link))));
+        return MachinePaths.of(files.call(() -> files.tree().readLink(text(link))));
     }
 
     // Directories.

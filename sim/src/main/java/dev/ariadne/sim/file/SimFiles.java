@@ -110,7 +110,7 @@ public final class SimFiles {
         this.isRoot = isRoot;
         this.services = services;
         this.access = access;
-        this.workingDirectory = Path.of(workingDirectory);
+        this.workingDirectory = MachinePaths.of(workingDirectory);
         activities = new FileActivities(this.workingDirectory);
         this.names = names;
         this.readableOutside = readableOutside;
@@ -141,8 +141,8 @@ public final class SimFiles {
     /** Durably creates the standard directories of a machine, if they are missing. Call this while the disk is not attached. */
     public static void prepare(SimDisk disk, String workingDirectory) throws IOException {
         FileTree tree = disk.tree("/");
-        createDurably(tree, Path.of(TEMPORARY), 01777);
-        createDurably(tree, Path.of(workingDirectory), 0755);
+        createDurably(tree, MachinePaths.of(TEMPORARY), 01777);
+        createDurably(tree, MachinePaths.of(workingDirectory), 0755);
     }
 
     private static void createDurably(FileTree tree, Path directory, int permissions) throws IOException {
@@ -160,7 +160,7 @@ public final class SimFiles {
     private static List<Path> parents(Path path) {
         List<Path> all = new ArrayList<>();
         for (int count = 1; count <= path.getNameCount(); count++) {
-            all.add(Path.of("/").resolve(path.subpath(0, count)));
+            all.add(MachinePaths.of("/").resolve(path.subpath(0, count)));
         }
         return all;
     }
@@ -179,10 +179,17 @@ public final class SimFiles {
         try {
             return (folder != null && folder.contains(path))
                     ? services.outside(() -> folder.isReal(path))
-                    : readableOutside.test(path);
+                    : isReadableOutside(path);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private boolean isReadableOutside(Path path) throws IOException {
+        if (!MachinePaths.DIFFER_FROM_HOST) {
+            return readableOutside.test(path);
+        }
+        return MachinePaths.hasDrive(path) && services.outside(() -> readableOutside.test(MachinePaths.onHost(path)));
     }
 
     /** If a path is a real file in the project's folder, copies the file to the disk so that the program can change it. */
@@ -228,7 +235,7 @@ public final class SimFiles {
         String directory = absolute(path).toString();
         if (tree.peek(directory) == null && isOutside(directory) && peekIsDirectory(directory)) {
             disk.aside(() -> {
-                createDurably(disk.tree("/"), Path.of(directory), 0755);
+                createDurably(disk.tree("/"), MachinePaths.of(directory), 0755);
                 return this;
             });
         }
@@ -399,12 +406,12 @@ public final class SimFiles {
         String text = path.toString().isEmpty() ? "." : path.toString();
         if (external(text, follows) != null) {
             attributes(text, follows);
-            return follows ? Path.of(externalPath(text)) : absolute(text);
+            return follows ? MachinePaths.of(externalPath(text)) : absolute(text);
         }
         if (follows) {
-            return Path.of(call(() -> tree.realPath(text, true)));
+            return MachinePaths.of(call(() -> tree.realPath(text, true)));
         }
-        Path result = Path.of("/");
+        Path result = MachinePaths.of("/");
         for (Path name : toAbsolutePath(path)) {
             if (name.toString().equals("..")
                     && !result.endsWith("..")

@@ -172,7 +172,7 @@ final class SimWatchService implements WatchService {
             if (!kinds.contains(kind)) {
                 return;
             }
-            Path context = Path.of(name);
+            Path context = MachinePaths.of(name);
             int last = events.size() - 1;
             int previous = last;
             while (kind == ENTRY_MODIFY && previous >= 0 && !context.equals(events.get(previous).context)) {

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.loading;
 
 import com.google.common.base.Splitter;
+import dev.ariadne.sim.file.MachinePaths;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -60,13 +61,14 @@ public final class ClassPath {
 
     /** Returns the value of {@code java.class.path} for a program whose classes come from the given loader. */
     static String property(ClassLoader loader) {
-        return visibleEntries(loader).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        return visibleEntries(loader).stream().map(MachinePaths::inSearchPath).collect(Collectors.joining(":"));
     }
 
     /** Returns the class path of a loader, without the jars of the launcher. */
     public static List<Path> visibleEntries(ClassLoader loader) {
         return entriesOf(loader).stream()
-                .filter(entry -> !LAUNCHER.matcher(entry.toString()).find())
+                .filter(entry ->
+                        !LAUNCHER.matcher(MachinePaths.text(entry.toString())).find())
                 .distinct()
                 .toList();
     }
@@ -76,14 +78,14 @@ public final class ClassPath {
         if (line.indexOf('/') < 0) {
             return line;
         }
-        String stable = classPath.contains(File.pathSeparator) ? line.replace(classPath, "<class path>") : line;
+        String stable = classPath.contains(":") ? line.replace(classPath, "<class path>") : line;
         for (Path entry : ENTRIES) {
-            String real = entry.toString();
+            String real = MachinePaths.text(entry.toString());
             if (entry.getNameCount() > 1 && stable.contains(real)) {
                 stable = stable.replace(real, real.endsWith(".jar") ? "<lib>/" + entry.getFileName() : "<classes>");
             }
         }
-        return stable.replace(JDK.toString(), "<jdk>");
+        return stable.replace(MachinePaths.text(JDK.toString()), "<jdk>");
     }
 
     private static List<Path> entriesOf(@Nullable ClassLoader loader) {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.loading;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
+import dev.ariadne.sim.file.MachinePaths;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLDecoder;
@@ -55,7 +56,11 @@ final class Manifests {
     }
 
     static Path pathOf(URL file) {
-        return Path.of(URLDecoder.decode(file.getPath().replace("+", "%2B"), StandardCharsets.UTF_8))
-                .toAbsolutePath();
+        return pathOf(file.getPath()).toAbsolutePath();
+    }
+
+    /** Converts the path of a file URL, in which a drive of Windows follows a slash. */
+    static Path pathOf(String encoded) {
+        return MachinePaths.onHost(URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.UTF_8));
     }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.graph.GraphBuilder;
 import com.google.common.graph.MutableGraph;
 import com.google.common.graph.Traverser;
+import dev.ariadne.sim.file.MachinePaths;
 import dev.ariadne.sim.hook.LauncherHooks;
 import java.lang.reflect.Field;
 import java.net.URL;
@@ -72,7 +73,7 @@ record SearchPath(List<Root> roots, @Nullable Set<String> parentFirstPackages) {
         for (Pattern pattern : URLS) {
             Matcher parts = pattern.matcher(url);
             if (parts.matches()) {
-                return new Root(url, Path.of(decode(parts.group(1))).normalize(), decode(parts.group(2)));
+                return new Root(url, Manifests.pathOf(parts.group(1)).normalize(), decode(parts.group(2)));
             }
         }
         throw new IllegalArgumentException("Unknown kind of URL: " + url);
@@ -99,7 +100,8 @@ record SearchPath(List<Root> roots, @Nullable Set<String> parentFirstPackages) {
         for (Object jars : ((Map<?, ?>) field(loader, "resourceDirectoryMap")).values()) {
             Root previous = null;
             for (Object jar : (Object[]) jars) {
-                Root root = Root.of(Path.of(field(jar, "jarPath").toString()).normalize());
+                Root root = Root.of(
+                        MachinePaths.onHost(field(jar, "jarPath").toString()).normalize());
                 follows.addNode(root);
                 if (previous != null && !previous.equals(root)) {
                     follows.putEdge(root, previous);

@@ -3,6 +3,7 @@ package dev.ariadne.sim.machine;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.agent.ModuleAccess;
+import dev.ariadne.sim.file.MachinePaths;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.loading.LoaderCache;
 import dev.ariadne.sim.loading.ProgramParent;
@@ -127,7 +128,8 @@ record Installation(
 
     Installation withoutTestClasses() {
         List<Path> entries = ClassPath.visibleEntries(loader).stream()
-                .filter(entry -> !FOR_TESTS.matcher(entry.toString()).find() && Files.exists(entry))
+                .filter(entry ->
+                        !FOR_TESTS.matcher(MachinePaths.text(entry.toString())).find() && Files.exists(entry))
                 .toList();
         ClassLoader main = LoaderCache.loader(entries, ProgramParent.accessOf(loader));
         checkArgument(

@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.agent.Agent;
+import dev.ariadne.sim.file.MachinePaths;
 import dev.ariadne.sim.hook.Guest;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class JavaProgram {
 
     /** See {@link #jar(Path)}. */
     public static JavaProgram jar(String jar) {
-        return foundBy(() -> Installation.ofJar(Path.of(jar)));
+        return foundBy(() -> Installation.ofJar(MachinePaths.onHost(jar)));
     }
 
     /** Returns the program that {@code java -cp} would run with the given jars and directories. */

@@ -3,6 +3,7 @@ package dev.ariadne.sim.machine;
 import com.google.common.base.CharMatcher;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.file.IoFiles;
+import dev.ariadne.sim.file.MachinePaths;
 import dev.ariadne.sim.file.OpenFile;
 import dev.ariadne.sim.file.SimFileSystemProvider;
 import dev.ariadne.sim.file.SimFiles;
@@ -53,7 +54,7 @@ final class MachineFiles extends FileCalls {
     /** @param standard the standard input, output and error streams */
     MachineFiles(Machine machine, ThreadedHost host, List<FileHandle> standard, ActivityLog log) {
         String workingDirectory = machine.body().workingDirectory();
-        this.workingDirectory = Path.of(workingDirectory);
+        this.workingDirectory = MachinePaths.of(workingDirectory);
         SimDisk disk = host.disk();
         temporaryDirectory = machine.properties().getOrDefault("java.io.tmpdir", SimFiles.TEMPORARY);
         List<StandardStream> streams =
@@ -84,12 +85,17 @@ final class MachineFiles extends FileCalls {
 
     @Override
     public boolean isOutside(String path) {
-        return files.isOutside(path);
+        return files.isOutside(MachinePaths.text(path));
     }
 
     /** Returns the names in {@code /proc/self/fd}: one for each open file, including the standard streams. */
     private List<String> descriptors() {
         return IntStream.range(0, files.openFiles()).mapToObj(String::valueOf).toList();
+    }
+
+    /** A file that the test has created on a Windows host has the syntax of Windows. */
+    private static String text(File file) {
+        return MachinePaths.text(file.getPath());
     }
 
     private int add(OpenFile file) {
@@ -100,17 +106,17 @@ final class MachineFiles extends FileCalls {
 
     @Override
     public int openInput(String path) throws FileNotFoundException {
-        return add(io.input(path));
+        return add(io.input(MachinePaths.text(path)));
     }
 
     @Override
     public int openOutput(String path, boolean appends) throws FileNotFoundException {
-        return add(io.output(path, appends));
+        return add(io.output(MachinePaths.text(path), appends));
     }
 
     @Override
     public int openRandom(String path, String mode) throws FileNotFoundException {
-        return add(io.random(path, mode));
+        return add(io.random(MachinePaths.text(path), mode));
     }
 
     @Override
@@ -128,7 +134,7 @@ final class MachineFiles extends FileCalls {
 
     @Override
     public FileChannel adopt(FileChannel real, String path) {
-        return files.adopt(real, path);
+        return files.adopt(real, MachinePaths.text(path));
     }
 
     @Override
@@ -141,67 +147,67 @@ final class MachineFiles extends FileCalls {
 
     @Override
     public int getBooleanAttributes(File file) {
-        return io.getBooleanAttributes(file.getPath());
+        return io.getBooleanAttributes(text(file));
     }
 
     @Override
     public boolean checkAccess(File file, int access) {
-        return io.checkAccess(file.getPath(), access);
+        return io.checkAccess(text(file), access);
     }
 
     @Override
     public long getLastModifiedTime(File file) {
-        return io.getLastModifiedTime(file.getPath());
+        return io.getLastModifiedTime(text(file));
     }
 
     @Override
     public long getLength(File file) {
-        return io.getLength(file.getPath());
+        return io.getLength(text(file));
     }
 
     @Override
     public boolean createFileExclusively(File file) throws IOException {
-        return io.createFileExclusively(file.getPath());
+        return io.createFileExclusively(text(file));
     }
 
     @Override
     public boolean delete(File file) {
-        return io.delete(file.getPath());
+        return io.delete(text(file));
     }
 
     @Override
     public String @Nullable [] list(File file) {
-        return io.list(file.getPath());
+        return io.list(text(file));
     }
 
     @Override
     public boolean createDirectory(File file) {
-        return io.createDirectory(file.getPath());
+        return io.createDirectory(text(file));
     }
 
     @Override
     public boolean rename(File from, File to) {
-        return io.rename(from.getPath(), to.getPath());
+        return io.rename(text(from), text(to));
     }
 
     @Override
     public boolean setLastModifiedTime(File file, long millis) {
-        return io.setLastModifiedTime(file.getPath(), millis);
+        return io.setLastModifiedTime(text(file), millis);
     }
 
     @Override
     public boolean setPermission(File file, int access, boolean enable, boolean ownerOnly) {
-        return io.setPermission(file.getPath(), access, enable, ownerOnly);
+        return io.setPermission(text(file), access, enable, ownerOnly);
     }
 
     @Override
     public long getSpace(File file, int which) {
-        return io.getSpace(file.getPath(), which);
+        return io.getSpace(text(file), which);
     }
 
     @Override
     public String canonicalize(File file) throws IOException {
-        return io.canonicalize(file.getPath());
+        return io.canonicalize(text(file));
     }
 
     @Override
@@ -209,14 +215,14 @@ final class MachineFiles extends FileCalls {
         if (prefix.length() < 3) {
             throw new IllegalArgumentException("Prefix string \"" + prefix + "\" too short: length must be at least 3");
         }
-        String in = directory == null ? temporaryDirectory : directory.getPath();
+        String in = directory == null ? temporaryDirectory : text(directory);
         String start = new File(prefix).getName();
         String end = suffix == null ? ".tmp" : CharMatcher.is('/').trimTrailingFrom(suffix);
         if (end.contains("/") || (in + start + end).indexOf(0) >= 0) {
             throw new IOException("Unable to create temporary file");
         }
         try {
-            return files.createTemporaryFile(Path.of(in), start, end).toFile();
+            return files.createTemporaryFile(MachinePaths.of(in), start, end).toFile();
         } catch (FileSystemException e) {
             throw new IOException(IoFiles.reason(e), e);
         }
@@ -258,7 +264,7 @@ final class MachineFiles extends FileCalls {
             return files.toRealPath(path, options);
         }
         provider.checkAccess(path);
-        return Path.of(io.canonicalize(path.toString()));
+        return MachinePaths.of(io.canonicalize(path.toString()));
     }
 
     @Override
@@ -288,7 +294,7 @@ final class MachineFiles extends FileCalls {
 
     @Override
     public Path temporaryDirectory() {
-        return Path.of(temporaryDirectory);
+        return MachinePaths.of(temporaryDirectory);
     }
 
     @Override

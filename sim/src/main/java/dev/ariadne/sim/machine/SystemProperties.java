@@ -1,6 +1,7 @@
 package dev.ariadne.sim.machine;
 
 import com.google.common.collect.ImmutableMap;
+import dev.ariadne.sim.file.MachinePaths;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -27,7 +28,7 @@ final class SystemProperties {
     private SystemProperties() {}
 
     private static ImmutableMap<String, String> standard() {
-        String javaHome = String.valueOf(System.getProperty("java.home"));
+        String javaHome = MachinePaths.text(String.valueOf(System.getProperty("java.home")));
         ImmutableMap.Builder<String, String> all = ImmutableMap.<String, String>builder()
                 .put("java.home", javaHome)
                 .put("java.version", VERSION)

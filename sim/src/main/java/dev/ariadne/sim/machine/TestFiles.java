@@ -6,6 +6,7 @@ import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.FileTree.Opening;
 import dev.ariadne.sim.disk.SimDisk;
+import dev.ariadne.sim.file.MachinePaths;
 import dev.ariadne.sim.file.SimFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,9 +29,10 @@ final class TestFiles {
 
     void write(String path, String text) {
         disk.aside(() -> {
-            Path file = Path.of("/").resolve(path).normalize();
+            Path file = MachinePaths.of("/").resolve(path).normalize();
             for (int count = 1; count < file.getNameCount(); count++) {
-                makeDirectory(Path.of("/").resolve(file.subpath(0, count)).toString());
+                makeDirectory(
+                        MachinePaths.of("/").resolve(file.subpath(0, count)).toString());
             }
             DiskFile open = tree.open(file.toString(), 0644, Opening.CREATE, Opening.TRUNCATE);
             ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
@@ -51,7 +53,7 @@ final class TestFiles {
 
     void delete(String path) {
         disk.aside(() -> {
-            Path file = Path.of("/").resolve(path).normalize();
+            Path file = MachinePaths.of("/").resolve(path).normalize();
             deleteAll(file);
             return file;
         });
@@ -59,7 +61,7 @@ final class TestFiles {
 
     /** Makes all files and directories durable. */
     void syncAll() {
-        disk.aside(() -> syncTree(Path.of("/")));
+        disk.aside(() -> syncTree(MachinePaths.of("/")));
     }
 
     private Path syncTree(Path path) throws IOException {
@@ -92,7 +94,7 @@ final class TestFiles {
     private void makeDirectory(String path) throws IOException {
         try {
             tree.createDirectory(path, 0755);
-            syncDirectory(Path.of(path));
+            syncDirectory(MachinePaths.of(path));
         } catch (FileAlreadyExistsException e) {
             // already exists
         }

@@ -8,6 +8,7 @@ import dev.ariadne.sim.process.ThreadedHost;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -47,6 +48,8 @@ final class ThreadServices implements ProcessServices {
                                 machine.name() + ": " + path + " exists on this computer, but not on the machine."
                                         + " Share it or its directory with JavaProgram.withFiles, or create it with Machine.write.");
             }
+        } catch (InvalidPathException e) {
+            // The host does not permit this name, so it has no such file.
         } finally {
             Guest.endOutside();
         }

@@ -30,7 +30,16 @@ class UnsupportedPlatformTest {
 
     @Test
     void another_operating_system_is_reported() throws Exception {
-        check("Ariadne cannot simulate machines on Mac OS X, because", "-Dos.name=Mac OS X");
+        check("Ariadne cannot simulate machines on FreeBSD, because", "-Dos.name=FreeBSD");
+    }
+
+    /** The JDK then lacks classes that the rules for that system require. */
+    @Test
+    void a_required_rule_without_a_match_is_reported() throws Exception {
+        String other = HostSystem.current() == HostSystem.MACOS ? "Linux" : "Mac OS X";
+        check(
+                "Ariadne cannot simulate machines on JDK " + Runtime.version() + ", because that JDK has none of",
+                "-Dos.name=" + other);
     }
 
     @Test

@@ -66,8 +66,7 @@ public final class Agent {
     public static synchronized boolean tryInstall() {
         if (installed == null && failure == null) {
             try {
-                JdkRequirements.checkOperatingSystem();
-                installed = instrument(attach());
+                installed = instrument(HostSystem.current(), attach());
             } catch (UnsupportedPlatformException e) {
                 failure = e;
             } catch (RuntimeException | Error e) {
@@ -123,13 +122,16 @@ public final class Agent {
         }
     }
 
-    private static Rules instrument(Instrumentation instrumentation) {
-        Rules rules = JdkRules.all();
+    private static Rules instrument(HostSystem host, Instrumentation instrumentation) {
+        Rules rules = JdkRules.all(host);
         Hierarchy hierarchy = new Hierarchy(Agent::file, type -> false);
         try {
             addHooks(instrumentation);
             open(instrumentation);
             for (String file : AgentJars.hookClasses()) {
+                if (host == HostSystem.LINUX && file.startsWith(Rules.HOOKS + "ForeignHost")) {
+                    continue;
+                }
                 boolean isForThisJdk = JdkRules.HAS_CONTINUATIONS || !file.startsWith(Rules.HOOKS + "Continuation");
                 Class.forName(
                         file.substring(0, file.length() - ".class".length()).replace('/', '.'), isForThisJdk, null);

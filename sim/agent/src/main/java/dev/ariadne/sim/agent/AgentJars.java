@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URISyntaxException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.Attributes;
@@ -46,6 +48,9 @@ final class AgentJars {
 
     private static Path jar(String name, Manifest manifest, List<String> classes) throws IOException {
         Path jar = Files.createTempFile(name, ".jar");
+        if (HostSystem.current() == HostSystem.WINDOWS) {
+            deleteOldJars(jar.resolveSibling("."), name);
+        }
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(jar));
                 JarOutputStream to = new JarOutputStream(out, manifest)) {
             to.setLevel(Deflater.NO_COMPRESSION); // the jar is read only once
@@ -61,6 +66,18 @@ final class AgentJars {
             }
         }
         return jar;
+    }
+
+    /** Windows cannot delete an open jar, so each JVM leaves its jars behind. A recent jar may belong to a JVM that has not opened it yet. */
+    private static void deleteOldJars(Path folder, String name) throws IOException {
+        long limit = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, name + "[0-9]*.jar")) {
+            for (Path jar : jars) {
+                if (jar.toFile().lastModified() < limit) {
+                    jar.toFile().delete(); // fails if a JVM still uses the jar
+                }
+            }
+        }
     }
 
     /** Returns the class files of the hooks, such as {@code dev/ariadne/sim/hook/Guest.class}. */

@@ -3,7 +3,7 @@ package dev.ariadne.sim.agent;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.InvocationTargetException;
-import java.nio.file.Files;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -22,7 +22,6 @@ public final class Attacher {
     private static Instrumentation attach() {
         try {
             Path agent = AgentJars.agent();
-            Path log = Files.createTempFile("ariadne-attach", ".txt");
             Path java = Path.of(System.getProperty("java.home"), "bin", "java");
             Process child = new ProcessBuilder(List.of(
                             java.toString(),
@@ -36,12 +35,10 @@ public final class Attacher {
                             Long.toString(ProcessHandle.current().pid()),
                             agent.toString()))
                     .redirectErrorStream(true)
-                    .redirectOutput(log.toFile())
                     .start();
+            String told = new String(child.getInputStream().readAllBytes(), Charset.defaultCharset()).strip();
             int status = child.waitFor();
-            String told = Files.readString(log).strip();
-            Files.delete(log);
-            Files.delete(agent);
+            agent.toFile().delete(); // fails on Windows while the JVM has the jar open; see AgentJars
             Instrumentation there = AgentMain.instrumentation();
             if (status != 0 || there == null) {
                 throw new IllegalStateException("cannot attach an agent to this JVM (" + told + "); " + ADVICE);

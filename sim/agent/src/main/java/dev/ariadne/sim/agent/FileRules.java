@@ -9,23 +9,25 @@ final class FileRules {
 
     private FileRules() {}
 
-    static void add(Rules rules) {
+    static void add(Rules rules, HostSystem host) {
         streams(rules);
         random(rules);
         file(rules);
-        paths(rules);
+        if (host != HostSystem.WINDOWS) {
+            unixPaths(rules);
+        }
         runtimeImage(rules);
         mappings(rules);
-        fileSystem(rules);
+        fileSystem(rules, host);
     }
 
     private static void streams(Rules rules) {
-        rules.leaveOut(INPUT + "open(Ljava/lang/String;)V", "StreamHooks.open");
-        rules.leaveOut(OUTPUT + "open(Ljava/lang/String;Z)V", "StreamHooks.open");
-        rules.leaveOut("java/io/FileDescriptor.close()V", "StreamHooks.close");
+        leaveOut(rules, INPUT + "open(Ljava/lang/String;)V", "StreamHooks.open");
+        leaveOut(rules, OUTPUT + "open(Ljava/lang/String;Z)V", "StreamHooks.open");
+        leaveOut(rules, "java/io/FileDescriptor.close()V", "StreamHooks.close");
         rules.leaveOut("java/io/FileCleanable.register(" + DESCRIPTOR + ")V", "StreamHooks.needsNoCleaner");
-        rules.answer(INPUT + "getChannel()Ljava/nio/channels/FileChannel;", "StreamHooks.getChannel");
-        rules.answer(RANDOM + "getChannel()Ljava/nio/channels/FileChannel;", "StreamHooks.getChannel");
+        rules.answerRequired(INPUT + "getChannel()Ljava/nio/channels/FileChannel;", "StreamHooks.getChannel");
+        rules.answerRequired(RANDOM + "getChannel()Ljava/nio/channels/FileChannel;", "StreamHooks.getChannel");
         for (String standard : new String[] {"in", "out", "err"}) {
             rules.read("java/io/FileDescriptor." + standard, "StreamHooks.standard");
         }
@@ -50,7 +52,7 @@ final class FileRules {
     }
 
     private static void random(Rules rules) {
-        rules.leaveOut(RANDOM + "open(Ljava/lang/String;I)V", "StreamHooks.open");
+        leaveOut(rules, RANDOM + "open(Ljava/lang/String;I)V", "StreamHooks.open");
         for (String method : new String[] {
             "read()I",
             "read([B)I",
@@ -72,8 +74,16 @@ final class FileRules {
         }
     }
 
+    private static void leaveOut(Rules rules, String method, String hook) {
+        rules.leaveOut(method, hook);
+        rules.require(method);
+    }
+
     private static void stream(Rules rules, String type, String method) {
         rules.answer(type + method, "StreamHooks.isOurs", "StreamHooks." + Rules.nameOf(method));
+        if (!method.equals("isRegularFile()Z")) { // only later releases have it
+            rules.require(type + method);
+        }
     }
 
     private static void file(Rules rules) {
@@ -97,6 +107,7 @@ final class FileRules {
         }) {
             String hook = method.startsWith("normalizedList") ? "list" : Rules.nameOf(method);
             rules.answer("java/io/File." + method, "FileHooks.isOurs", "FileHooks." + hook);
+            rules.require("java/io/File." + method);
         }
         for (String method : new String[] {
             "createNewFile()Z",
@@ -111,19 +122,28 @@ final class FileRules {
             "setExecutable(ZZ)Z"
         }) {
             rules.answer("java/io/File." + method, "FileHooks.isOurs", "FileHooks." + Rules.nameOf(method));
+            rules.require("java/io/File." + method);
         }
-        rules.answer(
+        rules.answerRequired(
                 "java/io/File.createTempFile(Ljava/lang/String;Ljava/lang/String;Ljava/io/File;)Ljava/io/File;",
                 "FileHooks.createTempFile");
     }
 
-    private static void paths(Rules rules) {
-        String provider = ".provider()Ljava/nio/file/spi/FileSystemProvider;";
-        rules.answer("sun/nio/fs/UnixFileSystem" + provider, "FileHooks.provider");
-        rules.answer("sun/nio/fs/WindowsFileSystem" + provider, "FileHooks.provider");
+    private static void unixPaths(Rules rules) {
         String path = "sun/nio/fs/UnixPath";
-        rules.answer(path + ".toAbsolutePath()L" + path + ";", "FileHooks.toAbsolutePath");
-        rules.answer(path + ".toRealPath([Ljava/nio/file/LinkOption;)Ljava/nio/file/Path;", "FileHooks.toRealPath");
+        rules.answerRequired(path + ".toAbsolutePath()L" + path + ";", "FileHooks.toAbsolutePath");
+        rules.answerRequired(
+                path + ".toRealPath([Ljava/nio/file/LinkOption;)Ljava/nio/file/Path;", "FileHooks.toRealPath");
+        String nio = "Ljava/nio/file/";
+        rules.answerRequired(
+                path + ".register(" + nio + "WatchService;[" + nio + "WatchEvent$Kind;[" + nio + "WatchEvent$Modifier;)"
+                        + nio + "WatchKey;",
+                "FileHooks.register");
+        rules.returns(path + ".toUri()Ljava/net/URI;", "FileHooks.toUri");
+        rules.require(path + ".toUri()Ljava/net/URI;");
+        rules.answerRequired(
+                "sun/nio/fs/MimeTypesFileTypeDetector.implProbeContentType(" + nio + "Path;)Ljava/lang/String;",
+                "FileHooks.probeContentType");
     }
 
     /** The {@code jrt} file system has caches for the whole JVM, and reports the real time of the JDK's image. */
@@ -145,8 +165,8 @@ final class FileRules {
     }
 
     private static void mappings(Rules rules) {
-        rules.answer("java/nio/MappedMemoryUtils.force(" + DESCRIPTOR + "JZJJ)V", "MappingHooks.force");
-        rules.answer("java/nio/MappedMemoryUtils.isLoaded(JZJ)Z", "MappingHooks.isLoaded");
+        rules.answerRequired("java/nio/MappedMemoryUtils.force(" + DESCRIPTOR + "JZJJ)V", "MappingHooks.force");
+        rules.answerRequired("java/nio/MappedMemoryUtils.isLoaded(JZJ)Z", "MappingHooks.isLoaded");
         rules.answer(
                 "java/nio/channels/FileChannel.map(Ljava/nio/channels/FileChannel$MapMode;JJLjava/lang/foreign/Arena;)"
                         + "Ljava/lang/foreign/MemorySegment;",
@@ -154,27 +174,24 @@ final class FileRules {
     }
 
     /** The methods of the default file system that would reach the operating system without asking its provider. */
-    private static void fileSystem(Rules rules) {
-        String unix = "sun/nio/fs/UnixFileSystem.";
-        String linux = "sun/nio/fs/LinuxFileSystem.";
+    private static void fileSystem(Rules rules, HostSystem host) {
+        String general = host == HostSystem.WINDOWS ? "sun/nio/fs/WindowsFileSystem." : "sun/nio/fs/UnixFileSystem.";
+        String specific = switch (host) {
+            case LINUX -> "sun/nio/fs/LinuxFileSystem.";
+            case MACOS -> "sun/nio/fs/BsdFileSystem.";
+            case WINDOWS -> general;
+        };
         String nio = "Ljava/nio/file/";
-        rules.answer(linux + "newWatchService()" + nio + "WatchService;", "FileHooks.newWatchService");
-        rules.answer(linux + "supportedFileAttributeViews()Ljava/util/Set;", "FileHooks.supportedFileAttributeViews");
-        rules.answer(unix + "getFileStores()Ljava/lang/Iterable;", "FileHooks.getFileStores");
-        rules.answer(
-                unix + "getUserPrincipalLookupService()" + nio + "attribute/UserPrincipalLookupService;",
-                "FileHooks.getUserPrincipalLookupService");
-        rules.answer(
-                "sun/nio/fs/UnixPath.register(" + nio + "WatchService;[" + nio + "WatchEvent$Kind;[" + nio
-                        + "WatchEvent$Modifier;)" + nio + "WatchKey;",
-                "FileHooks.register");
-        rules.answer(
-                "java/nio/file/spi/FileSystemProvider.installedProviders()Ljava/util/List;",
-                "FileHooks.installedProviders");
-        rules.returns("sun/nio/fs/UnixPath.toUri()Ljava/net/URI;", "FileHooks.toUri");
-        rules.answer(
-                "sun/nio/fs/MimeTypesFileTypeDetector.implProbeContentType(" + nio + "Path;)Ljava/lang/String;",
-                "FileHooks.probeContentType");
+        for (String method : new String[] {
+            general + "provider()" + nio + "spi/FileSystemProvider;",
+            general + "getFileStores()Ljava/lang/Iterable;",
+            general + "getUserPrincipalLookupService()" + nio + "attribute/UserPrincipalLookupService;",
+            specific + "newWatchService()" + nio + "WatchService;",
+            specific + "supportedFileAttributeViews()Ljava/util/Set;",
+            "java/nio/file/spi/FileSystemProvider.installedProviders()Ljava/util/List;"
+        }) {
+            rules.answerRequired(method, "FileHooks" + Rules.nameOf(method).substring(method.indexOf('.')));
+        }
         rules.read("java/nio/file/TempFileHelper.tmpdir", "FileHooks.temporaryDirectory");
         rules.callWithin(
                 "java/nio/file/Files.readAllBytes(" + nio + "Path;)[B",

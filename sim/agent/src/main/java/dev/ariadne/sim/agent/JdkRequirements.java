@@ -1,10 +1,11 @@
 package dev.ariadne.sim.agent;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that the agent supports this JDK and its operating system. */
+/** Checks that the agent supports this JDK. */
 final class JdkRequirements {
     /** The supported releases, as messages name them. */
     static final String SUPPORTED = "a JDK from 17 to 27";
@@ -24,17 +25,6 @@ final class JdkRequirements {
 
     private JdkRequirements() {}
 
-    /** The rules for files and selectors match only the JDK's classes for Linux. */
-    static void checkOperatingSystem() {
-        String system = System.getProperty("os.name");
-        if (!"Linux".equals(system)) {
-            throw new UnsupportedPlatformException(
-                    "Ariadne cannot simulate machines on " + system
-                            + ", because its agent supports only Linux; use a Linux container or virtual machine.",
-                    null);
-        }
-    }
-
     static UnsupportedPlatformException unsupported(String reason, @Nullable Throwable cause) {
         return new UnsupportedPlatformException(
                 "Ariadne cannot simulate machines on JDK " + Runtime.version() + ", because " + reason + "; use "
@@ -42,17 +32,20 @@ final class JdkRequirements {
                 cause);
     }
 
-    /** @throws UnsupportedPlatformException if this JDK lacks a method that must be intercepted */
-    static void check(Rules rules) {
-        check(rules, NEEDED);
-        check(rules, NetRules.NEEDED);
-        if (Runtime.version().feature() >= 21) {
-            check(rules, List.of(Set.of(ThreadRules.LAST_STEP_BEFORE_START)));
+    /** Returns the rules that must match in a feature release. Each set lists the alternatives for one rule. */
+    static List<Set<String>> of(Rules rules, int release) {
+        List<Set<String>> all = new ArrayList<>(NEEDED);
+        all.addAll(NetRules.NEEDED);
+        all.addAll(rules.required);
+        if (release >= 21) {
+            all.add(Set.of(ThreadRules.LAST_STEP_BEFORE_START));
         }
+        return all;
     }
 
-    private static void check(Rules rules, List<Set<String>> needed) {
-        for (Set<String> alternatives : needed) {
+    /** @throws UnsupportedPlatformException if this JDK lacks a method that must be intercepted */
+    static void check(Rules rules) {
+        for (Set<String> alternatives : of(rules, Runtime.version().feature())) {
             if (alternatives.stream().noneMatch(rules.matched::contains)) {
                 throw unsupported(
                         "that JDK has none of " + alternatives + ", which the simulator must intercept", null);

@@ -7,7 +7,12 @@ final class JdkRules {
 
     private JdkRules() {}
 
+    /** @throws UnsupportedPlatformException if the agent does not support this operating system */
     static Rules all() {
+        return all(HostSystem.current());
+    }
+
+    static Rules all(HostSystem host) {
         Rules rules = new Rules();
         time(rules);
         monitors(rules);
@@ -20,7 +25,8 @@ final class JdkRules {
         ManagementRules.add(rules);
         StateRules.add(rules);
         NetRules.add(rules);
-        FileRules.add(rules);
+        FileRules.add(rules, host);
+        HostRules.add(rules, host);
         ProcessRules.add(rules);
         SecurityManagerRules.add(rules);
         TraceRules.add(rules);

@@ -34,10 +34,9 @@ final class NetRules {
             Set.of(
                     CH + "SocketDispatcher.preClose(" + DESCRIPTOR + ")V",
                     CH + "SocketDispatcher.preClose(" + DESCRIPTOR + "JJ)V",
+                    CH + "NativeDispatcher.implPreClose(" + DESCRIPTOR + "JJ)V",
                     CH + "UnixDispatcher.implPreClose(" + DESCRIPTOR + "JJ)V",
                     CH + "UnixDispatcher.implPreClose(" + DESCRIPTOR + TWO_THREADS + ")V"),
-            Set.of(CH + "EPoll.create()I"),
-            Set.of(CH + "EPoll.wait(IJII)I"),
             Set.of("java/net/InetAddress.getLocalHost()Ljava/net/InetAddress;"),
             Set.of(
                     "java/net/InetAddress.getAllByName0(Ljava/lang/String;Ljava/net/InetAddress;ZZ)[Ljava/net/InetAddress;",

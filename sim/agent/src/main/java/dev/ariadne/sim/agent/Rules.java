@@ -102,6 +102,9 @@ final class Rules {
     /** Rules that have matched so far. */
     final Set<String> matched = new ConcurrentSkipListSet<>();
 
+    /** The rules that must match, each with the signatures that its method has in different releases; see {@link JdkRequirements}. */
+    final List<Set<String>> required = new ArrayList<>();
+
     private static final Hook IS_HERE = new Hook(HOOKS + "Guest", "isHere");
 
     static Hook hook(String classAndMethod) {
@@ -127,6 +130,17 @@ final class Rules {
     void answer(String method, String hook) {
         searchOwner(method);
         answers.put(method, new Answer(IS_HERE, Tested.NOTHING, hook(hook)));
+    }
+
+    /** Like {@link #answer(String, String)}, for a method that every supported release has. */
+    void answerRequired(String method, String hook) {
+        answer(method, hook);
+        require(method);
+    }
+
+    /** Makes the agent reject a JDK in which none of the given rules matches. */
+    void require(String... alternatives) {
+        required.add(Set.of(alternatives));
     }
 
     /** The hook replaces the method when the test returns true. The test receives the receiver. */

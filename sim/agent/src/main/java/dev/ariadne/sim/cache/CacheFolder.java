@@ -40,7 +40,20 @@ final class CacheFolder {
      * @throws UnusableCacheException if another user could change the subfolder
      */
     static Path prepare(Path folder, String subfolder) throws IOException, UnusableCacheException {
-        return prepare(folder, subfolder, Access.of(Path.of("/proc/self")).user);
+        return prepare(folder, subfolder, currentUser());
+    }
+
+    private static int currentUser() throws IOException {
+        Path process = Path.of("/proc/self");
+        if (Files.exists(process)) {
+            return Access.of(process).user;
+        }
+        Path own = Files.createTempFile("ariadne-owner", null); // macOS has no /proc
+        try {
+            return Access.of(own).user;
+        } finally {
+            Files.delete(own);
+        }
     }
 
     /** @param user the ID of the current user */

@@ -7,7 +7,7 @@ import java.net.DatagramPacket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-/** Replaces the JDK's system calls for datagrams. Addresses have the memory layout of Linux. */
+/** Replaces the JDK's system calls for datagrams. Addresses have the memory layout of the host's {@code struct sockaddr}. */
 public final class DatagramHooks {
     private static final String CHANNEL = "sun.nio.ch.DatagramChannelImpl";
     private static final MethodHandle RECEIVE = Native.of(
@@ -17,8 +17,10 @@ public final class DatagramHooks {
     private static final MethodHandle DISCONNECT =
             Native.of(CHANNEL, "disconnect0", void.class, FileDescriptor.class, boolean.class);
 
-    private static final short INET = 2;
-    private static final short INET6 = 10;
+    private static final String SOCKADDR = "sun.nio.ch.NativeSocketAddress";
+    private static final byte INET = 2;
+    private static final byte INET6 = (byte) Native.constant(SOCKADDR, "AF_INET6", 0);
+    private static final int FAMILY = Native.constant(SOCKADDR, "OFFSET_FAMILY", 0);
     private static final int PORT = 2;
     private static final int ADDRESS = 4;
     private static final int ADDRESS6 = 8;
@@ -40,7 +42,7 @@ public final class DatagramHooks {
             }
             byte[] sender = packet.getAddress().getAddress();
             Guest.UNSAFE.setMemory(from, SOCKADDR6_BYTES, (byte) 0);
-            Guest.UNSAFE.putShort(from, sender.length == 4 ? INET : INET6);
+            Guest.UNSAFE.putByte(from + FAMILY, sender.length == 4 ? INET : INET6);
             Guest.UNSAFE.putByte(from + PORT, (byte) (packet.getPort() >> 8));
             Guest.UNSAFE.putByte(from + PORT + 1, (byte) packet.getPort());
             Memory.write(from + (sender.length == 4 ? ADDRESS : ADDRESS6), sender, 0, sender.length);
@@ -68,7 +70,7 @@ public final class DatagramHooks {
 
     private static InetSocketAddress address(long at) throws IOException {
         byte[] bytes = Memory.read(at, 8);
-        byte[] host = Guest.UNSAFE.getShort(at) == INET ? Memory.read(at + ADDRESS, 4) : Memory.read(at + ADDRESS6, 16);
+        byte[] host = bytes[FAMILY] == INET ? Memory.read(at + ADDRESS, 4) : Memory.read(at + ADDRESS6, 16);
         int port = (bytes[PORT] & 0xff) << 8 | (bytes[PORT + 1] & 0xff);
         return new InetSocketAddress(InetAddress.getByAddress(host), port);
     }

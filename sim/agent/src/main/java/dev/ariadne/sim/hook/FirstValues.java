@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Supplies the initial values of per-process fields when a copy of their class's static initializer cannot compute them. */
 final class FirstValues {
+    private static final String PROVIDER = "security.provider.";
+
     /** The JDK's {@code java.security} file, without any changes that the host JVM has made. */
     private static volatile @Nullable Map<String, String> securityDefaults;
 
@@ -124,12 +126,26 @@ final class FirstValues {
             for (String name : file.stringPropertyNames()) {
                 defaults.put(name, file.getProperty(name));
             }
+            useLinuxProviders(defaults);
             securityDefaults = defaults;
             return defaults;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
             Guest.endOutside();
+        }
+    }
+
+    /** Removes the security providers of macOS and Windows, which use the host's key stores. */
+    private static void useLinuxProviders(Map<String, String> properties) {
+        int kept = 0;
+        for (int number = 1; properties.containsKey(PROVIDER + number); number++) {
+            String provider = String.valueOf(properties.remove(PROVIDER + number));
+            if (provider.equals("SunMSCAPI")) {
+                properties.put("securerandom.strongAlgorithms", "NativePRNGBlocking:SUN,DRBG:SUN");
+            } else if (!provider.equals("Apple")) {
+                properties.put(PROVIDER + ++kept, provider);
+            }
         }
     }
 

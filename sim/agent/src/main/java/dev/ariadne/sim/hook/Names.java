@@ -72,7 +72,7 @@ public final class Names {
         }
         int address = name.indexOf('/');
         if (address < 0) {
-            return withoutAliases(name);
+            return LinuxNames.of(withoutAliases(name));
         }
         String declared = name.substring(0, address);
         return withoutAliases(
@@ -94,7 +94,11 @@ public final class Names {
     /** Returns whether {@link #getName} must replace {@code Class.getName}. */
     public static boolean mayBeUnstable(Class<?> type) {
         Object known = Guest.UNSAFE.getReference(type, NAME);
-        return (known == null || isAlias((String) known) || endsWithAddress((String) known)) && Guest.isHere();
+        return (known == null
+                        || isAlias((String) known)
+                        || endsWithAddress((String) known)
+                        || LinuxNames.replaces((String) known))
+                && Guest.isHere();
     }
 
     /** Recognizes the name of a hidden class. {@code Class.isHidden} is a native call, which is too slow for every {@code getName}. */
@@ -124,7 +128,7 @@ public final class Names {
             if (type.isHidden()) {
                 return stable(name);
             }
-            return isAlias(name) ? withoutAliases(name).intern() : name;
+            return isAlias(name) ? withoutAliases(name).intern() : LinuxNames.of(name);
         } finally {
             guest.inside = false;
         }

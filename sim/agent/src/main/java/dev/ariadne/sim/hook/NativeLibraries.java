@@ -72,7 +72,7 @@ final class NativeLibraries {
             loadFromHost(LOAD_BY_NAME, from, name);
             return;
         }
-        String fileName = System.mapLibraryName(name);
+        String fileName = "lib" + name + ".so";
         if (!isAllowed(guest, fileName)) {
             throw reject(guest, "java.lang.System.loadLibrary", name);
         }
@@ -149,6 +149,9 @@ final class NativeLibraries {
     }
 
     private static void loadTemporary(Class<?> from, String file, byte[] content) throws IOException {
+        if (!LinuxNames.IS_LINUX) {
+            throw new UnsatisfiedLinkError(file + " is a library for Linux, which this computer cannot load");
+        }
         // For a file that is not in ELF format, the JVM would print a warning about the stack guard on the real
         // console.
         if (!Arrays.equals(Arrays.copyOf(content, 4), new byte[] {0x7f, 'E', 'L', 'F'})) {

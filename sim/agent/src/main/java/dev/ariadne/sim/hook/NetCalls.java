@@ -34,6 +34,12 @@ public abstract class NetCalls {
     /** Makes {@link #watch} report a descriptor only once. */
     public static final int ONCE = 1 << 30;
 
+    // The operations of watch.
+
+    static final int ADD = 1;
+    static final int REMOVE = 2;
+    static final int CHANGE = 3;
+
     // Indexes of the network interfaces.
 
     public static final int LOOPBACK_INDEX = 1;

@@ -2,7 +2,6 @@ package dev.ariadne.sim.hook;
 
 import java.io.FileDescriptor;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Field;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -10,17 +9,17 @@ import org.jspecify.annotations.Nullable;
 public final class PollHooks {
     private static final String EPOLL = "sun.nio.ch.EPoll";
     private static final String IO = "sun.nio.ch.IOUtil";
-    private static final MethodHandle CREATE = Native.of(EPOLL, "create", int.class);
+    private static final MethodHandle CREATE = Native.ofSomeHosts(EPOLL, "create", int.class);
     private static final MethodHandle CTL =
-            Native.of(EPOLL, "ctl", int.class, int.class, int.class, int.class, int.class);
+            Native.ofSomeHosts(EPOLL, "ctl", int.class, int.class, int.class, int.class, int.class);
     private static final MethodHandle WAIT =
-            Native.of(EPOLL, "wait", int.class, int.class, long.class, int.class, int.class);
-    private static final MethodHandle EVENT_FD = Native.of("sun.nio.ch.EventFD", "eventfd0", int.class);
-    private static final MethodHandle SET = Native.of("sun.nio.ch.EventFD", "set0", int.class, int.class);
-    private static final MethodHandle MAKE_PIPE = Native.of(IO, "makePipe", long.class, boolean.class);
-    private static final MethodHandle WRITE_1 = Native.of(IO, "write1", int.class, int.class, byte.class);
-    private static final MethodHandle DRAIN = Native.of(IO, "drain", boolean.class, int.class);
-    private static final MethodHandle DRAIN_1 = Native.of(IO, "drain1", int.class, int.class);
+            Native.ofSomeHosts(EPOLL, "wait", int.class, int.class, long.class, int.class, int.class);
+    private static final MethodHandle EVENT_FD = Native.ofSomeHosts("sun.nio.ch.EventFD", "eventfd0", int.class);
+    private static final MethodHandle SET = Native.ofSomeHosts("sun.nio.ch.EventFD", "set0", int.class, int.class);
+    private static final MethodHandle MAKE_PIPE = Native.ofSomeHosts(IO, "makePipe", long.class, boolean.class);
+    private static final MethodHandle WRITE_1 = Native.ofSomeHosts(IO, "write1", int.class, int.class, byte.class);
+    private static final MethodHandle DRAIN = Native.ofSomeHosts(IO, "drain", boolean.class, int.class);
+    private static final MethodHandle DRAIN_1 = Native.ofSomeHosts(IO, "drain1", int.class, int.class);
     private static final MethodHandle CONFIGURE_BLOCKING =
             Native.of(IO, "configureBlocking", void.class, FileDescriptor.class, boolean.class);
     private static final @Nullable MethodHandle CONFIGURE_NUMBER =
@@ -28,25 +27,17 @@ public final class PollHooks {
     private static final MethodHandle CLOSE = closeNumber();
 
     // The layout of an array of events.
-    private static final int EVENT_BYTES = constant("SIZEOF_EPOLLEVENT");
-    private static final int BITS = constant("OFFSETOF_EVENTS");
-    private static final int DESCRIPTOR = constant("OFFSETOF_FD");
+    private static final int EVENT_BYTES = Native.constant(EPOLL, "SIZEOF_EPOLLEVENT", 0);
+    private static final int BITS = Native.constant(EPOLL, "OFFSETOF_EVENTS", 0);
+    private static final int DESCRIPTOR = Native.constant(EPOLL, "OFFSETOF_FD", 0);
 
     private PollHooks() {}
 
     private static MethodHandle closeNumber() {
         MethodHandle old = Native.find("sun.nio.ch.FileDispatcherImpl", "closeIntFD", void.class, int.class);
-        return old != null ? old : Native.of("sun.nio.ch.UnixFileDispatcherImpl", "closeIntFD", void.class, int.class);
-    }
-
-    private static int constant(String name) {
-        try {
-            Field field = Class.forName(EPOLL, true, null).getDeclaredField(name);
-            field.setAccessible(true);
-            return field.getInt(null);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+        return old != null
+                ? old
+                : Native.ofSomeHosts("sun.nio.ch.UnixFileDispatcherImpl", "closeIntFD", void.class, int.class);
     }
 
     public static int create() throws Throwable {

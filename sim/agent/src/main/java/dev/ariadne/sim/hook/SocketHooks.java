@@ -33,7 +33,7 @@ public final class SocketHooks {
     private static final MethodHandle SEND_URGENT =
             Native.of(NET, "sendOOB", int.class, FileDescriptor.class, byte.class);
     private static final MethodHandle CHECK_CONNECT =
-            Native.of("sun.nio.ch.UnixAsynchronousSocketChannelImpl", "checkConnect", void.class, int.class);
+            Native.ofSomeHosts("sun.nio.ch.UnixAsynchronousSocketChannelImpl", "checkConnect", void.class, int.class);
 
     static {
         for (Field field : StandardSocketOptions.class.getFields()) {

@@ -27,6 +27,11 @@ public final class TimeHooks {
         return inspected == null ? System.currentTimeMillis() : Math.floorDiv(inspected.peekEpochNanos(), 1_000_000L);
     }
 
+    /** Reads the real clock, for code of the JDK whose use of the time cannot affect a program. */
+    public static long realCurrentTimeMillis() {
+        return System.currentTimeMillis();
+    }
+
     /** Returns the nanoseconds since the given second of the epoch, for {@code java.time}. */
     public static long getNanoTimeAdjustment(long offsetSeconds) {
         Guest guest = Guest.current();
