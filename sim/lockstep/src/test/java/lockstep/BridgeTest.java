@@ -122,6 +122,19 @@ class BridgeTest {
         assertThat(ahead).isBetween(3_599_900L, 3_600_000L);
     }
 
+    @SimTest(seeds = 1)
+    void direct_call_sees_clock_changes_while_the_relay_is_idle(Sim sim) {
+        Bridge<Echo> bridge = echo(sim);
+        sim.awaitReady();
+        long before = bridge.call(server -> bridge.epochMicros());
+        bridge.machine().setClock(Duration.ofHours(1));
+        assertThat(bridge.call(server -> bridge.epochMicros()) - before).isEqualTo(3_600_000_000L);
+
+        bridge.machine().drift(500_000);
+        sim.runFor(Duration.ofSeconds(10));
+        assertThat(bridge.call(server -> bridge.epochMicros()) - before).isBetween(3_614_999_000L, 3_615_001_000L);
+    }
+
     @SimTest(seeds = 2)
     void the_server_can_reset_a_connection(Sim sim) {
         echo(sim);

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.process;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.SimDisk;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,12 @@ public final class SimProcess {
     /** Returns how many times the process has booted. */
     public int incarnations() {
         return incarnations;
+    }
+
+    /** Returns the reading of the process's monotonic clock at the given simulated time, which must not precede the clock's last change. */
+    @Internal
+    public long clockAt(long worldNanos) {
+        return clock.at(worldNanos);
     }
 
     /** Returns the sum of all wall clock adjustments in nanoseconds, which is negative if the clock was set back. */

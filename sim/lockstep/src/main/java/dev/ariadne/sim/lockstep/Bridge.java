@@ -3,6 +3,7 @@ package dev.ariadne.sim.lockstep;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.thread.SimThread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,8 +49,12 @@ public final class Bridge<S extends RealServer> {
     private @Nullable Long monotonicOffset;
 
     private long monotonicNanos;
-    private long epochNanos = 1_000 * START_EPOCH_MICROS;
-    private long worldNanosOfReading;
+    private long epochNanos;
+
+    /** The machine's monotonic clock and the offset of its wall clock, when the two fields above were last set. */
+    private long clockOfReading;
+
+    private long wallClockAheadOfReading;
 
     /**
      * Adds the machine. The server starts when simulated time next passes, or at the first {@link #call}.
@@ -63,6 +68,7 @@ public final class Bridge<S extends RealServer> {
         this.port = port;
         String key = "%016x".formatted(keys.incrementAndGet());
         machine = sim.server(name, Relay.class, key).readyOnPort(port);
+        setClocks(sim.world().now(), 1_000 * START_EPOCH_MICROS + sim.world().now());
         server = factory.apply(this);
         open.put(key, this);
         sim.atEnd(() -> {
@@ -109,8 +115,9 @@ public final class Bridge<S extends RealServer> {
     public <T extends @Nullable Object> T call(Call<S, T> code) {
         return SimThread.simulate(() -> {
             try {
-                long elapsed = sim.world().now() - worldNanosOfReading;
-                setClocks(monotonicNanos + elapsed, epochNanos + elapsed);
+                long elapsed = process().clockAt(sim.world().now()) - clockOfReading;
+                long adjustment = process().wallClockAhead() - wallClockAheadOfReading;
+                setClocks(monotonicNanos + elapsed, epochNanos + elapsed + adjustment);
                 if (!machine.isUp() || incarnation() != attachedIncarnation) {
                     killIfServing();
                 }
@@ -175,8 +182,8 @@ public final class Bridge<S extends RealServer> {
         isRunning = false;
     }
 
-    ClientConnection connection(int clientMachine, int clientPort) {
-        return new ClientConnection(sim.world(), protocol, machine.id(), port, clientMachine, clientPort);
+    ClientConnection connection(ClientConnection.Addresses addresses) {
+        return new ClientConnection(sim.world(), protocol, machine.id(), addresses);
     }
 
     int port() {
@@ -188,7 +195,11 @@ public final class Bridge<S extends RealServer> {
     }
 
     private int incarnation() {
-        return sim.supervisor().process(machine.id()).incarnations();
+        return process().incarnations();
+    }
+
+    private SimProcess process() {
+        return sim.supervisor().process(machine.id());
     }
 
     private void killIfServing() throws IOException {
@@ -210,7 +221,8 @@ public final class Bridge<S extends RealServer> {
     private void setClocks(long monotonic, long epoch) {
         monotonicNanos = Math.max(monotonicNanos, monotonic);
         epochNanos = epoch;
-        worldNanosOfReading = sim.world().now();
+        clockOfReading = process().clockAt(sim.world().now());
+        wallClockAheadOfReading = process().wallClockAhead();
     }
 
     private void fail(Exception e) {

@@ -1,8 +1,10 @@
 package dev.ariadne.sim.lockstep;
 
+import dev.ariadne.sim.stack.IpAddress;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.World;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ public final class ClientConnection {
     private final int server;
     private final String protocol;
     private final int client;
+    private final Addresses addresses;
 
     /** The {@link Activity#id} of this connection. */
     private final long id;
@@ -27,19 +30,41 @@ public final class ClientConnection {
     boolean isClosed;
     boolean isReset;
 
+    /** The options that the relay has yet to apply. */
     @Nullable
     KeepAlive keepAlive;
 
     /** The TCP keepalive options of a connection. */
     public record KeepAlive(int idleSeconds, int intervalSeconds, int probes) {}
 
-    ClientConnection(World world, String protocol, int server, int serverPort, int client, int clientPort) {
+    /** The two ends of a connection. */
+    public record Addresses(InetSocketAddress client, InetSocketAddress server) {
+        /** The size of the encoded form. */
+        public static final int BYTES = 12;
+
+        /** Returns the IPv4 address and the port of the client and then of the server, in network byte order. */
+        public byte[] encode() {
+            ByteBuffer bytes = ByteBuffer.allocate(BYTES);
+            for (InetSocketAddress end : List.of(client, server)) {
+                bytes.putInt((int) IpAddress.of(end.getAddress()).low()).putShort((short) end.getPort());
+            }
+            return bytes.array();
+        }
+    }
+
+    ClientConnection(World world, String protocol, int server, Addresses addresses) {
         this.world = world;
         this.protocol = protocol;
         this.server = server;
-        this.client = client;
+        this.addresses = addresses;
+        client = IpAddress.of(addresses.client.getAddress()).host();
         acceptedAt = world.now();
-        id = ((long) client << 16 | clientPort) << 32 | ((long) server << 16 | serverPort);
+        id = ((long) client << 16 | addresses.client.getPort()) << 32
+                | ((long) server << 16 | addresses.server.getPort());
+    }
+
+    public Addresses addresses() {
+        return addresses;
     }
 
     /** Returns the number of the client's machine. */
@@ -61,7 +86,7 @@ public final class ClientConnection {
         }
     }
 
-    /** Enables TCP keepalive, so that the machine detects a client that has vanished. This method must be called during {@link RealServer#accept}. */
+    /** Enables TCP keepalive, so that the machine detects a client that has vanished. A later call changes the options. */
     public void keepAlive(KeepAlive options) {
         keepAlive = options;
     }

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.lockstep;
 
 import dev.ariadne.sim.hook.Guest;
-import dev.ariadne.sim.stack.IpAddress;
 import dev.ariadne.sim.thread.SimThread;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -136,9 +135,15 @@ final class Relay {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             key = channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
             InetSocketAddress remote = (InetSocketAddress) channel.getRemoteAddress();
-            client = bridge.connection(IpAddress.of(remote.getAddress()).host(), remote.getPort());
+            InetSocketAddress local = (InetSocketAddress) channel.getLocalAddress();
+            client = bridge.connection(new ClientConnection.Addresses(remote, local));
             bridge.step(() -> session = bridge.server().accept(client));
+            applyKeepAlive();
+        }
+
+        void applyKeepAlive() throws IOException {
             ClientConnection.KeepAlive keepAlive = client.keepAlive;
+            client.keepAlive = null;
             if (keepAlive != null) {
                 channel.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, keepAlive.idleSeconds());
                 channel.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, keepAlive.intervalSeconds());
@@ -177,6 +182,7 @@ final class Relay {
 
         void send() throws IOException {
             try {
+                applyKeepAlive();
                 while (!client.output.isEmpty() && channel.write(client.output.element()) > 0) {
                     client.output.removeIf(buffer -> !buffer.hasRemaining());
                 }
