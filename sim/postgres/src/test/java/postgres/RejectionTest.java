@@ -10,8 +10,13 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
 import dev.ariadne.sim.world.Trace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,6 +44,35 @@ class RejectionTest {
                 }))
                 .startsWith("Not simulated: PostgreSQL on db cannot run the statement \"" + sql.substring(0, 20))
                 .contains("because it " + reason + ", which is not simulated");
+    }
+
+    /** The text of these statements does not reveal the access, so the gate must detect it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            do $$ begin copy (select 1) to '#/out'; end $$                    | writes the real file #/out
+            select lo_create(7); do 'begin perform lo_export(7, ''../out''); end' | writes the real file ../out
+            do $$ begin perform pg_read_file('#/in'); end $$                  | reads the real file #/in
+            do $$ begin perform pg_stat_file('#/in'); end $$                  | reads the real file #/in
+            do $$ begin perform pg_ls_dir('#'); end $$                        | reads the real file #
+            create tablespace other location '#'                              | writes the real file #
+            """)
+    void indirect_access_to_real_files_is_rejected(String sql, String reason, @TempDir Path folder) throws IOException {
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
+        Path in = Files.writeString(folder.resolve("in"), "real");
+        assertThat(outcome(sim -> Postgres.on(sim, "db").execute(sql.replace("#", folder.toString()))))
+                .contains("because it " + reason.replace("#", folder.toString()) + ", which is not simulated");
+        assertThat(folder.toFile().listFiles()).containsExactly(in.toFile());
+    }
+
+    @Test
+    void files_of_the_installation_remain_readable() {
+        assertThat(outcome(sim -> Postgres.on(sim, "db").execute("""
+                        create extension unaccent;
+                        select unaccent('a'), to_tsvector('german', 'die Katzen'), now() at time zone 'Asia/Tokyo',
+                            (select count(*) from pg_timezone_names), (select count(*) from pg_available_extensions),
+                            (select count(*) from pg_hba_file_rules), (select count(*) from pg_file_settings),
+                            pg_database_size('template0'), 'a' < 'B' collate "en-x-icu"
+                        """))).isEqualTo("passed");
     }
 
     static void dropsDatabase(Sim sim) {
@@ -93,9 +127,13 @@ class RejectionTest {
 
     @Test
     void a_bad_schema_or_setting_is_reported_with_the_error_of_postgresql() {
-        assertThat(outcome(sim -> Postgres.on(sim, "db", Schema.sql("create tabel t (id int)"))))
+        assertThat(outcome(sim -> Postgres.on(sim, "db", Schema.sql("create tabel t (id int)"))
+                        .execute("select 1")))
                 .contains("The schema could not be prepared", "syntax error at or near \"tabel\"");
-        assertThat(outcome(sim -> Postgres.on(sim, "db", Schema.migration(BrokenMigration.class))))
+        assertThat(outcome(sim -> {
+                    Postgres.on(sim, "db", Schema.migration(BrokenMigration.class));
+                    sim.awaitReady();
+                }))
                 .contains("BrokenMigration exited with status 1", "relation \"missing\" does not exist");
         assertThat(outcome(sim -> {
                     Postgres.on(sim, "db").setting("work_men", "1MB");

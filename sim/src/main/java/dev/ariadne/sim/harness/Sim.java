@@ -728,6 +728,12 @@ public final class Sim {
         world.schedule(Math.addExact(world.now(), time.toNanos()), step);
     }
 
+    /** Runs an action once, on the test's thread, before the servers that have been added so far start. */
+    @Internal
+    public void beforeServersStart(Runnable action) {
+        workload.beforeServersStart(action);
+    }
+
     /** Registers an action for the end of the run, whether it passes or fails. Actions run in reverse order of registration. */
     @Internal
     public void atEnd(Runnable action) {

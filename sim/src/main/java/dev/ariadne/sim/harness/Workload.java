@@ -9,11 +9,13 @@ import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.nemesis.FaultWindow;
 import dev.ariadne.sim.nemesis.Faults;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -27,6 +29,7 @@ final class Workload {
 
     private final Sim sim;
     private final List<Machine> unstartedServers = new ArrayList<>();
+    private final Queue<Runnable> preparations = new ArrayDeque<>();
     private final List<Client> clients = new ArrayList<>();
 
     /** The clients that the next run starts, each with the action that starts it. */
@@ -148,8 +151,15 @@ final class Workload {
         return result.get(0);
     }
 
+    void beforeServersStart(Runnable action) {
+        preparations.add(action);
+    }
+
     /** Starts the servers that were added since simulated time last passed. */
     void startServers() {
+        while (!preparations.isEmpty()) {
+            preparations.remove().run();
+        }
         unstartedServers.forEach(Services::startFirstTime);
         unstartedServers.clear();
     }

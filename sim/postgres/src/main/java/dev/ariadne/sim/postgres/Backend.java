@@ -2,6 +2,8 @@ package dev.ariadne.sim.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ariadne.sim.lockstep.ClientConnection.Addresses;
+import dev.ariadne.sim.lockstep.ClientConnection.KeepAlive;
 import dev.ariadne.sim.lockstep.RealServer;
 import dev.ariadne.sim.lockstep.ServerException;
 import dev.ariadne.sim.lockstep.UnixChannel;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** One backend process, which runs only during {@link #takeTurn}. {@code gate.c} implements the backend's side of the turn protocol. */
 final class Backend {
@@ -20,6 +23,8 @@ final class Backend {
     /** A backend never waits for its client to read, so this bounds the memory for one response. */
     private static final int OUTPUT_BYTES_MAX = 256 << 20;
 
+    private static final int KEEPALIVE_PROBES_MAX = 127;
+
     /** The user of a backend. */
     interface Owner {
         /** Receives the output of a turn. This method must not start another turn. */
@@ -27,6 +32,14 @@ final class Backend {
 
         /** Is called when a statement begins to wait, with PostgreSQL's name of the event. */
         default void waits(String event) {}
+
+        /** Returns the addresses that the backend sees. The test's own sessions have none. */
+        default @Nullable Addresses addresses() {
+            return null;
+        }
+
+        /** Receives the TCP options of the connection at its start, and whenever the session changes them. */
+        default void keepAlive(KeepAlive options) {}
 
         /** Is called when the backend has exited. */
         void exited();
@@ -103,7 +116,12 @@ final class Backend {
 
     /** Runs the new process until it first waits. */
     void start(long seed, ServerClock clock, IntConsumer onSignal) throws IOException {
-        run(longs(0, pid, seed, clock.monotonicMicros(), clock.epochMicros()).flip(), onSignal);
+        Addresses addresses = owner.addresses();
+        ByteBuffer greeting = longs(Addresses.BYTES, pid, seed, clock.monotonicMicros(), clock.epochMicros());
+        run(
+                greeting.put(addresses == null ? new byte[Addresses.BYTES] : addresses.encode())
+                        .flip(),
+                onSignal);
     }
 
     /** Runs the process until it waits or exits, and reports the process ID of each backend that it signals. */
@@ -131,6 +149,11 @@ final class Backend {
             switch (type) {
                 case 'O' -> output.writeBytes(bytes);
                 case 'S' -> onSignal.accept(payload.getInt());
+                case 'K' -> owner.keepAlive(keepAlive(payload));
+                case 'D' -> {
+                    cluster.requireBuiltInDatabase(payload.getInt());
+                    channel.write(ByteBuffer.allocate(1), watchdog);
+                }
                 case 'W' -> {
                     deadline = payload.getLong();
                     waitEvent = UTF_8.decode(payload).toString();
@@ -158,6 +181,18 @@ final class Backend {
         } else if (!waitEvent.equals(earlierEvent) && !waitEvent.equals("ClientRead")) {
             owner.waits(waitEvent);
         }
+    }
+
+    /** On Linux, a user timeout replaces the number of probes: the connection ends at the first probe interval that ends after the timeout. */
+    private static KeepAlive keepAlive(ByteBuffer options) {
+        int idle = options.getInt();
+        int interval = options.getInt();
+        int probes = options.getInt();
+        int userTimeoutMillis = options.getInt();
+        if (userTimeoutMillis > 0) {
+            probes = (int) Math.ceil((userTimeoutMillis / 1e3 - idle) / interval);
+        }
+        return new KeepAlive(idle, interval, Math.max(1, Math.min(KEEPALIVE_PROBES_MAX, probes)));
     }
 
     private byte[] read(int length, Watchdog watchdog) throws IOException {

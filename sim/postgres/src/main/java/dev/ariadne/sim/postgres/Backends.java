@@ -12,12 +12,16 @@ final class Backends {
     /** The postmaster and its helpers have smaller simulated process IDs. */
     private static final int FIRST_PID = 1001;
 
+    /** The test's session has its own process IDs, so that the clients' IDs do not depend on when the test runs a query. */
+    private static final int FIRST_TEST_PID = 1_000_001;
+
     private final String serverName;
     private final Cluster cluster;
     private final Supplier<ServerClock> clock;
     private final RandomGenerator random;
     private final TreeMap<Integer, Backend> running = new TreeMap<>();
     private int nextPid = FIRST_PID;
+    private int nextTestPid = FIRST_TEST_PID;
 
     Backends(String serverName, Cluster cluster, Supplier<ServerClock> clock, RandomGenerator random) {
         this.serverName = serverName;
@@ -28,9 +32,18 @@ final class Backends {
 
     /** Starts a backend, which then waits for a startup message. */
     Backend open(Backend.Owner owner) throws IOException {
-        Backend backend = new Backend(serverName, cluster, nextPid++, owner);
-        running.put(backend.pid, backend);
-        backend.start(random.nextLong(), clock.get(), this::wake);
+        return open(owner, nextPid++, random.nextLong());
+    }
+
+    /** Starts a backend without affecting the process IDs and random numbers of the other backends. */
+    Backend openForTest(Backend.Owner owner, long seed) throws IOException {
+        return open(owner, nextTestPid++, seed);
+    }
+
+    private Backend open(Backend.Owner owner, int pid, long seed) throws IOException {
+        Backend backend = new Backend(serverName, cluster, pid, owner);
+        running.put(pid, backend);
+        backend.start(seed, clock.get(), this::wake);
         return backend;
     }
 

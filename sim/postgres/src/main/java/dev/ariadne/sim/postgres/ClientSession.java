@@ -41,6 +41,7 @@ final class ClientSession implements RealServer.Session, Backend.Owner, Conversa
             String sql = conversation.request(message);
             if (sql != null) {
                 Unsupported.check(server.name(), sql);
+                server.beforeClientStatement(sql);
             }
             if (message.type == Message.STARTUP) {
                 startUp(message.fromStart());
@@ -113,6 +114,16 @@ final class ClientSession implements RealServer.Session, Backend.Owner, Conversa
     @Override
     public void waits(String event) {
         client.trace(() -> task() + " waits (" + event + ")");
+    }
+
+    @Override
+    public ClientConnection.Addresses addresses() {
+        return client.addresses();
+    }
+
+    @Override
+    public void keepAlive(ClientConnection.KeepAlive options) {
+        client.keepAlive(options);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.postgres;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.NativeCode;
 import dev.ariadne.sim.lockstep.ServerFolder;
@@ -25,17 +27,25 @@ final class Cluster implements Closeable {
 
     private static final int FAST_SHUTDOWN_SIGNAL = 2;
 
+    /** The OIDs of template1, template0 and postgres. */
+    private static final List<Integer> BUILT_IN_DATABASES = List.of(1, 4, 5);
+
     private final Installation installation;
+
+    /** The folder that holds the original files of the built-in databases. */
+    private final Path originals;
+
     private final ServerFolder folder = ServerFolder.create();
     private @Nullable ServerProcess postmaster;
 
-    private Cluster(Installation installation) throws IOException {
+    private Cluster(Installation installation, @Nullable Path originals) throws IOException {
         this.installation = installation;
+        this.originals = originals == null ? folder.path() : originals;
     }
 
     /** Creates a cluster with {@code initdb}. */
     static Cluster initialize(Installation installation) throws IOException {
-        Cluster cluster = new Cluster(installation);
+        Cluster cluster = new Cluster(installation, null);
         cluster.folder.run(
                 environment(Bridge.START_EPOCH_MICROS),
                 List.of(
@@ -45,8 +55,10 @@ final class Cluster implements Closeable {
                         "--auth=trust",
                         "--encoding=UTF8",
                         "--no-locale",
+                        "--lc-ctype=C.UTF-8",
                         "--no-sync",
                         "--wal-segsize=1"));
+        Files.writeString(cluster.folder.path().resolve(DATA + "/pg_hba.conf"), "host all all all trust\n", APPEND);
         return cluster;
     }
 
@@ -59,13 +71,27 @@ final class Cluster implements Closeable {
         return environment;
     }
 
-    void deleteFilesOfDatabase(int oid) throws IOException {
-        ServerFolder.deleteTree(folder.path().resolve(DATA + "/base/" + oid));
+    /** Moves the built-in databases out of the data directory, because each has 300 files that every run would have to copy. */
+    void setBuiltInDatabasesAside() throws IOException {
+        for (int oid : BUILT_IN_DATABASES) {
+            Files.move(folder.path().resolve(databaseFolder(oid)), originals.resolve("database-" + oid));
+        }
+    }
+
+    /** Restores a built-in database unless it is present. {@code gate.c} requests this before a backend uses the files. */
+    void requireBuiltInDatabase(int oid) throws IOException {
+        if (!Files.exists(folder.path().resolve(databaseFolder(oid)))) {
+            folder.copy(originals.resolve("database-" + oid), databaseFolder(oid));
+        }
+    }
+
+    private static String databaseFolder(int oid) {
+        return DATA + "/base/" + oid;
     }
 
     /** Copies this cluster, which must not be running. */
     Cluster copy() throws IOException {
-        Cluster copy = new Cluster(installation);
+        Cluster copy = new Cluster(installation, originals);
         copy.folder.copy(folder.path().resolve(DATA), DATA);
         return copy;
     }

@@ -18,16 +18,30 @@ final class DirectSession implements Backend.Owner {
     private List<List<@Nullable String>> rows = new ArrayList<>();
     private @Nullable String error;
     private boolean isReady;
+    private boolean isInTransaction;
 
     DirectSession(String serverName, Backends backends, String database) throws IOException {
+        this(serverName, backends, database, backends::open);
+    }
+
+    /** Starts the backend of a session. */
+    interface Opener {
+        Backend open(Backend.Owner owner) throws IOException;
+    }
+
+    DirectSession(String serverName, Backends backends, String database, Opener opener) throws IOException {
         this.serverName = serverName;
         this.backends = backends;
-        backend = backends.open(this);
+        backend = opener.open(this);
         exchange(Message.startup("postgres", database));
     }
 
     boolean isOpen() {
         return !backend.hasExited();
+    }
+
+    boolean isInTransaction() {
+        return isInTransaction;
     }
 
     /**
@@ -75,7 +89,10 @@ final class DirectSession implements Backend.Owner {
                 case 'T' -> rows = new ArrayList<>();
                 case 'D' -> rows.add(texts(message));
                 case 'E' -> error = message.readError();
-                case 'Z' -> isReady = true;
+                case 'Z' -> {
+                    isReady = true;
+                    isInTransaction = message.readChar() != 'I';
+                }
                 default -> {}
             }
         }

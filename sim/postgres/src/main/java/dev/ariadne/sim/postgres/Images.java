@@ -25,9 +25,8 @@ final class Images {
     private static final ServerClock START = new ServerClock(0, Bridge.START_EPOCH_MICROS);
     private static final Duration MIGRATION_TIME_MAX = Duration.ofMinutes(10);
     private static final int LOG_LINES = 12;
-    private static final int TEMPLATE0_OID = 4;
 
-    private record Key(Installation installation, Schema.Recipe recipe) {}
+    private record Key(Installation installation, Schema.Recipe recipe, List<String> options) {}
 
     private static final Map<Key, Cluster> prepared = new HashMap<>();
 
@@ -36,9 +35,16 @@ final class Images {
 
     private Images() {}
 
+    /** Returns a cluster that is shut down, and whose database "app" is empty. */
+    static Cluster empty(Installation installation) throws IOException {
+        return of(installation, EMPTY, new Settings());
+    }
+
     /** Returns a cluster that is shut down, and whose database "app" has the given contents. */
-    static synchronized Cluster of(Installation installation, Schema.Recipe recipe) throws IOException {
-        Key key = new Key(installation, recipe);
+    static synchronized Cluster of(Installation installation, Schema.Recipe recipe, Settings serverSettings)
+            throws IOException {
+        Settings settings = recipe.equals(EMPTY) ? new Settings() : serverSettings.forSchema();
+        Key key = new Key(installation, recipe, settings.options(installation));
         ServerException failure = failures.get(key);
         if (failure != null) {
             throw failure;
@@ -46,7 +52,7 @@ final class Images {
         Cluster image = prepared.get(key);
         if (image == null) {
             try {
-                image = prepare(installation, recipe);
+                image = prepare(installation, recipe, settings);
             } catch (ServerException e) {
                 failures.put(key, e);
                 throw e;
@@ -56,32 +62,30 @@ final class Images {
         return image;
     }
 
-    private static Cluster prepare(Installation installation, Schema.Recipe recipe) throws IOException {
+    private static Cluster prepare(Installation installation, Schema.Recipe recipe, Settings settings)
+            throws IOException {
         if (recipe.equals(EMPTY)) {
             Cluster cluster = Cluster.initialize(installation);
-            // Each database adds 300 files that must be copied for every run, so only "app" and "template1" are kept.
             runScripts(
                     cluster,
+                    settings,
                     "template1",
-                    List.of(
-                            "create role app superuser login",
-                            "alter database postgres rename to app",
-                            "alter database app owner to app",
-                            "delete from pg_database where datname = 'template0'"));
-            cluster.deleteFilesOfDatabase(TEMPLATE0_OID);
+                    List.of("create role app superuser login", "create database app owner app strategy file_copy"));
+            cluster.setBuiltInDatabasesAside();
             return cluster;
         } else if (recipe instanceof Schema.Scripts scripts) {
-            Cluster cluster = of(installation, EMPTY).copy();
-            runScripts(cluster, PostgresServer.DATABASE, scripts.texts());
+            Cluster cluster = empty(installation).copy();
+            runScripts(cluster, settings, PostgresServer.DATABASE, scripts.texts());
             return cluster;
         }
-        return migrate(of(installation, EMPTY), (Schema.Migration) recipe);
+        return migrate(empty(installation), settings, (Schema.Migration) recipe);
     }
 
-    private static void runScripts(Cluster cluster, String database, List<String> scripts) throws IOException {
+    private static void runScripts(Cluster cluster, Settings settings, String database, List<String> scripts)
+            throws IOException {
         String name = "PostgreSQL";
         Backends backends = new Backends(name, cluster, () -> START, Draws.of(0, "postgres.schema"));
-        cluster.start(name, new Settings(), START.epochMicros());
+        cluster.start(name, settings, START.epochMicros());
         try {
             DirectSession session = new DirectSession(name, backends, database);
             for (String script : scripts) {
@@ -95,14 +99,15 @@ final class Images {
         }
     }
 
-    private static Cluster migrate(Cluster empty, Schema.Migration migration) throws ServerException {
+    private static Cluster migrate(Cluster empty, Settings settings, Schema.Migration migration)
+            throws ServerException {
         List<Cluster> result = new ArrayList<>();
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(migration.classes());
         try {
             Violation violation = Sim.play(
-                            sim -> result.add(migrate(sim, empty, migration)), 0, Budget.USUAL, new Trace())
+                            sim -> result.add(migrate(sim, empty, settings, migration)), 0, Budget.USUAL, new Trace())
                     .violation();
             if (violation != null) {
                 throw failure(violation.detail());
@@ -113,8 +118,8 @@ final class Images {
         }
     }
 
-    private static Cluster migrate(Sim sim, Cluster empty, Schema.Migration migration) {
-        Bridge<PostgresServer> database = PostgresServer.add(sim, "db", empty);
+    private static Cluster migrate(Sim sim, Cluster empty, Settings settings, Schema.Migration migration) {
+        Bridge<PostgresServer> database = PostgresServer.add(sim, "db", settings, () -> empty);
         sim.awaitReady();
         Machine program = sim.lowLevel().machine("migration");
         program.main(migration.mainClass(), migration.arguments().toArray(String[]::new));

@@ -35,6 +35,7 @@ record Installation(Path bin, int majorVersion) {
 
     /** Returns the installation that the system property names, or else the default one of this computer. */
     static synchronized Installation find() throws IOException {
+        NativeCode.requireLinux();
         String setting = System.getProperty(PROPERTY, "");
         Installation installation = found.get(setting);
         if (installation == null) {

@@ -44,7 +44,11 @@ public final class Postgres {
     public static Postgres on(Sim sim, String name, Schema schema) {
         return sim.onDriver(() -> {
             try {
-                return new Postgres(PostgresServer.add(sim, name, Images.of(Installation.find(), schema.recipe)));
+                Installation installation = Installation.find();
+                Images.empty(installation); // reports a missing program at once
+                Settings settings = new Settings();
+                return new Postgres(PostgresServer.add(
+                        sim, name, settings, () -> Images.of(installation, schema.recipe, settings)));
             } catch (IOException e) {
                 throw sim.fail(String.valueOf(e.getMessage()));
             }
@@ -54,7 +58,7 @@ public final class Postgres {
     /** Returns a sentence that says what to install, or nothing if this computer can run PostgreSQL in a simulation. */
     public static Optional<String> whyUnavailable() {
         try {
-            Images.of(Installation.find(), Schema.sql().recipe);
+            Images.empty(Installation.find());
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -62,7 +66,8 @@ public final class Postgres {
     }
 
     /**
-     * Sets a configuration parameter, such as {@code deadlock_timeout}, before the server starts.
+     * Sets a configuration parameter, such as {@code deadlock_timeout}, before the server starts. It also applies while the schema is prepared,
+     * unless it is a timeout or another limit on sessions.
      *
      * @throws IllegalArgumentException if the value would make the server nondeterministic or reachable from outside
      */
@@ -75,9 +80,9 @@ public final class Postgres {
     /** Gives the database "app" another name, before the server starts. */
     public Postgres database(String name) {
         requireUnstarted("database");
-        if (name.isEmpty() || name.equals("template1")) {
+        if (name.isEmpty() || name.matches("template[01]")) {
             throw new IllegalArgumentException(
-                    "The name of a database must not be empty or template1, but is '" + name + "'.");
+                    "The name of a database must not be empty, template0 or template1, but is '" + name + "'.");
         }
         bridge.server().database = name;
         return this;
@@ -118,6 +123,7 @@ public final class Postgres {
         if (bridge.server().isClosed()) {
             throw new IllegalStateException(bridge.server().name() + " no longer exists, because its run has ended.");
         }
+        bridge.server().prepare();
         return bridge.call(server -> server.query(sql));
     }
 

@@ -5,6 +5,7 @@ import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.lockstep.RealServer;
 import dev.ariadne.sim.lockstep.ServerException;
+import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The PostgreSQL server of one machine in one run. It works on its own copy of a prepared cluster. */
@@ -20,9 +22,19 @@ final class PostgresServer implements RealServer {
     static final int PORT = 5432;
     static final String DATABASE = "app";
 
+    /** These statements fail if another session is connected to their database. */
+    private static final Pattern NEEDS_UNUSED_DATABASE = Pattern.compile(
+            "(?i)\\b(create\\s+database\\b[^;]*\\btemplate|alter\\s+database\\b[^;]*\\brename|drop\\s+database)\\b");
+
+    /** Supplies the prepared cluster from which the server starts. */
+    interface ImageSource {
+        Cluster get() throws IOException;
+    }
+
     private final Bridge<PostgresServer> bridge;
-    private final Cluster image;
-    private final Settings settings = new Settings();
+    private final ImageSource imageSource;
+    private final Settings settings;
+    private final Draws testSeeds;
     private final LostCommitResponse lostCommitResponse;
     private final History history;
 
@@ -34,14 +46,17 @@ final class PostgresServer implements RealServer {
     /** The name that the database {@link #DATABASE} gets when the server first starts. */
     String database = DATABASE;
 
+    private @Nullable Cluster image;
     private @Nullable Cluster cluster;
     private @Nullable Backends backends;
     private @Nullable DirectSession testSession;
     private boolean isClosed;
 
-    private PostgresServer(Bridge<PostgresServer> bridge, Cluster image) {
+    private PostgresServer(Bridge<PostgresServer> bridge, Settings settings, ImageSource imageSource) {
         this.bridge = bridge;
-        this.image = image;
+        this.settings = settings;
+        this.imageSource = imageSource;
+        testSeeds = bridge.sim().draws("postgres.test", bridge.machine().id());
         lostCommitResponse = new LostCommitResponse(bridge.sim().world(), bridge.machine());
         Trace trace = bridge.sim().world().trace();
         history = new History(trace.keepsActivities());
@@ -51,9 +66,25 @@ final class PostgresServer implements RealServer {
         trace.attach(new DualWrites(history, bridge.machine().id()));
     }
 
-    /** Adds a machine whose server starts from a copy of the given cluster. */
-    static Bridge<PostgresServer> add(Sim sim, String name, Cluster image) {
-        return new Bridge<>(sim, name, "postgres", PORT, bridge -> new PostgresServer(bridge, image));
+    /** Adds a machine whose server starts from a copy of a prepared cluster. */
+    static Bridge<PostgresServer> add(Sim sim, String name, Settings settings, ImageSource imageSource) {
+        Bridge<PostgresServer> added =
+                new Bridge<>(sim, name, "postgres", PORT, bridge -> new PostgresServer(bridge, settings, imageSource));
+        sim.beforeServersStart(added.server()::prepare);
+        return added;
+    }
+
+    /** Prepares the schema once the settings are final. A migration runs a simulation of its own, so this must not run on a simulated thread. */
+    void prepare() {
+        if (image == null) {
+            image = bridge.sim().onDriver(() -> {
+                try {
+                    return imageSource.get();
+                } catch (IOException e) {
+                    throw bridge.sim().fail(String.valueOf(e.getMessage()));
+                }
+            });
+        }
     }
 
     @Override
@@ -66,7 +97,7 @@ final class PostgresServer implements RealServer {
         }
         boolean isFirstStart = cluster == null;
         if (cluster == null) {
-            cluster = image.copy();
+            cluster = (image == null ? imageSource.get() : image).copy();
             backends = new Backends(
                     name(),
                     cluster,
@@ -76,6 +107,9 @@ final class PostgresServer implements RealServer {
         cluster.start(name(), settings, bridge.epochMicros());
         if (isFirstStart && !database.equals(DATABASE)) {
             DirectSession session = new DirectSession(name(), backends(), "template1");
+            if (database.equals("postgres")) { // DROP DATABASE would wait for the background processes
+                session.query("delete from pg_database where datname = 'postgres'");
+            }
             session.query("alter database " + DATABASE + " rename to " + quoted(database));
             session.close();
         }
@@ -98,10 +132,6 @@ final class PostgresServer implements RealServer {
 
     @Override
     public Session accept(ClientConnection client) {
-        ClientConnection.KeepAlive keepAlive = settings.keepAlive();
-        if (keepAlive != null) {
-            client.keepAlive(keepAlive);
-        }
         return new ClientSession(this, client);
     }
 
@@ -135,10 +165,15 @@ final class PostgresServer implements RealServer {
 
     /** Runs the test's own statements. */
     List<List<@Nullable String>> query(String sql) throws IOException {
+        return testSession().query(sql);
+    }
+
+    private DirectSession testSession() throws IOException {
         if (testSession == null || !testSession.isOpen()) {
-            testSession = new DirectSession(name(), backends(), database);
+            testSession = new DirectSession(
+                    name(), backends(), database, owner -> backends().openForTest(owner, testSeeds.nextLong()));
         }
-        return testSession.query(sql);
+        return testSession;
     }
 
     boolean isClosed() {
@@ -171,7 +206,23 @@ final class PostgresServer implements RealServer {
         return lostCommitResponse;
     }
 
+    /** Closes the test's session if it would make a client's statement fail. */
+    void beforeClientStatement(String sql) throws IOException {
+        if (testSession != null
+                && testSession.isOpen()
+                && !testSession.isInTransaction()
+                && NEEDS_UNUSED_DATABASE.matcher(sql).find()) {
+            testSession.close();
+        }
+    }
+
     Backend open(ClientSession session) throws IOException {
+        try {
+            // The test's session occupies the slot that gate.c adds, so that clients have exactly max_connections.
+            testSession();
+        } catch (IllegalStateException e) {
+            testSession = null; // a client has renamed the database, or has disabled connections to it
+        }
         Backend backend = backends().open(session);
         sessions.put(backend.pid, session);
         return backend;

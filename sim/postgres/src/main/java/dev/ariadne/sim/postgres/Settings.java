@@ -1,12 +1,11 @@
 package dev.ariadne.sim.postgres;
 
-import dev.ariadne.sim.lockstep.ClientConnection.KeepAlive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 
 /** The configuration parameters of one server. */
 final class Settings {
@@ -43,6 +42,10 @@ final class Settings {
             log_min_error_statement=panic
             """);
 
+    /** These settings could only make a schema fail, and tests often vary them by seed. Each value would otherwise need its own prepared cluster. */
+    private static final Pattern SESSION_LIMITS =
+            Pattern.compile(".*_timeout|tcp_.*|.*_connections|default_transaction_.*|log_.*");
+
     private static final int FIRST_VERSION_WITH_IO_METHOD = 18;
 
     private final Map<String, String> values = new TreeMap<>(DEFAULTS);
@@ -61,27 +64,18 @@ final class Settings {
             throw new IllegalArgumentException("The PostgreSQL setting " + key + " must remain '" + FIXED.get(key)
                     + "', because the server must be private and deterministic. Remove this call.");
         }
-        if (key.startsWith("tcp_keepalives_") && !value.matches("\\d{1,4}s?")) {
-            throw new IllegalArgumentException(
-                    "The PostgreSQL setting " + key + " must be a number below 10000, but is '" + value + "'.");
-        }
         values.put(key, value);
     }
 
-    /**
-     * Returns the TCP keepalive options to apply to the simulated connections, because PostgreSQL ignores them on a Unix socket. Returns null for
-     * Linux's default of two hours, which no run reaches.
-     */
-    @Nullable
-    KeepAlive keepAlive() {
-        int idle = keepAliveOption("idle", 0);
-        return idle == 0 ? null : new KeepAlive(idle, keepAliveOption("interval", 75), keepAliveOption("count", 9));
-    }
-
-    private int keepAliveOption(String name, int systemDefault) {
-        int value = Integer.parseInt(
-                values.getOrDefault("tcp_keepalives_" + name, "0").replace("s", ""));
-        return value == 0 ? systemDefault : value;
+    /** Returns the settings that apply while a schema is prepared. */
+    Settings forSchema() {
+        Settings result = new Settings();
+        values.forEach((name, value) -> {
+            if (!SESSION_LIMITS.matcher(name).matches()) {
+                result.values.put(name, value);
+            }
+        });
+        return result;
     }
 
     /** Returns the options of the program {@code postgres}. */

@@ -5,13 +5,23 @@
  * the order of events. All processes have simulated process IDs and seeded randomness. Outside backends, the clock stands still.
  *
  * The library needs no PostgreSQL headers. It finds a few symbols of the server at run time. */
+#undef _FORTIFY_SOURCE
+#undef _FILE_OFFSET_BITS
 #define _GNU_SOURCE
+#include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
+#include <netdb.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <poll.h>
+#include <pwd.h>
 #include <signal.h>
+#include <stdarg.h>
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,6 +31,7 @@
 #include <sys/resource.h>
 #include <sys/shm.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <sys/wait.h>
@@ -31,10 +42,11 @@
 #define NEVER INT64_MAX
 
 /* All times are in microseconds. */
-struct greeting { int64_t pid, seed, monotonic, epoch; };
+struct __attribute__((packed)) endpoint { uint32_t address; uint16_t port; };              /* in network byte order */
+struct greeting { int64_t pid, seed, monotonic, epoch; struct endpoint client, server; };  /* the test's own sessions have no endpoints */
 struct turn { int64_t monotonic, epoch, signal, has_hung_up, length; }; /* the client's bytes follow */
 struct report { int32_t type, length; };                                /* the payload follows */
-enum { OUTPUT = 'O', SIGNALLED = 'S', WAITING = 'W', REJECTED = 'R', EXITED = 'X' };
+enum { OUTPUT = 'O', SIGNALLED = 'S', WAITING = 'W', REJECTED = 'R', EXITED = 'X', TCP_OPTIONS = 'K', NEEDS_DATABASE = 'D' };
 
 static struct {
     int *process_type;
@@ -44,6 +56,10 @@ static struct {
     volatile sig_atomic_t *is_shutting_down;
     uint64_t *last_commit;
     void (*flush_wal)(uint64_t);
+    int *max_connections;
+    struct { int change_count, pid; } **activity; /* the start of this backend's row in pg_stat_activity */
+    char **data_folder, *program, *library_folder;
+    void (*find_share_folder)(const char *, char *);
 } server;
 
 enum { FIRST_PID = 100, PROCESSES_MAX = 4096 };
@@ -53,25 +69,38 @@ static pid_t own_pid = FIRST_PID;
 static int64_t monotonic, epoch, alarm_at = NEVER;
 static uint64_t random_state;
 
-static int client = -1; /* the socket, which is set only in backends */
+static int client = -1;          /* the socket, which is set only in backends */
+static int accepted = -1;        /* the socket that the postmaster has just accepted */
+static struct greeting greeting; /* of that socket */
+
+static void *require_symbol(const char *name) {
+    void *address = dlsym(RTLD_DEFAULT, name);
+    if (!address) {
+        fprintf(stderr, "This build of PostgreSQL lacks the symbol %s, which Ariadne needs.\n", name);
+        _exit(1);
+    }
+    return address;
+}
 
 __attribute__((constructor)) static void initialize(void) {
     const char *start = getenv("ARIADNE_EPOCH_MICROS");
     epoch = start ? atoll(start) : 0;
     server.process_type = dlsym(RTLD_DEFAULT, "MyBackendType");
     if (!server.process_type) return; /* initdb, or its shell */
-    server.describe_type = dlsym(RTLD_DEFAULT, "GetBackendTypeDesc");
-    server.wait_event = dlsym(RTLD_DEFAULT, "my_wait_event_info");
-    server.describe_wait = dlsym(RTLD_DEFAULT, "pgstat_get_wait_event");
-    server.is_shutting_down = dlsym(RTLD_DEFAULT, "ShutdownRequestPending");
-    server.last_commit = dlsym(RTLD_DEFAULT, "XactLastCommitEnd");
-    server.flush_wal = dlsym(RTLD_DEFAULT, "XLogFlush");
+    server.describe_type = require_symbol("GetBackendTypeDesc");
+    server.wait_event = require_symbol("my_wait_event_info");
+    server.describe_wait = require_symbol("pgstat_get_wait_event");
+    server.is_shutting_down = require_symbol("ShutdownRequestPending");
+    server.last_commit = require_symbol("XactLastCommitEnd");
+    server.flush_wal = require_symbol("XLogFlush");
+    server.max_connections = require_symbol("MaxConnections");
+    server.activity = require_symbol("MyBEEntry");
+    server.data_folder = require_symbol("DataDir");
+    server.program = require_symbol("my_exec_path");
+    server.library_folder = require_symbol("pkglib_path");
+    server.find_share_folder = require_symbol("get_share_path");
     processes = mmap(NULL, PROCESSES_MAX * sizeof *processes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    if (!server.describe_type || !server.wait_event || !server.describe_wait || !server.is_shutting_down || !server.last_commit
-            || !server.flush_wal || processes == MAP_FAILED) {
-        fputs("This build of PostgreSQL lacks a symbol that Ariadne needs.\n", stderr);
-        _exit(1);
-    }
+    if (processes == MAP_FAILED) abort();
     processes[0] = (struct process){FIRST_PID, syscall(SYS_getpid)};
 }
 
@@ -163,7 +192,73 @@ static uint32_t client_events(void) {
     return ready & client_interest.events;
 }
 
+/* TCP. PostgreSQL sees the addresses of the simulated connection, and the JVM applies the options that PostgreSQL sets. */
+
+static struct { int32_t idle, interval, probes, user_timeout_millis; } tcp_options;
+static bool has_new_tcp_options;
+
+static bool is_tcp(int socket) {
+    return socket >= 0 && (socket == client || socket == accepted) && greeting.client.port;
+}
+
+static int store_address(struct endpoint end, struct sockaddr *address, socklen_t *length) {
+    struct sockaddr_in internet = {.sin_family = AF_INET, .sin_port = end.port, .sin_addr = {end.address}};
+    memcpy(address, &internet, *length < sizeof internet ? *length : sizeof internet);
+    *length = sizeof internet;
+    return 0;
+}
+
+int accept(int listener, struct sockaddr *address, socklen_t *length) {
+    accepted = REAL(accept)(listener, address, length);
+    if (accepted < 0) return accepted;
+    transfer(accepted, (char *) &greeting, offsetof(struct greeting, server) + sizeof greeting.server, POLLIN);
+    tcp_options = (__typeof__(tcp_options)){7200, 75, 9, 0}; /* the defaults of Linux */
+    has_new_tcp_options = is_tcp(accepted);
+    if (is_tcp(accepted)) {
+        *length = sizeof(struct sockaddr_in);
+        store_address(greeting.client, address, length);
+    }
+    return accepted;
+}
+
+int getsockname(int socket, struct sockaddr *address, socklen_t *length) {
+    return is_tcp(socket) ? store_address(greeting.server, address, length) : REAL(getsockname)(socket, address, length);
+}
+
+static int32_t *tcp_option(int name) {
+    return name == TCP_KEEPIDLE ? &tcp_options.idle
+         : name == TCP_KEEPINTVL ? &tcp_options.interval
+         : name == TCP_KEEPCNT ? &tcp_options.probes
+         : name == TCP_USER_TIMEOUT ? &tcp_options.user_timeout_millis : NULL;
+}
+
+int getsockopt(int socket, int level, int name, void *value, socklen_t *length) {
+    if (!is_tcp(socket) || level != IPPROTO_TCP || !tcp_option(name)) return REAL(getsockopt)(socket, level, name, value, length);
+    *(int *) value = *tcp_option(name);
+    return 0;
+}
+
+int setsockopt(int socket, int level, int name, const void *value, socklen_t length) {
+    if (!is_tcp(socket) || level != IPPROTO_TCP) return REAL(setsockopt)(socket, level, name, value, length);
+    if (!tcp_option(name)) return 0;
+    int number = *(const int *) value, linux_max = name == TCP_KEEPCNT ? 127 : 32767;
+    if (name != TCP_USER_TIMEOUT && (number < 1 || number > linux_max)) return errno = EINVAL, -1;
+    *tcp_option(name) = number;
+    has_new_tcp_options = true;
+    return 0;
+}
+
+/* The setting log_hostname must not query a real name server. */
+int getnameinfo(const struct sockaddr *address, socklen_t length, char *host, socklen_t host_size, char *port, socklen_t port_size, int flags) {
+    return REAL(getnameinfo)(address, length, host, host_size, port, port_size, flags | NI_NUMERICHOST);
+}
+
 /* Turns. */
+
+/* Between its turns, a session of the test is missing from pg_stat_activity, so that clients do not see it. */
+static void show_activity(bool is_visible) {
+    if (!greeting.client.port && *server.activity) (*server.activity)->pid = is_visible ? own_pid : 0;
+}
 
 static void receive_input(size_t length) {
     if (length == 0) return;
@@ -181,6 +276,9 @@ static void await_turn(int64_t deadline, const char *wait_event) {
     sigset_t all, before;
     sigfillset(&all);
     sigprocmask(SIG_BLOCK, &all, &before);
+    show_activity(false);
+    if (has_new_tcp_options) report(TCP_OPTIONS, &tcp_options, sizeof tcp_options);
+    has_new_tcp_options = false;
     struct { int64_t deadline; char event[64]; } waiting = {deadline, ""};
     strncpy(waiting.event, wait_event, sizeof waiting.event - 1);
     report(WAITING, &waiting, sizeof waiting.deadline + strlen(waiting.event));
@@ -189,6 +287,7 @@ static void await_turn(int64_t deadline, const char *wait_event) {
     struct turn turn;
     transfer(client, (char *) &turn, sizeof turn, POLLIN);
     receive_input(turn.length);
+    show_activity(true);
     monotonic = turn.monotonic;
     epoch = turn.epoch;
     has_hung_up = turn.has_hung_up;
@@ -236,15 +335,6 @@ int epoll_wait(int set, struct epoll_event *events, int capacity, int millis) {
 
 /* Processes. */
 
-static struct greeting greeting; /* of the connection that the postmaster has just accepted */
-static int accepted = -1;
-
-int accept(int listener, struct sockaddr *address, socklen_t *length) {
-    accepted = REAL(accept)(listener, address, length);
-    if (accepted >= 0) transfer(accepted, (char *) &greeting, sizeof greeting, POLLIN);
-    return accepted;
-}
-
 static struct process *find_process(pid_t simulated) {
     for (int i = 0; i < PROCESSES_MAX; i++) {
         if (processes[i].simulated == simulated) return &processes[i];
@@ -257,6 +347,7 @@ static void become_backend(int socket) {
     random_state = greeting.seed;
     monotonic = greeting.monotonic;
     epoch = greeting.epoch;
+    --*server.max_connections; /* see open */
     atexit(report_exit);
 }
 
@@ -318,6 +409,109 @@ int connect(int socket, const struct sockaddr *address, socklen_t length) {
     return REAL(connect)(socket, address, length);
 }
 
+int getaddrinfo(const char *host, const char *port, const struct addrinfo *hints, struct addrinfo **result) {
+    if (client >= 0 && !(hints && hints->ai_flags & AI_NUMERICHOST)) reject("opens a connection");
+    return REAL(getaddrinfo)(host, port, hints, result);
+}
+
+/* initdb requires a user name, which a user in a container may not have. */
+struct passwd *getpwuid(uid_t user) {
+    static struct passwd entry = {.pw_name = "postgres", .pw_passwd = "x", .pw_gecos = "", .pw_dir = "/", .pw_shell = "/bin/sh"};
+    entry.pw_uid = user;
+    return &entry;
+}
+
+/* Files. A backend may change only its data directory. PostgreSQL's own code may also read the installation. Third-party libraries such as ICU
+ * keep their data in unknown places, so their reads are not checked. */
+
+static bool is_inside(const char *path, const char *folder) {
+    size_t length = strlen(folder);
+    return !strncmp(path, folder, length) && (path[length] == '/' || !path[length]);
+}
+
+static bool is_installed(const char *path) {
+    char share_folder[PATH_MAX];
+    server.find_share_folder(server.program, share_folder);
+    const char *suffix = strrchr(path, '.');
+    return is_inside(path, share_folder) || is_inside(path, server.library_folder) || strstr(path, "/share/zoneinfo")
+        || (suffix && !strcmp(suffix, ".so"));
+}
+
+static bool is_code_of_postgresql(void *address) {
+    Dl_info code, program;
+    return dladdr(address, &code) && dladdr(server.process_type, &program)
+        && (code.dli_fbase == program.dli_fbase || is_inside(code.dli_fname, server.library_folder));
+}
+
+/* Few runs use the three databases that initdb creates, so the JVM copies each of them when a backend first needs its files. */
+static void require_database(const char *path) {
+    static bool is_present[10];
+    if (strncmp(path, "base/", 5) || path[5] < '1' || path[5] > '9' || (path[6] && path[6] != '/')) return;
+    int32_t oid = path[5] - '0';
+    if (is_present[oid]) return;
+    is_present[oid] = true;
+    report(NEEDS_DATABASE, &oid, sizeof oid);
+    flush_reports();
+    transfer(client, &(char){0}, 1, POLLIN);
+}
+
+static void check_path(const char *path, bool is_write, void *caller) {
+    if (client < 0) return;
+    require_database(path);
+    bool goes_up = is_inside(path, "..") || strstr(path, "/../");
+    if (!goes_up && (path[0] != '/' || is_inside(path, *server.data_folder) || !strcmp(path, "/dev/null"))) return;
+    if (!is_write && ((!goes_up && is_installed(path)) || !is_code_of_postgresql(caller))) return;
+    char reason[300];
+    snprintf(reason, sizeof reason, "%s the real file %s", is_write ? "writes" : "reads", path);
+    reject(reason);
+}
+
+#define CHECK(path, is_write) check_path(path, is_write, __builtin_return_address(0))
+
+static int open_file(const char *path, int flags, va_list rest, void *caller) {
+    check_path(path, (flags & O_ACCMODE) != O_RDONLY || flags & (O_CREAT | O_TRUNC), caller);
+    /* The postmaster creates this file after it has read its settings, and before it sizes its shared memory. The extra slot is for the session
+     * of the test. */
+    static bool has_extra_slot;
+    if (processes && !has_extra_slot && flags & O_EXCL && !strcmp(path, "postmaster.pid")) {
+        has_extra_slot = true;
+        ++*server.max_connections;
+    }
+    bool has_mode = flags & O_CREAT || (flags & O_TMPFILE) == O_TMPFILE;
+    return openat(AT_FDCWD, path, flags, has_mode ? va_arg(rest, mode_t) : 0);
+}
+
+int open(const char *path, int flags, ...) {
+    va_list rest;
+    va_start(rest, flags);
+    int file = open_file(path, flags, rest, __builtin_return_address(0));
+    va_end(rest);
+    return file;
+}
+
+int open64(const char *path, int flags, ...) __attribute__((alias("open")));
+
+FILE *fopen(const char *path, const char *mode) {
+    CHECK(path, strpbrk(mode, "wa+"));
+    return REAL(fopen)(path, mode);
+}
+
+FILE *fopen64(const char *path, const char *mode) __attribute__((alias("fopen")));
+
+#if __GLIBC_PREREQ(2, 33)
+int stat(const char *path, struct stat *status) { return CHECK(path, false), REAL(stat)(path, status); }
+int __xstat(int version, const char *path, struct stat *status) { return (void) version, CHECK(path, false), REAL(stat)(path, status); }
+#else
+int __xstat(int version, const char *path, struct stat *status) { return CHECK(path, false), REAL(__xstat)(version, path, status); }
+#endif
+
+DIR *opendir(const char *path) { return CHECK(path, false), REAL(opendir)(path); }
+int access(const char *path, int mode) { return CHECK(path, false), REAL(access)(path, mode); }
+int chmod(const char *path, mode_t mode) { return CHECK(path, true), REAL(chmod)(path, mode); }
+int mkdir(const char *path, mode_t mode) { return CHECK(path, true), REAL(mkdir)(path, mode); }
+int unlink(const char *path) { return CHECK(path, true), REAL(unlink)(path); }
+int rename(const char *from, const char *to) { return CHECK(from, true), CHECK(to, true), REAL(rename)(from, to); }
+
 /* Shared memory. */
 
 /* The lock tables hash addresses in shared memory, so that memory has the same address in every run. */
@@ -376,7 +570,8 @@ time_t time(time_t *now) {
 }
 
 int clock_gettime(clockid_t clock, struct timespec *now) {
-    int64_t micros = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ? epoch : monotonic;
+    const int64_t origin = 1000000000; /* PostgreSQL treats a reading of zero as a stopwatch that has not started */
+    int64_t micros = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ? epoch : origin + monotonic;
     *now = (struct timespec){micros / 1000000, micros % 1000000 * 1000};
     return 0;
 }
