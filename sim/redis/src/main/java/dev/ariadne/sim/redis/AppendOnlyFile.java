@@ -41,12 +41,18 @@ final class AppendOnlyFile {
         return disk.powerLosses() != powerLosses || disk.wipes() != wipes;
     }
 
-    /** Removes the writes that were lost when the last process ended, and returns whether there were any. */
-    boolean discardLostWrites() throws IOException {
+    /**
+     * Removes the writes that were lost when the last process ended, and returns whether there were any.
+     *
+     * @param snapshotBytes the length of this file at the last snapshot
+     */
+    boolean discardLostWrites(long snapshotBytes) throws IOException {
         long size = size();
         long kept = size;
-        if (!settings.isPersistent() || disk.wipes() != wipes) {
+        if (disk.wipes() != wipes) {
             kept = 0;
+        } else if (!settings.isPersistent()) {
+            kept = snapshotBytes;
         } else if (disk.powerLosses() != powerLosses && settings.syncIntervalMicros() > 0) {
             kept = syncedBytes;
         }
@@ -86,15 +92,20 @@ final class AppendOnlyFile {
 
     /** Returns the writes since the last call. */
     List<Command> newWrites() throws IOException {
-        byte[] bytes = new byte[Math.toIntExact(size() - readBytes)];
+        List<Command> writes = writesFrom(readBytes);
+        readBytes = size();
+        return writes;
+    }
+
+    List<Command> writesFrom(long offset) throws IOException {
+        byte[] bytes = new byte[Math.toIntExact(size() - offset)];
         if (bytes.length == 0) {
             return List.of();
         }
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-            file.seek(readBytes);
+            file.seek(offset);
             file.readFully(bytes);
         }
-        readBytes += bytes.length;
         RespBuffer buffer = new RespBuffer();
         buffer.append(bytes, bytes.length);
         List<Command> writes = new ArrayList<>();

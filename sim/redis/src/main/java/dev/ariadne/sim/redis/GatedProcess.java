@@ -1,6 +1,8 @@
 package dev.ariadne.sim.redis;
 
 import dev.ariadne.sim.lockstep.Bridge;
+import dev.ariadne.sim.lockstep.ClientConnection.Addresses;
+import dev.ariadne.sim.lockstep.ClientConnection.KeepAlive;
 import dev.ariadne.sim.lockstep.NativeCode;
 import dev.ariadne.sim.lockstep.ServerFolder;
 import dev.ariadne.sim.lockstep.ServerProcess;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +36,9 @@ final class GatedProcess implements Closeable {
     /** Output shorter than this cannot have filled a socket's buffer, so the server has nothing more to write. */
     private static final int FULL_BUFFER_BYTES_MIN = 512;
 
+    /** {@code redis-gate.c} creates this Unix socket in place of the server's TCP port. */
+    private static final String SOCKET = "redis.sock";
+
     private final Bridge<?> bridge;
     private final Path folder;
     private final ServerProcess process;
@@ -40,6 +46,8 @@ final class GatedProcess implements Closeable {
     private final Selector selector;
     private final List<Connection> connections = new ArrayList<>();
     private final ByteBuffer message = ByteBuffer.allocate(2 * Long.BYTES).order(ByteOrder.nativeOrder());
+    private final ByteBuffer report =
+            ByteBuffer.allocate(Long.BYTES + 4 * Integer.BYTES).order(ByteOrder.nativeOrder());
     private final ByteBuffer input = ByteBuffer.allocate(1 << 16);
     private long deadline;
 
@@ -68,7 +76,7 @@ final class GatedProcess implements Closeable {
         Path gateSocket = this.folder.resolve("gate");
         Map<String, String> environment = Map.of(
                 "LD_PRELOAD",
-                NativeCode.library(GatedProcess.class, "redis-gate.c").toString(),
+                library().toString(),
                 "ARIADNE_START",
                 String.format(Locale.ROOT, "%016x %d %d", seed, monotonicMicros(), bridge.epochMicros()));
         process = folder.start(name(), environment, List.of(program.toString(), configuration.toString()));
@@ -76,6 +84,10 @@ final class GatedProcess implements Closeable {
         gate = UnixChannel.connect(gateSocket);
         selector = Selector.open();
         awaitIdle(() -> "its start");
+    }
+
+    static Path library() throws IOException {
+        return NativeCode.library(GatedProcess.class, "redis-gate.c");
     }
 
     private String name() {
@@ -91,13 +103,20 @@ final class GatedProcess implements Closeable {
         return deadline - MONOTONIC_ORIGIN_MICROS;
     }
 
-    Connection connect() throws IOException {
-        Connection connection =
-                new Connection(SocketChannel.open(UnixDomainSocketAddress.of(folder.resolve(Settings.SOCKET))));
+    Connection connect(Addresses addresses) throws IOException {
+        Connection connection = new Connection(SocketChannel.open(UnixDomainSocketAddress.of(folder.resolve(SOCKET))));
         connections.add(connection);
+        connection.channel.write(ByteBuffer.wrap(addresses.encode()));
         connection.channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, connection);
         run(() -> "a new connection");
         return connection;
+    }
+
+    /** Returns the keepalive options that the server has set on the newest connection, within the limits of Linux. */
+    Optional<KeepAlive> keepAlive() {
+        int idle = Math.min(Short.MAX_VALUE, report.getInt(8));
+        int interval = Math.min(Short.MAX_VALUE, report.getInt(12));
+        return idle == 0 ? Optional.empty() : Optional.of(new KeepAlive(idle, interval, report.getInt(16)));
     }
 
     void disconnect(Connection connection) throws IOException {
@@ -136,10 +155,10 @@ final class GatedProcess implements Closeable {
     }
 
     private void awaitIdle(Supplier<String> task) throws IOException {
-        if (!gate.read(message.clear().limit(Long.BYTES), watchdog(task))) {
+        if (!gate.read(report.clear(), watchdog(task))) {
             throw process.failure("exited during " + task.get());
         }
-        deadline = message.getLong(0);
+        deadline = report.getLong(0);
     }
 
     private Watchdog watchdog(Supplier<String> task) {

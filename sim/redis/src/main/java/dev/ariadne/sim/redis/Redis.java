@@ -2,8 +2,8 @@ package dev.ariadne.sim.redis;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.lockstep.Bridge;
-import dev.ariadne.sim.lockstep.ServerException;
 import dev.ariadne.sim.machine.Machine;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -44,18 +44,20 @@ public final class Redis {
         return sim.onDriver(() -> new Redis(sim, name));
     }
 
-    /** Returns whether an executable of Redis or Valkey can be found, for example to skip a test without one. */
+    /** Returns whether this computer can run Redis or Valkey in a simulation, for example to skip a test. That needs the server and a C compiler. */
     public static boolean isInstalled() {
         try {
             ServerProgram.find();
+            GatedProcess.library();
             return true;
-        } catch (ServerException e) {
+        } catch (IOException e) {
             return false;
         }
     }
 
     /**
-     * Sets a directive of {@code redis.conf}. By default the server keeps no data across a restart; {@code appendonly yes} changes that.
+     * Adds a directive to {@code redis.conf}. Directives such as {@code user} and {@code save} can be repeated. By default, a crash loses all
+     * writes since the last snapshot; {@code appendonly yes} changes that.
      *
      * @throws IllegalArgumentException if the directive cannot be simulated
      * @throws IllegalStateException if the server has already started

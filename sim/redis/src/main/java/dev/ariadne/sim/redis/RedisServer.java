@@ -6,9 +6,11 @@ import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.lockstep.RealServer;
 import dev.ariadne.sim.lockstep.ServerFolder;
 import dev.ariadne.sim.redis.GatedProcess.Connection;
+import dev.ariadne.sim.stack.IpAddress;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,10 +18,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The real server behind a machine, across its restarts. It executes one command at a time, and passes each reply to its client. */
 final class RedisServer implements RealServer {
+    /** After these commands, later commands of the test may depend on the state of its connection. */
+    private static final Set<String> STATEFUL = Set.of("SELECT", "MULTI", "WATCH", "AUTH", "CLIENT");
+
     private final Bridge<?> bridge;
     private final Sim sim;
     private final Trace trace;
@@ -32,8 +38,10 @@ final class RedisServer implements RealServer {
 
     private @Nullable ServerFolder folder;
     private @Nullable AppendOnlyFile log;
+    private @Nullable Snapshots snapshots;
     private @Nullable GatedProcess process;
     private @Nullable Connection testConnection;
+    private boolean testConnectionHasState;
 
     RedisServer(Bridge<?> bridge, Settings settings) {
         this.bridge = bridge;
@@ -56,6 +64,10 @@ final class RedisServer implements RealServer {
         return Objects.requireNonNull(log);
     }
 
+    private Snapshots snapshots() {
+        return Objects.requireNonNull(snapshots);
+    }
+
     private void tell(String text) {
         trace.tell(
                 sim.world().now(),
@@ -74,9 +86,13 @@ final class RedisServer implements RealServer {
                     folder.path(),
                     settings,
                     sim.supervisor().process(bridge.machine().id()).disk());
+            snapshots = new Snapshots(log);
         }
-        if (log().discardLostWrites()) {
-            tell(settings.isPersistent() ? "restarts without its unsynced writes" : "restarts without its data");
+        if (log().discardLostWrites(snapshots().savedBytes())) {
+            tell(
+                    settings.isPersistent()
+                            ? "restarts without its unsynced writes"
+                            : "restarts without its unsaved data");
             if (leases != null) {
                 leases.lostWrites(sim.world().now());
             }
@@ -85,6 +101,8 @@ final class RedisServer implements RealServer {
         configuration.toFile().setReadable(true, false); // the server may run as another user
         process = new GatedProcess(bridge, folder, program, configuration, seeds.nextLong());
         log().requireFile();
+        snapshots()
+                .serverStarted(settings.isPersistent() ? List.of() : settings.savePoints(), bridge.monotonicMicros());
     }
 
     @Override
@@ -101,6 +119,7 @@ final class RedisServer implements RealServer {
     @Override
     public void stop() throws IOException {
         log().sync();
+        snapshots().saveIfEnabled(bridge.monotonicMicros());
         sessions.forEach(session -> session.client.close());
         kill();
     }
@@ -132,38 +151,38 @@ final class RedisServer implements RealServer {
         if (bridge.monotonicMicros() >= deadline()) {
             process().run(() -> "its timers");
             log().syncIfDue(bridge.monotonicMicros());
+            snapshots().saveIfDue(bridge.monotonicMicros());
             handleOutput(null);
         }
     }
 
     @Override
     public Session accept(ClientConnection client) throws IOException {
-        int idleSeconds = settings.keepAliveSeconds();
-        if (idleSeconds > 0) { // the options that the server sets on a TCP socket
-            client.keepAlive(new ClientConnection.KeepAlive(idleSeconds, Math.max(1, idleSeconds / 3), 3));
-        }
-        ClientSession session = new ClientSession(client, process().connect());
+        ClientSession session = new ClientSession(client, process().connect(client.addresses()));
+        process().keepAlive().ifPresent(client::keepAlive);
         sessions.add(session);
         handleOutput(null);
         return session;
     }
 
-    /** Executes a command of the test on a connection of its own. Returns null if the command blocks. */
+    /** Executes a command of the test on a connection of its own, which clients see only if it must stay open. Returns null if the command blocks. */
     @Nullable
     Reply executeForTest(Command command) throws IOException {
         UnsupportedCommands.check(command, false);
         runTimers();
         Connection connection = testConnection();
         long sizeBefore = log().size();
-        process().execute(connection, command);
+        execute(connection, command);
         if (log().size() > sizeBefore) {
             log().sync(); // like a file that the test writes
         }
         Reply raw = connection.output.nextReply();
         Reply reply = raw == null ? null : ReplyFilter.apply(command, raw);
-        if (reply == null) {
+        testConnectionHasState |= STATEFUL.contains(command.name());
+        if (reply == null || !testConnectionHasState) {
             process().disconnect(connection);
-        } else {
+        }
+        if (reply != null) {
             int id = bridge.machine().id();
             String text = trace.isTold() ? "test: " + command + " -> " + reply : "";
             trace.recordUnhashed(sim.world().now(), Redis.PROTOCOL, id, id, Arrays.hashCode(reply.bytes()), text);
@@ -172,9 +191,16 @@ final class RedisServer implements RealServer {
         return reply;
     }
 
+    private void execute(Connection connection, Command command) throws IOException {
+        process().execute(connection, command);
+        snapshots().executed(command, bridge.monotonicMicros());
+    }
+
     private Connection testConnection() throws IOException {
         if (testConnection == null || !testConnection.isOpen()) {
-            testConnection = process().connect();
+            InetSocketAddress local = new InetSocketAddress(IpAddress.LOOPBACK_IPV4.toInetAddress(), Redis.PORT);
+            testConnection = process().connect(new ClientConnection.Addresses(local, local));
+            testConnectionHasState = false;
             Optional<String> password = settings.password();
             if (password.isPresent()) {
                 process().execute(testConnection, Command.of("AUTH", password.get()));
@@ -215,7 +241,7 @@ final class RedisServer implements RealServer {
                     command = requests.nextCommand()) {
                 UnsupportedCommands.check(command, conversation.isInTransaction());
                 conversation.sent(command);
-                process().execute(connection, command);
+                execute(connection, command);
                 position += command.bytes().length;
                 handleOutput(new Leases.Request(
                         command, client, position - 1, sim.world().now()));

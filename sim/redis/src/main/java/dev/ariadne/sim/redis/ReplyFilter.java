@@ -10,7 +10,7 @@ final class ReplyFilter {
     /** Lists the fields of INFO to keep, because each version of the server adds others. */
     private static final Pattern KEPT =
             Pattern.compile("(redis|valkey)_version|server_name|(redis|server)_mode|arch_bits"
-                    + "|run_id|process_id|server_time_usec|uptime_in_.*|hz|configured_hz|lru_clock"
+                    + "|tcp_port|run_id|process_id|server_time_usec|uptime_in_.*|hz|configured_hz|lru_clock"
                     + "|(connected|blocked|tracking|pubsub|watching)_clients|maxclients|maxmemory|maxmemory_human|maxmemory_policy"
                     + "|loading|async_loading|rdb_bgsave_in_progress|aof_rewrite_in_progress|rdb_changes_since_last_save"
                     + "|total_(connections_received|commands_processed|error_replies)|rejected_connections"
@@ -42,8 +42,6 @@ final class ReplyFilter {
             // In RESP3, the first line begins with the format "txt:".
             if (name.isEmpty() || name.equals("txt") || KEPT.matcher(name).matches()) {
                 text.append(line).append("\r\n");
-            } else if (name.equals("tcp_port")) {
-                text.append("tcp_port:").append(Redis.PORT).append("\r\n");
             }
         }
         return text.toString();

@@ -16,6 +16,7 @@ final class ServerProgram {
     private ServerProgram() {}
 
     static Path find() throws ServerException {
+        NativeCode.requireLinux();
         return find(System.getProperty(PROPERTY, ""));
     }
 

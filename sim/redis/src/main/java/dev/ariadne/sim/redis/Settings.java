@@ -1,20 +1,23 @@
 package dev.ariadne.sim.redis;
 
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The configuration of a server, and the directives that a simulation cannot allow. */
 final class Settings {
-    static final String SOCKET = "redis.sock";
-
-    /** The real server always writes an append-only file; see {@link AppendOnlyFile}. */
+    /**
+     * The real server always writes an append-only file; see {@link AppendOnlyFile}. The gate replaces the TCP port with a private Unix socket.
+     * No computer has the address below, so a server without the gate fails instead of opening a real port.
+     */
     private static final String FIXED = """
-            port 0
-            unixsocket %s
+            port %s
+            bind 192.0.2.1
+            protected-mode no
             save ""
             appendonly yes
             appendfsync no
@@ -22,7 +25,7 @@ final class Settings {
             auto-aof-rewrite-percentage 0
             jemalloc-bg-thread no
             set-proc-title no
-            """.formatted(SOCKET, AppendOnlyFile.FOLDER);
+            """.formatted(Redis.PORT, AppendOnlyFile.FOLDER);
 
     private record Rule(Pattern names, String reason) {
         Rule(String names, String reason) {
@@ -35,7 +38,7 @@ final class Settings {
             new Rule(
                     "dir|daemonize|supervised|pidfile|logfile|syslog-.*|include|aclfile|dbfilename|append(file|dir)name",
                     "the server runs in a temporary folder"),
-            new Rule("save|auto-aof-rewrite-.*", "snapshots need a child process; use appendonly"),
+            new Rule("auto-aof-rewrite-.*", "rewriting the log needs a child process"),
             new Rule("replicaof|slaveof|cluster-.*|sentinel", "replication and clusters are not simulated"),
             new Rule(
                     "maxmemory|maxmemory-clients|activedefrag",
@@ -47,9 +50,15 @@ final class Settings {
 
     /** For each forbidden directive, the values that are still allowed because they turn its feature off. */
     private static final Map<String, List<String>> OFF =
-            Map.of("save", List.of("", "\"\""), "maxmemory", List.of("0"), "activedefrag", List.of("no"));
+            Map.of("maxmemory", List.of("0"), "activedefrag", List.of("no"));
 
-    private final Map<String, String> directives = new LinkedHashMap<>();
+    /** The last value of each directive. */
+    private final Map<String, String> directives = new HashMap<>();
+
+    /** The lines for the real server, which knows whether a repeated directive adds to its earlier value or replaces it. */
+    private final StringBuilder lines = new StringBuilder();
+
+    private List<SavePoint> savePoints = SavePoint.DEFAULTS;
 
     /** Returns the reason why a directive cannot have the given value, or an empty result if the value is allowed. */
     static Optional<String> objection(String name, String value) {
@@ -83,7 +92,26 @@ final class Settings {
             throw new IllegalArgumentException(
                     "The setting " + name + " must be one of " + choices + ", but is '" + value + "'.");
         }
+        if (key.equals("save")) {
+            // The first such directive replaces the defaults, and an empty one removes all save points.
+            List<SavePoint> added = SavePoint.parse(value)
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "The setting save must be empty or have pairs of seconds and changes, but is '" + value
+                                    + "'."));
+            savePoints = added.isEmpty() || !directives.containsKey(key)
+                    ? added
+                    : Stream.concat(savePoints.stream(), added.stream()).toList();
+        } else if (!isSimulated(key)) {
+            lines.append(key)
+                    .append(' ')
+                    .append(value.isEmpty() ? "\"\"" : value)
+                    .append('\n');
+        }
         directives.put(key, value);
+    }
+
+    List<SavePoint> savePoints() {
+        return savePoints;
     }
 
     boolean isPersistent() {
@@ -99,30 +127,12 @@ final class Settings {
         };
     }
 
-    /** Returns {@code tcp-keepalive}, capped at Linux's limit. The server has already rejected an invalid value. */
-    int keepAliveSeconds() {
-        String seconds = directives
-                .getOrDefault("tcp-keepalive", "300")
-                .replace("\"", "")
-                .strip();
-        return Math.min(Short.MAX_VALUE, Integer.parseInt(seconds));
-    }
-
     Optional<String> password() {
         return Optional.ofNullable(directives.get("requirepass")).map(value -> value.replaceAll("^\"(.*)\"$", "$1"));
     }
 
     /** Returns the real server's redis.conf. */
     String toText() {
-        StringBuilder text = new StringBuilder(FIXED);
-        directives.forEach((name, value) -> {
-            if (!isSimulated(name)) {
-                text.append(name)
-                        .append(' ')
-                        .append(value.isEmpty() ? "\"\"" : value)
-                        .append('\n');
-            }
-        });
-        return text.toString();
+        return FIXED + lines;
     }
 }

@@ -22,7 +22,7 @@ final class UnsupportedCommands {
         String subcommand = command.keyword(1);
         return switch (command.name()) {
             case "SAVE", "BGSAVE", "BGREWRITEAOF", "WAITAOF" ->
-                Optional.of("snapshots and real syncs are not simulated; " + PERSISTENCE);
+                Optional.of("snapshots and syncs on request are not simulated; " + PERSISTENCE);
             case "REPLICAOF", "SLAVEOF", "SYNC", "PSYNC", "REPLCONF", "FAILOVER", "MIGRATE" ->
                 Optional.of("connections between servers are not simulated");
             case "SHUTDOWN" -> Optional.of("the simulation controls the process; call machine().stop() in the test");
@@ -44,7 +44,9 @@ final class UnsupportedCommands {
             Optional<String> reason = Settings.isSimulated(command.word(i))
                     ? Optional.of("persistence cannot change during a run; " + PERSISTENCE)
                     : Settings.objection(command.word(i), command.word(i + 1));
-            if (reason.isPresent()) {
+            if (command.keyword(i).equals("SAVE") && !command.word(i + 1).isEmpty()) {
+                return Optional.of("a run can only remove its save points; declare them with setting(\"save\", ...)");
+            } else if (reason.isPresent()) {
                 return reason;
             }
         }

@@ -20,6 +20,7 @@ class RejectionsTest {
                 "MEMORY stats",
                 "CONFIG set hz 5 MaxMemory 1mb",
                 "CONFIG SET appendonly no",
+                "CONFIG SET save 60",
                 "CONFIG REWRITE"
             })
     void unsupported_command_is_rejected_by_name(String text) {
@@ -50,7 +51,7 @@ class RejectionsTest {
     @ParameterizedTest
     @CsvSource({
         "Port, 6380, The setting Port is not supported",
-        "save, 60 1, The setting save is not supported",
+        "save, 60, The setting save must be empty or have pairs",
         "appendfsync, often, The setting appendfsync must be one of",
         "'hz 5', '', A setting must be one directive",
         "hz, '5\nhz 6', A setting must be one directive"
