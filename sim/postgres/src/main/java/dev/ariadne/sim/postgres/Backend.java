@@ -25,6 +25,9 @@ final class Backend {
 
     private static final int KEEPALIVE_PROBES_MAX = 127;
 
+    /** The wait event of a backend that {@code gate.c} has interrupted in the middle of a request. */
+    private static final String PREEMPTED = "Preempted";
+
     /** The user of a backend. */
     interface Owner {
         /** Receives the output of a turn. This method must not start another turn. */
@@ -100,6 +103,10 @@ final class Backend {
         return isDue;
     }
 
+    boolean isPreempted() {
+        return waitEvent.equals(PREEMPTED);
+    }
+
     boolean hasExited() {
         return hasExited;
     }
@@ -124,11 +131,17 @@ final class Backend {
                 onSignal);
     }
 
-    /** Runs the process until it waits or exits, and reports the process ID of each backend that it signals. */
-    void takeTurn(ServerClock clock, IntConsumer onSignal) throws IOException {
+    /** Runs the process until it waits, is preempted or exits, and reports the process ID of each backend that it signals. */
+    void takeTurn(ServerClock clock, boolean mayPreempt, IntConsumer onSignal) throws IOException {
         int length = input.size();
-        ByteBuffer turn =
-                longs(length, clock.monotonicMicros(), clock.epochMicros(), signal, hasHungUp ? 1 : 0, length);
+        ByteBuffer turn = longs(
+                length,
+                clock.monotonicMicros(),
+                clock.epochMicros(),
+                signal,
+                hasHungUp ? 1 : 0,
+                mayPreempt ? 1 : 0,
+                length);
         turn.put(input.toByteArray()).flip();
         input.reset();
         signal = 0;
@@ -178,7 +191,7 @@ final class Backend {
         }
         if (hasExited) {
             owner.exited();
-        } else if (!waitEvent.equals(earlierEvent) && !waitEvent.equals("ClientRead")) {
+        } else if (!waitEvent.equals(earlierEvent) && !waitEvent.equals("ClientRead") && !isPreempted()) {
             owner.waits(waitEvent);
         }
     }

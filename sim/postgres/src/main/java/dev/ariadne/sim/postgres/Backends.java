@@ -49,13 +49,23 @@ final class Backends {
 
     /** Runs the backends in turns until all of them are waiting. */
     void settle() throws IOException {
+        settle(true);
+    }
+
+    /** Also lets the preempted backends finish their requests, for a caller that cannot let simulated time pass. */
+    void settleWithoutPreemption() throws IOException {
+        running.values().stream().filter(Backend::isPreempted).forEach(Backend::wake);
+        settle(false);
+    }
+
+    private void settle(boolean mayPreempt) throws IOException {
         while (true) {
             running.values().removeIf(Backend::hasExited);
             List<Backend> due = running.values().stream().filter(Backend::isDue).toList();
             if (due.isEmpty()) {
                 return;
             }
-            due.get(due.size() == 1 ? 0 : random.nextInt(due.size())).takeTurn(clock.get(), this::wake);
+            due.get(due.size() == 1 ? 0 : random.nextInt(due.size())).takeTurn(clock.get(), mayPreempt, this::wake);
         }
     }
 
@@ -88,7 +98,7 @@ final class Backends {
     /** Ends all sessions as a fast shutdown does, and then shuts the cluster down. */
     void stop() throws IOException {
         running.values().forEach(backend -> backend.signal(Backend.SIGTERM));
-        settle();
+        settleWithoutPreemption();
         cluster.stop();
     }
 

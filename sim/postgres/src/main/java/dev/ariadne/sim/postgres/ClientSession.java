@@ -113,6 +113,7 @@ final class ClientSession implements RealServer.Session, Backend.Owner, Conversa
 
     @Override
     public void waits(String event) {
+        conversation.backendWaits();
         client.trace(() -> task() + " waits (" + event + ")");
     }
 

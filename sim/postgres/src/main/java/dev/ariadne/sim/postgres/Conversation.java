@@ -80,6 +80,15 @@ final class Conversation {
                 .orElse(null);
     }
 
+    /** Records that the backend waits. Any statement without a response may be the one that waits, because the backend buffers its output. */
+    void backendWaits() {
+        for (Request request : pending) {
+            if (request.statement != null) {
+                request.statement.hasWaited = true;
+            }
+        }
+    }
+
     /** Returns the secret with which the client can cancel a statement. */
     byte[] cancelKey() {
         return cancelKey;

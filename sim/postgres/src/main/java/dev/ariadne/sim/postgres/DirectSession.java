@@ -66,6 +66,9 @@ final class DirectSession implements Backend.Owner {
         backend.write(request);
         backends.settle();
         if (!isReady && isOpen()) {
+            backends.settleWithoutPreemption(); // a preempted backend may hold the lock that this session needs
+        }
+        if (!isReady && isOpen()) {
             String event = backend.waitEvent();
             backend.signal(Backend.SIGTERM);
             backends.settle();

@@ -45,6 +45,9 @@ final class Statement {
 
     long completedAt;
 
+    /** Whether the backend has waited, for example for a lock, before it responded. A preemption does not count. */
+    boolean hasWaited;
+
     Statement(String sql, List<Value> parameters, long position, long receivedAt) {
         this.sql = sql;
         this.parameters = parameters;

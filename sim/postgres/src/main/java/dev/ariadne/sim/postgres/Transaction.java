@@ -86,7 +86,7 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
         String result = Statement.clip(statement.result(), TEXT_MAX);
         long waitedMicros = (statement.completedAt - statement.receivedAt) / 1_000;
         return (text.equalsIgnoreCase(result) ? text : text + "\n-> " + result)
-                + (waitedMicros > 0 ? " (after waiting " + waitedMicros / 1_000.0 + " ms)" : "");
+                + (statement.hasWaited && waitedMicros > 0 ? " (after waiting " + waitedMicros / 1_000.0 + " ms)" : "");
     }
 
     /** Returns the socket writes with which the client sent the steps, in order. */

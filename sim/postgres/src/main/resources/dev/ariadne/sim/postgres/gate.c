@@ -1,8 +1,9 @@
 /* Preloaded into PostgreSQL to run it in lockstep with a simulation. Backend.java is the other half of the protocol.
  *
  * A backend runs only during a turn. A turn brings the simulated time and the client's bytes, and ends where the backend would wait in
- * epoll_wait. The backend's socket carries turns and reports, and the client's stream exists only in memory, so that no kernel buffer affects
- * the order of events. All processes have simulated process IDs and seeded randomness. Outside backends, the clock stands still.
+ * epoll_wait, or where it is preempted. The backend's socket carries turns and reports, and the client's stream exists only in memory, so that no
+ * kernel buffer affects the order of events. All processes have simulated process IDs and seeded randomness. Outside backends, the clock stands
+ * still.
  *
  * The library needs no PostgreSQL headers. It finds a few symbols of the server at run time. */
 #undef _FORTIFY_SOURCE
@@ -44,7 +45,7 @@
 /* All times are in microseconds. */
 struct __attribute__((packed)) endpoint { uint32_t address; uint16_t port; };              /* in network byte order */
 struct greeting { int64_t pid, seed, monotonic, epoch; struct endpoint client, server; };  /* the test's own sessions have no endpoints */
-struct turn { int64_t monotonic, epoch, signal, has_hung_up, length; }; /* the client's bytes follow */
+struct turn { int64_t monotonic, epoch, signal, has_hung_up, may_preempt, length; }; /* the client's bytes follow */
 struct report { int32_t type, length; };                                /* the payload follows */
 enum { OUTPUT = 'O', SIGNALLED = 'S', WAITING = 'W', REJECTED = 'R', EXITED = 'X', TCP_OPTIONS = 'K', NEEDS_DATABASE = 'D' };
 
@@ -60,6 +61,10 @@ static struct {
     struct { int change_count, pid; } **activity; /* the start of this backend's row in pg_stat_activity */
     char **data_folder, *program, *library_folder;
     void (*find_share_folder)(const char *, char *);
+    void (**executor_start_hook)(void *, int), (*executor_start)(void *, int);
+    void (*register_transaction_callback)(void (*)(int, void *), void *);
+    uint32_t (*transaction_id)(void); /* zero until the transaction writes */
+    volatile uint32_t *interrupt_holdoffs;
 } server;
 
 enum { FIRST_PID = 100, PROCESSES_MAX = 4096 };
@@ -68,6 +73,14 @@ static pid_t own_pid = FIRST_PID;
 
 static int64_t monotonic, epoch, alarm_at = NEVER;
 static uint64_t random_state;
+
+/* SplitMix64. */
+static uint64_t next_random(uint64_t *state) {
+    uint64_t mixed = *state += 0x9e3779b97f4a7c15;
+    mixed = (mixed ^ mixed >> 30) * 0xbf58476d1ce4e5b9;
+    mixed = (mixed ^ mixed >> 27) * 0x94d049bb133111eb;
+    return mixed ^ mixed >> 31;
+}
 
 static int client = -1;          /* the socket, which is set only in backends */
 static int accepted = -1;        /* the socket that the postmaster has just accepted */
@@ -99,6 +112,11 @@ __attribute__((constructor)) static void initialize(void) {
     server.program = require_symbol("my_exec_path");
     server.library_folder = require_symbol("pkglib_path");
     server.find_share_folder = require_symbol("get_share_path");
+    server.executor_start_hook = require_symbol("ExecutorStart_hook");
+    server.executor_start = require_symbol("standard_ExecutorStart");
+    server.register_transaction_callback = require_symbol("RegisterXactCallback");
+    server.transaction_id = require_symbol("GetTopTransactionIdIfAny");
+    server.interrupt_holdoffs = require_symbol("InterruptHoldoffCount");
     processes = mmap(NULL, PROCESSES_MAX * sizeof *processes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     if (processes == MAP_FAILED) abort();
     processes[0] = (struct process){FIRST_PID, syscall(SYS_getpid)};
@@ -255,6 +273,11 @@ int getnameinfo(const struct sockaddr *address, socklen_t length, char *host, so
 
 /* Turns. */
 
+static bool may_preempt;
+
+/* The request that the backend is working on. */
+static struct { uint64_t statements; uint32_t earlier_transaction; } request;
+
 /* Between its turns, a session of the test is missing from pg_stat_activity, so that clients do not see it. */
 static void show_activity(bool is_visible) {
     if (!greeting.client.port && *server.activity) (*server.activity)->pid = is_visible ? own_pid : 0;
@@ -291,6 +314,7 @@ static void await_turn(int64_t deadline, const char *wait_event) {
     monotonic = turn.monotonic;
     epoch = turn.epoch;
     has_hung_up = turn.has_hung_up;
+    may_preempt = turn.may_preempt;
     sigprocmask(SIG_SETMASK, &before, NULL);
     if (turn.signal) raise(turn.signal);
     if (monotonic >= alarm_at) {
@@ -329,8 +353,43 @@ int epoll_wait(int set, struct epoll_event *events, int capacity, int millis) {
             events[count++] = (struct epoll_event){client_events(), client_interest.data};
         }
         if (count != 0 || monotonic >= timeout_at) return count;
+        if (!strcmp(event, "ClientRead")) request = (__typeof__(request)){0, server.transaction_id()};
         await_turn(alarm_at < timeout_at ? alarm_at : timeout_at, event);
     }
+}
+
+/* Preemption. Other sessions can run between the steps of one request, because the backend sometimes lets simulated time pass there. */
+
+enum { PREEMPTION_MICROS = 1000, PRE_COMMIT_EVENT = 5 };
+static uint64_t preemption_state;
+
+/* Preempts the backend with a probability of 1 / odds. A backend that holds off interrupts may own a lightweight lock, for which another backend
+ * would wait without ending its turn. */
+static void maybe_preempt(uint64_t odds) {
+    if (*server.interrupt_holdoffs || next_random(&preemption_state) % odds) return;
+    for (int64_t end = monotonic + PREEMPTION_MICROS; may_preempt && monotonic < end;) {
+        await_turn(alarm_at < end ? alarm_at : end, "Preempted");
+    }
+}
+
+/* The number of preemptions grows with the logarithm of a batch's size. Internal queries, such as the checks of foreign keys, have flags. */
+static void start_statement(void *query, int flags) {
+    if (!flags && ++request.statements > 1) maybe_preempt(request.statements);
+    server.executor_start(query, flags);
+}
+
+/* If an earlier request has made the transaction's first write, other sessions have already had a chance to run before the commit. */
+static void before_commit(int event, void *unused) {
+    (void) unused;
+    uint32_t transaction = server.transaction_id();
+    if (event == PRE_COMMIT_EVENT && transaction && transaction != request.earlier_transaction) maybe_preempt(2);
+}
+
+static void enable_preemption(uint64_t seed) {
+    preemption_state = ~seed;
+    if (*server.executor_start_hook) server.executor_start = *server.executor_start_hook; /* of a preloaded library */
+    *server.executor_start_hook = start_statement;
+    server.register_transaction_callback(before_commit, NULL);
 }
 
 /* Processes. */
@@ -348,6 +407,7 @@ static void become_backend(int socket) {
     monotonic = greeting.monotonic;
     epoch = greeting.epoch;
     --*server.max_connections; /* see open */
+    if (is_tcp(socket)) enable_preemption(greeting.seed);
     atexit(report_exit);
 }
 
@@ -584,14 +644,8 @@ int getrusage(__rusage_who_t who, struct rusage *usage) {
 
 /* Randomness. PostgreSQL takes all of it from OpenSSL, including the seeds of random() and of ANALYZE. */
 
-/* SplitMix64. */
 int RAND_bytes(unsigned char *bytes, int count) {
-    for (int i = 0; i < count; i++) {
-        uint64_t mixed = random_state += 0x9e3779b97f4a7c15;
-        mixed = (mixed ^ mixed >> 30) * 0xbf58476d1ce4e5b9;
-        mixed = (mixed ^ mixed >> 27) * 0x94d049bb133111eb;
-        bytes[i] = mixed ^ mixed >> 31;
-    }
+    for (int i = 0; i < count; i++) bytes[i] = next_random(&random_state);
     return 1;
 }
 
