@@ -12,7 +12,10 @@ import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
 import java.net.InetAddress;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Tests that clients cannot tell the server from an ordinary installation, despite its Unix socket, its prepared cluster and the test's session. */
 @NeedsPostgres
@@ -43,6 +46,30 @@ class OrdinaryServerTest {
                 .isEqualTo("7");
         assertThat(db.queryColumn("select datname from pg_database"))
                 .containsExactlyInAnyOrder("app", "copy", "postgres", "shop", "template0", "template1");
+    }
+
+    @SimTest(seeds = 1)
+    void restarted_server_rejects_sessions_until_it_is_ready(Sim sim) {
+        Postgres db = Postgres.on(sim, "db");
+        sim.call(() -> {
+            connect().close();
+            db.machine().kill();
+            db.machine().start();
+            Set<String> states = new TreeSet<>();
+            while (!states.contains("ok")) {
+                try {
+                    states.add(Jdbc.state(connect(), "select 1"));
+                } catch (SQLException e) {
+                    states.add(e.getSQLState());
+                }
+            }
+            assertThat(states).contains("57P03");
+            return null;
+        });
+        db.machine().kill();
+        db.machine().start();
+        sim.awaitReady();
+        assertThat(sim.call(() -> sql(connect(), "select 1"))).isEqualTo("1");
     }
 
     @SimTest(seeds = 1)

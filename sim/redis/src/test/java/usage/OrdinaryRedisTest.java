@@ -9,6 +9,7 @@ import dev.ariadne.sim.redis.Redis;
 import java.net.InetAddress;
 import java.util.List;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.ClientKillParams;
 
 /** Tests that the server behaves like an ordinary installation, despite its Unix socket, its gate and the test's connection. */
@@ -57,6 +58,28 @@ class OrdinaryRedisTest {
         redis.command("FLUSHALL");
         crash(sim, redis);
         assertThat(redis.get("count")).isNull();
+    }
+
+    @SimTest(seeds = 1)
+    void restarted_server_replies_loading_to_clients_but_not_to_the_test(Sim sim) {
+        Redis redis = Redis.on(sim, "redis").setting("appendonly", "yes");
+        redis.command("EVAL", "for i = 1, 30000 do redis.call('set', i, i) end", "0");
+        sim.call(() -> {
+            redis.machine().kill();
+            redis.machine().start();
+            String error = "";
+            while (!error.startsWith("LOADING")) {
+                try (Jedis jedis = new Jedis("redis", 6379)) {
+                    throw new AssertionError("The first reply is " + jedis.get("1"));
+                } catch (JedisException e) {
+                    error = e.getMessage();
+                }
+            }
+            assertThat(redis.get("30000")).isEqualTo("30000");
+            return null;
+        });
+        crash(sim, redis);
+        assertThat(sim.call(() -> new Jedis("redis", 6379).get("30000"))).isEqualTo("30000");
     }
 
     @SimTest(seeds = 1)

@@ -218,7 +218,7 @@ public final class Machine {
         return readyWhen(new Readiness.Http(checkPort(port), path));
     }
 
-    private Machine readyWhen(Readiness condition) {
+    Machine readyWhen(Readiness condition) {
         asServer().conditions.add(condition);
         return this;
     }

@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.stack.Endpoint;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,19 @@ interface Readiness {
         @Override
         public boolean mayHaveHeld(Machine machine, MachineProcess process) {
             return process.stack().openedPorts().contains(port);
+        }
+    }
+
+    /** The server has recovered its data, according to code outside the machine. */
+    record Recovered(BooleanSupplier isRecovering) implements Readiness {
+        @Override
+        public @Nullable String missing(Machine machine, MachineProcess process) {
+            return isRecovering.getAsBoolean() ? "it is still recovering its data" : null;
+        }
+
+        @Override
+        public boolean mayHaveHeld(Machine machine, MachineProcess process) {
+            return true;
         }
     }
 

@@ -9,6 +9,7 @@ import dev.ariadne.sim.socket.Routing;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the test harness access to the servers and clients on machines. This class is internal. */
@@ -29,6 +30,11 @@ public final class Services {
     public static void installServer(Machine machine, Task code) {
         machine.install(Body.Code.of(code));
         machine.asServer();
+    }
+
+    /** Declares that a server is not ready while it recovers its data. The function must not affect the run. */
+    public static void notReadyWhile(Machine machine, BooleanSupplier isRecovering) {
+        machine.readyWhen(new Readiness.Recovered(isRecovering));
     }
 
     /** Receives the file changes and the requests of a server that starts a program for the first time. */

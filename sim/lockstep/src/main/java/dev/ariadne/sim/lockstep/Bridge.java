@@ -3,6 +3,7 @@ package dev.ariadne.sim.lockstep;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.thread.SimThread;
 import java.io.IOException;
@@ -70,6 +71,7 @@ public final class Bridge<S extends RealServer> {
         machine = sim.server(name, Relay.class, key).readyOnPort(port);
         setClocks(sim.world().now(), 1_000 * START_EPOCH_MICROS + sim.world().now());
         server = factory.apply(this);
+        Services.notReadyWhile(machine, () -> isRunning && server.isRecovering(currentMonotonicNanos() / 1_000));
         open.put(key, this);
         sim.atEnd(() -> {
             open.remove(key);
@@ -115,7 +117,7 @@ public final class Bridge<S extends RealServer> {
     public <T extends @Nullable Object> T call(Call<S, T> code) {
         return SimThread.simulate(() -> {
             try {
-                long elapsed = process().clockAt(sim.world().now()) - clockOfReading;
+                long elapsed = currentMonotonicNanos() - monotonicNanos;
                 long adjustment = process().wallClockAhead() - wallClockAheadOfReading;
                 setClocks(monotonicNanos + elapsed, epochNanos + elapsed + adjustment);
                 if (!machine.isUp() || incarnation() != attachedIncarnation) {
@@ -216,6 +218,11 @@ public final class Bridge<S extends RealServer> {
             server.start();
             isRunning = true;
         }
+    }
+
+    /** Returns the server's monotonic clock at the current simulated time, even if the relay has not run since that time was reached. */
+    private long currentMonotonicNanos() {
+        return monotonicNanos + process().clockAt(sim.world().now()) - clockOfReading;
     }
 
     private void setClocks(long monotonic, long epoch) {

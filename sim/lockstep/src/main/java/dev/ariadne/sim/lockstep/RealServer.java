@@ -31,6 +31,11 @@ public interface RealServer extends Closeable {
         kill();
     }
 
+    /** Returns whether the server, which has started, still rejects requests at the given {@link Bridge#monotonicMicros}. */
+    default boolean isRecovering(long monotonicMicros) {
+        return false;
+    }
+
     Session accept(ClientConnection client) throws IOException;
 
     /** Returns the {@link Bridge#monotonicMicros} of the next timer, or {@link #NEVER}. */

@@ -64,6 +64,9 @@ final class ClientSession implements RealServer.Session, Backend.Owner, Conversa
             } else if (message.readInt() == Message.CANCEL_REQUEST) {
                 server.cancel(message.readInt(), message.readRest());
                 client.close();
+            } else if (server.isRecovering()) {
+                output(Message.fatal("57P03", "the database system is starting up"));
+                client.close();
             } else {
                 connect(message, message.readParameters());
             }

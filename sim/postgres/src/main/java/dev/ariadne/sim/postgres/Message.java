@@ -46,6 +46,11 @@ final class Message {
         return new Message('Q', 0, (sql + "\0").getBytes(UTF_8)).encode();
     }
 
+    /** Returns the error response with which the server ends a connection. */
+    static byte[] fatal(String sqlState, String text) {
+        return new Message('E', 0, ("SFATAL\0VFATAL\0C" + sqlState + "\0M" + text + "\0\0").getBytes(UTF_8)).encode();
+    }
+
     byte[] encode() {
         ByteBuffer bytes = ByteBuffer.allocate((type == STARTUP ? 4 : 5) + body.capacity());
         if (type != STARTUP) {

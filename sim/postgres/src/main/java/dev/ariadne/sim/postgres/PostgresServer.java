@@ -22,6 +22,9 @@ final class PostgresServer implements RealServer {
     static final int PORT = 5432;
     static final String DATABASE = "app";
 
+    /** The simulated duration of a restart. The real recovery happens at its beginning. */
+    private static final long RECOVERY_MICROS = 20_000;
+
     /** These statements fail if another session is connected to their database. */
     private static final Pattern NEEDS_UNUSED_DATABASE = Pattern.compile(
             "(?i)\\b(create\\s+database\\b[^;]*\\btemplate|alter\\s+database\\b[^;]*\\brename|drop\\s+database)\\b");
@@ -50,6 +53,7 @@ final class PostgresServer implements RealServer {
     private @Nullable Cluster cluster;
     private @Nullable Backends backends;
     private @Nullable DirectSession testSession;
+    private long recoveredAtMicros;
     private boolean isClosed;
 
     private PostgresServer(Bridge<PostgresServer> bridge, Settings settings, ImageSource imageSource) {
@@ -105,6 +109,7 @@ final class PostgresServer implements RealServer {
                     bridge.sim().draws("postgres", bridge.machine().id()));
         }
         cluster.start(name(), settings, bridge.epochMicros());
+        recoveredAtMicros = isFirstStart ? 0 : bridge.monotonicMicros() + RECOVERY_MICROS;
         if (isFirstStart && !database.equals(DATABASE)) {
             DirectSession session = new DirectSession(name(), backends(), "template1");
             if (database.equals("postgres")) { // DROP DATABASE would wait for the background processes
@@ -128,6 +133,11 @@ final class PostgresServer implements RealServer {
     @Override
     public void stop() throws IOException {
         backends().stop();
+    }
+
+    @Override
+    public boolean isRecovering(long monotonicMicros) {
+        return monotonicMicros < recoveredAtMicros;
     }
 
     @Override
@@ -188,6 +198,10 @@ final class PostgresServer implements RealServer {
 
     String name() {
         return "PostgreSQL on " + bridge.machine().name();
+    }
+
+    boolean isRecovering() {
+        return isRecovering(bridge.monotonicMicros());
     }
 
     long worldNanos() {

@@ -39,17 +39,24 @@ final class GatedProcess implements Closeable {
     /** {@code redis-gate.c} creates this Unix socket in place of the server's TCP port. */
     private static final String SOCKET = "redis.sock";
 
+    /** The simulated time in which the server loads 1,024 commands. */
+    private static final long LOADING_STEP_MICROS = 1_000;
+
+    /** A shorter log holds less than one step of loading, so clients cannot observe that the server loads it. */
+    private static final long SLOW_LOG_BYTES_MIN = 32 << 10;
+
     private final Bridge<?> bridge;
     private final Path folder;
     private final ServerProcess process;
     private final UnixChannel gate;
     private final Selector selector;
     private final List<Connection> connections = new ArrayList<>();
-    private final ByteBuffer message = ByteBuffer.allocate(2 * Long.BYTES).order(ByteOrder.nativeOrder());
+    private final ByteBuffer message = ByteBuffer.allocate(3 * Long.BYTES).order(ByteOrder.nativeOrder());
     private final ByteBuffer report =
             ByteBuffer.allocate(Long.BYTES + 4 * Integer.BYTES).order(ByteOrder.nativeOrder());
     private final ByteBuffer input = ByteBuffer.allocate(1 << 16);
     private long deadline;
+    private long loadingStepMicros;
 
     /** A real connection to the server. */
     static final class Connection {
@@ -68,17 +75,28 @@ final class GatedProcess implements Closeable {
         }
     }
 
-    /** Starts the server, and waits until it has loaded its data. If that fails, closing the folder ends the process. */
-    GatedProcess(Bridge<?> bridge, ServerFolder folder, Path program, Path configuration, long seed)
+    /**
+     * Starts the server, and waits until it accepts connections. If that fails, closing the folder ends the process.
+     *
+     * @param logBytes the length of the log that the server will load
+     */
+    GatedProcess(Bridge<?> bridge, ServerFolder folder, Path program, Path configuration, long seed, long logBytes)
             throws IOException {
         this.bridge = bridge;
         this.folder = folder.path();
+        loadingStepMicros = logBytes < SLOW_LOG_BYTES_MIN ? 0 : LOADING_STEP_MICROS;
         Path gateSocket = this.folder.resolve("gate");
         Map<String, String> environment = Map.of(
                 "LD_PRELOAD",
                 library().toString(),
                 "ARIADNE_START",
-                String.format(Locale.ROOT, "%016x %d %d", seed, monotonicMicros(), bridge.epochMicros()));
+                String.format(
+                        Locale.ROOT,
+                        "%016x %d %d %d",
+                        seed,
+                        monotonicMicros(),
+                        bridge.epochMicros(),
+                        loadingStepMicros));
         process = folder.start(name(), environment, List.of(program.toString(), configuration.toString()));
         process.awaitStart(() -> Files.exists(gateSocket));
         gate = UnixChannel.connect(gateSocket);
@@ -101,6 +119,19 @@ final class GatedProcess implements Closeable {
     /** Returns the {@link Bridge#monotonicMicros} of the server's next timer. */
     long deadline() {
         return deadline - MONOTONIC_ORIGIN_MICROS;
+    }
+
+    /** Returns whether the server replies to most commands with the error LOADING. */
+    boolean isLoading() {
+        return report.getInt(20) != 0;
+    }
+
+    /** Loads the rest of the data in no simulated time. */
+    void finishLoading() throws IOException {
+        if (isLoading()) {
+            loadingStepMicros = 0;
+            run(() -> "loading its data");
+        }
     }
 
     Connection connect(Addresses addresses) throws IOException {
@@ -148,7 +179,10 @@ final class GatedProcess implements Closeable {
     /** Lets the server do all work that is possible at the current time. */
     void run(Supplier<String> task) throws IOException {
         do {
-            message.clear().putLong(monotonicMicros()).putLong(bridge.epochMicros());
+            message.clear()
+                    .putLong(monotonicMicros())
+                    .putLong(bridge.epochMicros())
+                    .putLong(loadingStepMicros);
             gate.write(message.flip(), watchdog(task));
             awaitIdle(task);
         } while (readOutput() >= FULL_BUFFER_BYTES_MIN);

@@ -99,7 +99,7 @@ final class RedisServer implements RealServer {
         }
         Path configuration = Files.writeString(folder.path().resolve("redis.conf"), settings.toText());
         configuration.toFile().setReadable(true, false); // the server may run as another user
-        process = new GatedProcess(bridge, folder, program, configuration, seeds.nextLong());
+        process = new GatedProcess(bridge, folder, program, configuration, seeds.nextLong(), log().size());
         log().requireFile();
         snapshots()
                 .serverStarted(settings.isPersistent() ? List.of() : settings.savePoints(), bridge.monotonicMicros());
@@ -157,6 +157,11 @@ final class RedisServer implements RealServer {
     }
 
     @Override
+    public boolean isRecovering(long monotonicMicros) {
+        return process != null && process.isLoading();
+    }
+
+    @Override
     public Session accept(ClientConnection client) throws IOException {
         ClientSession session = new ClientSession(client, process().connect(client.addresses()));
         process().keepAlive().ifPresent(client::keepAlive);
@@ -170,6 +175,7 @@ final class RedisServer implements RealServer {
     Reply executeForTest(Command command) throws IOException {
         UnsupportedCommands.check(command, false);
         runTimers();
+        process().finishLoading();
         Connection connection = testConnection();
         long sizeBefore = log().size();
         execute(connection, command);

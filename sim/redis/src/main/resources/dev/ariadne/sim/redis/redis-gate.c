@@ -2,10 +2,10 @@
  * from the simulation.
  *
  * Where the server would block in epoll_wait, it writes a report to the socket "gate" and reads the next turn. The report holds the next
- * deadline and the keepalive options of the newest connection. The turn holds the monotonic and the wall clock. All times are 64-bit
- * microseconds in native byte order. The clocks stand still during a turn.
+ * deadline, the keepalive options of the newest connection, and whether the server is loading its data. The turn holds the monotonic clock, the
+ * wall clock and the duration of a step of loading. All times are 64-bit microseconds in native byte order. The clocks stand still during a turn.
  *
- * The environment variable ARIADNE_START holds the seed and the first values of both clocks. */
+ * The environment variable ARIADNE_START holds the seed and the values of the first turn. */
 #undef _FORTIFY_SOURCE
 #undef _FILE_OFFSET_BITS
 #define _GNU_SOURCE
@@ -32,7 +32,7 @@
 enum { MICROS_PER_SECOND = 1000000, LINUX_PID_MAX = 1 << 22, FAILED = 70 };
 
 static struct {
-    int64_t monotonic, wall;
+    int64_t monotonic, wall, loading_step;
 } now;
 
 static uint64_t seed;
@@ -41,8 +41,8 @@ static int gate = -1;
 
 static struct {
     int64_t deadline;
-    int32_t keepalive_idle, keepalive_interval, keepalive_probes, unused;
-} report;
+    int32_t keepalive_idle, keepalive_interval, keepalive_probes, is_loading;
+} report = {.is_loading = 1};
 
 static uint64_t monotonic_micros(void) {
     return now.monotonic;
@@ -50,7 +50,7 @@ static uint64_t monotonic_micros(void) {
 
 __attribute__((constructor)) static void initialize(void) {
     const char *start = getenv("ARIADNE_START");
-    if (!start || sscanf(start, "%" SCNx64 " %" SCNd64 " %" SCNd64, &seed, &now.monotonic, &now.wall) != 3) _exit(FAILED);
+    if (!start || sscanf(start, "%" SCNx64 " %" SCNd64 " %" SCNd64 " %" SCNd64, &seed, &now.monotonic, &now.wall, &now.loading_step) != 4) _exit(FAILED);
     /* Some builds read the processor's cycle counter, unless this function pointer is already set. */
     uint64_t (**server_clock)(void) = dlsym(RTLD_DEFAULT, "getMonotonicUs");
     if (server_clock) *server_clock = monotonic_micros;
@@ -230,8 +230,10 @@ static void await_turn(int64_t deadline) {
 
 int epoll_wait(int set, struct epoll_event *events, int capacity, int millis) {
     if (self) return epoll_pwait(set, events, capacity, millis, NULL);
-    int64_t deadline = millis < 0 ? INT64_MAX : now.monotonic + 1000LL * millis;
-    for (;;) {
+    /* While the server loads its data, it polls without a timeout after every 1,024 commands. Simulated time passes in those polls. */
+    report.is_loading &= millis == 0;
+    for (int64_t start = now.monotonic;;) {
+        int64_t deadline = millis < 0 ? INT64_MAX : start + (report.is_loading ? now.loading_step : 1000LL * millis);
         run_workers();
         int ready = epoll_pwait(set, events, capacity, 0, NULL);
         if (ready || now.monotonic >= deadline) return ready;
