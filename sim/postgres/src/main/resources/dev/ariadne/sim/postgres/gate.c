@@ -497,10 +497,12 @@ static bool is_installed(const char *path) {
         || (suffix && !strcmp(suffix, ".so"));
 }
 
+/* In conda's layout, third-party libraries share a folder with PostgreSQL's modules. Only their names begin with "lib". */
 static bool is_code_of_postgresql(void *address) {
     Dl_info code, program;
     return dladdr(address, &code) && dladdr(server.process_type, &program)
-        && (code.dli_fbase == program.dli_fbase || is_inside(code.dli_fname, server.library_folder));
+        && (code.dli_fbase == program.dli_fbase
+            || (is_inside(code.dli_fname, server.library_folder) && strncmp(basename(code.dli_fname), "lib", 3)));
 }
 
 /* Few runs use the three databases that initdb creates, so the JVM copies each of them when a backend first needs its files. */
