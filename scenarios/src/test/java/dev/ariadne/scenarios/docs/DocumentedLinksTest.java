@@ -23,6 +23,7 @@ class DocumentedLinksTest {
     @Test
     void every_relative_link_leads_to_an_existing_file_and_heading() throws IOException {
         List<Path> pages = new ArrayList<>(DocumentedBlock.pages());
+        pages.add(Path.of("../CHANGELOG.md"));
         try (Stream<Path> systems = Files.walk(Path.of("systems"), 3)) {
             systems.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
         }
