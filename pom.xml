@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>dev.ariadne</groupId>
@@ -23,7 +24,13 @@
       <name>The maintainers of Ariadne</name>
     </developer>
   </developers>
-  <!-- Maven Central requires `url` and `scm`. Add them once the sources have a public address. -->
+  <url>${repository.url}</url>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false"
+       child.scm.developerConnection.inherit.append.path="false">
+    <url>${repository.url}</url>
+    <connection>scm:git:${repository.url}</connection>
+    <developerConnection>scm:git:${repository.url}</developerConnection>
+  </scm>
 
   <modules>
     <module>bom</module>
@@ -44,6 +51,9 @@
   </modules>
 
   <properties>
+    <!-- The https address of the public repository. A release needs it; see docs/releasing.md. -->
+    <repository.url></repository.url>
+
     <maven.compiler.source>17</maven.compiler.source>
     <maven.compiler.target>17</maven.compiler.target>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -374,6 +384,7 @@
             <includes>
               <include>src/*/java/**/*.java</include>
               <!-- These projects have their own builds. The paths match only in the top-level module. -->
+              <include>.ci/site/*.java</include>
               <include>template/src/**/*.java</include>
               <include>scenarios/examples/*/src/**/*.java</include>
               <include>scenarios/systems/*/src/**/*.java</include>

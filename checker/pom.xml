@@ -11,7 +11,7 @@
 
   <artifactId>ariadne-checker</artifactId>
   <name>Ariadne checker</name>
-  <description>Linearizability and isolation of recorded histories.</description>
+  <description>Checks recorded histories for linearizability and transaction isolation.</description>
 
   <properties>
     <module.name>dev.ariadne.checker</module.name>

@@ -11,7 +11,7 @@
 
   <artifactId>ariadne-scenarios</artifactId>
   <name>Ariadne scenarios</name>
-  <description>The whole system under simulated faults, real processes and the command line.</description>
+  <description>Ariadne's command line, and the fault scenarios that test the key-value store.</description>
 
   <properties>
     <module.name>dev.ariadne.scenarios</module.name>

@@ -11,7 +11,7 @@
 
   <artifactId>ariadne-sim</artifactId>
   <name>Ariadne sim</name>
-  <description>Deterministic simulation: virtual time, network, disk, processes and faults, all out of one seed.</description>
+  <description>Runs unmodified JVM programs on simulated machines in a JUnit test. One seed decides the thread schedule and the network, disk and crash faults.</description>
 
   <properties>
     <module.name>dev.ariadne.sim</module.name>

@@ -12,7 +12,7 @@
 
   <artifactId>ariadne-sim-agent</artifactId>
   <name>Ariadne sim agent</name>
-  <description>Lets the JDK ask a simulation for threads, time, sockets and files, so that programs run in it unmodified.</description>
+  <description>The Java agent that redirects the JDK's threads, clocks, sockets and files to the simulator.</description>
 
   <properties>
     <module.name>dev.ariadne.sim.agent</module.name>

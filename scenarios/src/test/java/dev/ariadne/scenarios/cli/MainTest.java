@@ -103,8 +103,13 @@ class MainTest {
                 "template/build.gradle.kts",
                 "docs/install.md",
                 "docs/existing-tests.md",
+                "docs/spring-tests.md",
                 "scenarios/examples/clusters/pom.xml",
-                "scenarios/examples/tutorial/pom.xml"
+                "scenarios/examples/orders/pom.xml",
+                "scenarios/examples/tutorial/pom.xml",
+                "scenarios/systems/pom.xml",
+                "sim/compatibility/pom.xml",
+                "sim/compatibility/spring/pom.xml"
             })
     void all_version_strings_match_the_program_version(String file) throws IOException {
         Matcher named = VERSION.matcher(Files.readString(Path.of("..", file)));
