@@ -73,6 +73,9 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/archive | .ci/nightly
                     CONTRIBUTING.md | .ci/operators | .ci/nightly
                     CONTRIBUTING.md | .ci/debugger | .ci/nightly
+                    CONTRIBUTING.md | .ci/workflows | .ci/nightly
+                    CONTRIBUTING.md | .ci/site | .ci/nightly
+                    CONTRIBUTING.md | .ci/release | .ci/nightly
                     CONTRIBUTING.md | .ci | .ci/run
                     architecture.md |  raft | drawing
                     assertions.md | Assert. | AntithesisSamples
@@ -149,6 +152,9 @@ class DocumentedBlocksTest {
                     races.md | Likely cause | example
                     raft.md | mvn -P mutation | by hand
                     raft.md |  | NotesNodeTest
+                    releasing.md | .ci/compatibility | .ci/run
+                    releasing.md | .ci/release/build | .ci/release/check
+                    releasing.md | .ci/ | .ci/nightly
                     security.md | Access access | RaftexampleTest
                     security.md | mvn test -pl | KvFuzzTest
                     security.md | mvn test | .ci/run
