@@ -43,6 +43,7 @@
     <module>sim/kafka</module>
     <module>checker</module>
     <module>sim/lockstep</module>
+    <module>sim/linux</module>
     <module>sim/postgres</module>
     <module>sim/redis</module>
     <module>sim/containers</module>

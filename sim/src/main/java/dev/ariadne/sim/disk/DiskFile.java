@@ -36,6 +36,14 @@ public final class DiskFile implements Closeable {
         return node instanceof Folder;
     }
 
+    /** Returns the attributes, as {@code fstat} does. This takes no simulated time. */
+    @Internal
+    public Attributes attributes() {
+        return node instanceof SimFile file
+                ? new Attributes(Attributes.Kind.FILE, node.id, file.size(), calls.names.links(file), node.stamps())
+                : new Attributes(Attributes.Kind.DIRECTORY, node.id, Folder.BYTES, 1, node.stamps());
+    }
+
     /** Returns the length of the file, or the nominal size of a directory. */
     public long size() throws IOException {
         check();

@@ -147,7 +147,7 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
             case "permissions" -> permissions();
             case "owner" -> owner();
             case "group" -> group();
-            case "mode" -> type() | disk.stamps().permissions();
+            case "mode" -> mode();
             case "ino" -> disk.id();
             case "dev" -> volume.number;
             case "rdev" -> 0L;
@@ -155,6 +155,11 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
             case "uid", "gid" -> owner().id();
             default -> throw new AssertionError(name);
         };
+    }
+
+    /** Returns the type and the permissions, as in {@code st_mode}. */
+    int mode() {
+        return type() | disk.stamps().permissions();
     }
 
     private int type() {

@@ -68,6 +68,11 @@ public final class SimFileSystemProvider extends FileSystemProvider {
         moves = new Moves(files);
     }
 
+    /** Returns the same files for a program that makes POSIX calls. */
+    public PosixFiles posix() {
+        return new PosixFiles(files);
+    }
+
     // The file system itself is the real one.
 
     @Override

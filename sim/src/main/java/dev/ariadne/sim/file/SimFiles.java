@@ -80,6 +80,10 @@ public final class SimFiles {
     final FileActivities activities;
     private BiConsumer<String, String> onChange = (change, path) -> {};
     final FileLocks locks = new FileLocks();
+
+    /** Each action ends the sharing of a file with the memory of a native program; see {@link PosixFile#share}. */
+    final List<IoRun> nativeMappings = new ArrayList<>();
+
     final Mappings mappings = new Mappings(this);
 
     /**
@@ -234,10 +238,7 @@ public final class SimFiles {
     void materialize(String path) {
         String directory = absolute(path).toString();
         if (tree.peek(directory) == null && isOutside(directory) && peekIsDirectory(directory)) {
-            disk.aside(() -> {
-                createDurably(disk.tree("/"), MachinePaths.of(directory), 0755);
-                return this;
-            });
+            install(directory);
         }
         if ((directory.equals("/etc") || directory.equals("/dev"))
                 && system.isDirectory(directory)
@@ -247,6 +248,14 @@ public final class SimFiles {
                 return this;
             });
         }
+    }
+
+    /** Creates a directory and its parents durably, in no simulated time. */
+    void install(String directory) {
+        disk.aside(() -> {
+            createDurably(disk.tree("/"), MachinePaths.of(directory), 0755);
+            return this;
+        });
     }
 
     /**
@@ -596,5 +605,9 @@ public final class SimFiles {
     /** Releases the mappings of a process that has ended. Data written to them remains in the page cache. */
     public void close() throws IOException {
         mappings.close();
+        for (IoRun release : nativeMappings) {
+            release.run();
+        }
+        nativeMappings.clear();
     }
 }

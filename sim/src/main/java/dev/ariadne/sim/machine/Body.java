@@ -119,6 +119,39 @@ interface Body {
         }
     }
 
+    /** Code of Ariadne itself, such as the client that runs a test's query. */
+    record Tool(Task task) implements Body {
+        @Override
+        public void run(ProgramSpace space) throws Exception {
+            task.run();
+        }
+
+        @Override
+        public List<String> command() {
+            return List.of(task.getClass().getNestHost().getName());
+        }
+
+        @Override
+        public ProgramSpace takeSpace(ProgramSource program) {
+            return program.take(command().get(0));
+        }
+
+        @Override
+        public void giveBack(ProgramSpace space) {
+            space.program().giveBack(space);
+        }
+
+        @Override
+        public boolean isAlone() {
+            return true;
+        }
+
+        @Override
+        public boolean failsRun(Throwable uncaught, boolean isOfMainThread) {
+            return true;
+        }
+    }
+
     /** Code of the test, which runs with the test's classes. */
     record Code(Task task, ProgramSpace space) implements Body {
         static Code of(Task task) {

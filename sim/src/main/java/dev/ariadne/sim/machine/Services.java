@@ -80,6 +80,13 @@ public final class Services {
         machine.replaceProgram(Body.Code.of(task, testCode));
     }
 
+    /** Starts code of Ariadne itself on a machine that is down. Random faults do not target the machine. */
+    public static void startTool(Machine machine, Task task) {
+        machine.machines().supervisor().spare(machine.id());
+        machine.replaceProgram(new Body.Tool(task));
+        machine.start();
+    }
+
     /** Starts a thread in the running process of a machine. */
     public static void startThread(Machine machine, String name, Task task) {
         ProcessControl.run(

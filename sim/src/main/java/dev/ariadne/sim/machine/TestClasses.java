@@ -24,7 +24,7 @@ public final class TestClasses implements AutoCloseable {
     /** Matches {@code Machine}, and the methods that add machines. A test can call those without ever naming {@code Machine}. */
     private static final Pattern USE_OF_MACHINES = Pattern.compile("dev/ariadne/sim/(machine/Machine"
             + "|harness/Sim(\\$LowLevel)?\\.(server|cluster|clients?|call|machine)\\(.*"
-            + "|(kafka/Kafka|postgres/Postgres|redis/Redis)\\.on\\(.*)");
+            + "|\\w+/\\w+\\.(on|replicaSet|withStandby)\\(.*)");
 
     private final ProgramSpace space;
 

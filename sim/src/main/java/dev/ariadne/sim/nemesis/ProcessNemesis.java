@@ -121,7 +121,7 @@ final class ProcessNemesis {
     }
 
     void restart(int node) {
-        if (!isDown(node)) {
+        if (!isDown(node) || supervisor.isRetired(node)) {
             return;
         }
         FaultCase it = inRecovery.remove(node);

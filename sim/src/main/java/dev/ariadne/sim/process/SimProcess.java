@@ -33,6 +33,8 @@ public final class SimProcess {
     /** Whether the process is exempt from faults, for example because it runs test code. */
     boolean spared;
 
+    boolean retired;
+
     /** The number of incarnations that started before the current episode of the test. */
     int incarnationsBeforeEpisode;
 

@@ -82,6 +82,17 @@ public final class Supervisor {
         process(id).spared = true;
     }
 
+    /** Prevents faults from restarting a process, including faults that are already planned. */
+    @Internal
+    public void retire(int id) {
+        process(id).retired = true;
+    }
+
+    @Internal
+    public boolean isRetired(int id) {
+        return process(id).retired;
+    }
+
     /** Returns the ids of the processes that are not exempt from faults, in ascending order. */
     public List<Integer> exposed() {
         return processes.values().stream()

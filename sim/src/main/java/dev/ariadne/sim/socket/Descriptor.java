@@ -19,11 +19,19 @@ abstract class Descriptor {
     /** Whether a write waits until it has written everything. For all other calls, the JDK itself does the waiting. */
     boolean isBlocking = true;
 
+    /** Runs after each change. */
+    Runnable onChange = () -> {};
+
     /** Set when the descriptor is about to be closed while threads are using it. */
     private boolean isReleased;
 
     /** Returns the operations that are ready, as bits of {@link NetCalls}. */
     abstract int ready();
+
+    /** Returns the poll events that report the end of a connection. The JDK does not need them. */
+    int hangUps() {
+        return 0;
+    }
 
     final int readyNow() {
         return isReleased ? NetCalls.IN | NetCalls.OUT | NetCalls.HANG_UP : ready();
@@ -75,6 +83,7 @@ abstract class Descriptor {
     /** Signals that further operations may have become ready. */
     final void changed() {
         waiting.wakeAll();
+        onChange.run();
         for (int i = 0; i < watchers.size(); i++) {
             watchers.get(i).changed();
         }

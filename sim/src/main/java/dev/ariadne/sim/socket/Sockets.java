@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The sockets, pipes and selectors of one process. Implements the system calls that the JDK makes on them. */
 public final class Sockets extends NetCalls {
+    /** The poll event POLLRDHUP. */
+    public static final int PEER_FINISHED = 0x2000;
+
     /** The first simulated descriptor number. Real descriptors are always smaller. */
     private static final int FIRST = 1 << 30;
 
@@ -405,6 +408,17 @@ public final class Sockets extends NetCalls {
     }
 
     // Waiting.
+
+    /** Returns all current poll events of a descriptor, for a caller that implements its own waits. */
+    public int events(int descriptor) {
+        Descriptor found = find(descriptor);
+        return found.readyNow() | found.hangUps();
+    }
+
+    /** Sets the callback that runs whenever the {@link #events} of a descriptor may have changed. */
+    public void onChange(int descriptor, Runnable listener) {
+        find(descriptor).onChange = listener;
+    }
 
     @Override
     public int poll(int descriptor, int bits, long millis) {

@@ -130,6 +130,14 @@ final class StreamSocket extends InetSocket {
     }
 
     @Override
+    int hangUps() {
+        if (connection != null && connection.isFailed()) {
+            return NetCalls.ERROR | NetCalls.HANG_UP | Sockets.PEER_FINISHED;
+        }
+        return connection != null && connection.hasPeerFinished() ? Sockets.PEER_FINISHED : 0;
+    }
+
+    @Override
     byte @Nullable [] read(int most) throws IOException {
         if (connection == null) {
             throw new IOException("Transport endpoint is not connected");

@@ -2,6 +2,7 @@ package dev.ariadne.sim.stack;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.stack.TcpEnd.Failure;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -60,6 +61,12 @@ public final class TcpConnection {
     /** Returns whether a read would return data, return the end of the stream, or throw. */
     public boolean isReadable() {
         return end.input.available() > 0 || end.input.discards() || end.input.isOver() || isFailed();
+    }
+
+    /** Returns whether the end of the peer's stream has arrived, even if data before it is still unread. */
+    @Internal
+    public boolean hasPeerFinished() {
+        return end.input.isOver();
     }
 
     /** Returns whether a write would accept data or throw. */

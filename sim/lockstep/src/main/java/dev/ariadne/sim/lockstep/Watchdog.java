@@ -21,7 +21,8 @@ public final class Watchdog {
         this.task = task;
     }
 
-    private static long limitSeconds() {
+    /** Returns the limit. */
+    public static long limitSeconds() {
         String text = System.getProperty(PROPERTY, Long.toString(DEFAULT_SECONDS));
         if (!text.matches("[1-9]\\d{0,5}")) {
             throw new IllegalArgumentException(

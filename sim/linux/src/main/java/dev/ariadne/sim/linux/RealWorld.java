@@ -1,0 +1,22 @@
+package dev.ariadne.sim.linux;
+
+import dev.ariadne.sim.agent.Agent;
+import dev.ariadne.sim.hook.Guest;
+import java.util.function.Supplier;
+
+/** Runs code with the real files and properties of this computer, even if the caller is test code on a machine. */
+final class RealWorld {
+    private RealWorld() {}
+
+    static <T> T call(Supplier<T> code) {
+        if (!Agent.isInstalled()) {
+            return code.get();
+        }
+        Guest.beginOutside();
+        try {
+            return code.get();
+        } finally {
+            Guest.endOutside();
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.ariadne.sim.linux.server;
+
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.linux.Linux;
+import dev.ariadne.sim.machine.DiskImage;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.world.Trace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Prepares the data directories from which servers start. Each is prepared once in a JVM, in a simulation of its own. */
+public final class Images {
+    /** The directory that an image holds. */
+    public static final String DIRECTORY = "/data";
+
+    private static final String FAILURE = "The server's data could not be prepared. ";
+
+    /** Each value is a list of images, or the message of a failure, which is not repeated for every seed. */
+    private static final Map<Object, Object> prepared = new HashMap<>();
+
+    private Images() {}
+
+    /**
+     * Returns the data directory of each server that a recipe returns, after a graceful stop. It fails the given run if the recipe fails.
+     *
+     * @param key identifies the recipe and all of its inputs
+     */
+    public static synchronized List<DiskImage> of(Sim user, Object key, Function<Sim, List<Machine>> recipe) {
+        Object result = prepared.get(key);
+        if (result == null) {
+            result = prepare(recipe);
+            prepared.put(key, result);
+        }
+        if (result instanceof List<?> images) {
+            return images.stream().map(DiskImage.class::cast).toList();
+        }
+        throw user.fail(result.toString());
+    }
+
+    private static Object prepare(Function<Sim, List<Machine>> recipe) {
+        List<DiskImage> images = new ArrayList<>();
+        Simulation simulation = sim -> {
+            List<Machine> servers = recipe.apply(sim);
+            servers.stream().filter(Machine::isUp).forEach(Machine::stop);
+            sim.await(
+                    "the servers have stopped",
+                    Console.TIME_MAX,
+                    () -> servers.stream().noneMatch(Machine::isUp));
+            for (Machine server : servers) {
+                if (server.exitStatus().orElse(-1) != 0) {
+                    throw sim.fail(Services.state(server) + Services.lastLogLines(server));
+                }
+                images.add(DiskImage.of(server, DIRECTORY));
+            }
+        };
+        var violation = Sim.play(simulation, 0, Budget.USUAL, new Trace()).violation();
+        return violation == null
+                ? images
+                : FAILURE + violation.detail().replace(FAILURE, ""); // a recipe may use other images
+    }
+
+    /** Runs a program that creates the data directory and exits, and returns the directory. */
+    public static DiskImage initialized(Sim user, String program, String... arguments) {
+        return of(user, List.of(Linux.path(program), List.of(arguments)), sim -> {
+                    Machine machine = inThePast(sim.server("init", Linux.program(program), arguments), 3);
+                    sim.await(
+                            "the initialization has finished",
+                            Duration.ofMinutes(10),
+                            () -> machine.exitStatus().isPresent());
+                    return List.of(machine);
+                })
+                .get(0);
+    }
+
+    /** Sets the clock of a recipe's server back, because the run that uses its files starts at the same time as the recipe. */
+    public static Machine inThePast(Machine server, int hours) {
+        server.setClock(Duration.ofHours(-hours));
+        return server;
+    }
+}

@@ -1,0 +1,7 @@
+/** The parts that the modules for MySQL, MongoDB and PostgreSQL share. */
+@Internal
+@NullMarked
+package dev.ariadne.sim.linux.server;
+
+import dev.ariadne.sim.Internal;
+import org.jspecify.annotations.NullMarked;
