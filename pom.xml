@@ -46,6 +46,8 @@
     <module>sim/linux</module>
     <module>sim/postgres</module>
     <module>sim/redis</module>
+    <module>sim/mysql</module>
+    <module>sim/mongodb</module>
     <module>sim/containers</module>
     <module>sim/spring</module>
     <module>scenarios</module>

@@ -1,0 +1,72 @@
+package dev.ariadne.sim.mysql;
+
+import dev.ariadne.sim.linux.server.FrameDecoder;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the data of a connection as statements and results, in the trace and on the page. */
+final class StatementDecoder extends FrameDecoder {
+    private final Map<Integer, String> prepared = new HashMap<>();
+    private int clientFlags;
+    private @Nullable String preparing;
+    private @Nullable Response response;
+
+    StatementDecoder() {
+        super(Packets::buffer);
+    }
+
+    @Override
+    protected String describeRequest(ByteBuffer packet) {
+        if (clientFlags == 0) {
+            clientFlags = packet.getInt();
+            if ((clientFlags & Packets.CLIENT_SSL) != 0) {
+                ignoreRest();
+            }
+            return "(log in)";
+        } else if (Packets.sequence(packet) != 0) {
+            return "";
+        }
+        response = null;
+        switch (packet.get()) {
+            case Packets.COM_QUERY -> {
+                response = new Response(clientFlags, false);
+                if ((clientFlags & Packets.CLIENT_QUERY_ATTRIBUTES) != 0 && packet.getChar() != 0x100) {
+                    return "(statement with attributes)";
+                }
+                return Packets.text(packet, packet.remaining());
+            }
+            case Packets.COM_STMT_PREPARE -> {
+                preparing = Packets.text(packet, packet.remaining());
+                return "(prepare) " + preparing;
+            }
+            case Packets.COM_STMT_EXECUTE -> {
+                response = new Response(clientFlags, true);
+                return prepared.getOrDefault(packet.getInt(), "(unknown prepared statement)");
+            }
+            default -> {
+                return "";
+            }
+        }
+    }
+
+    @Override
+    protected String describeResponse(ByteBuffer packet) {
+        Response current = response;
+        String statement = preparing;
+        preparing = null;
+        if (current != null) {
+            if (!current.add(packet)) {
+                return "";
+            }
+            response = current.hasMore ? current.next() : null;
+            return current.describe();
+        } else if (packet.hasRemaining() && Packets.peek(packet) == Packets.ERROR) {
+            return Packets.error(packet);
+        } else if (statement != null) {
+            prepared.put(packet.getInt(packet.position() + 1), statement);
+        }
+        return "";
+    }
+}

@@ -1,0 +1,109 @@
+package mysql;
+
+import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
+import static dev.ariadne.sim.nemesis.FaultKind.PARTITION;
+import static dev.ariadne.sim.nemesis.FaultKind.POWER_LOSS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.mysql.MySql;
+import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Trace;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MySqlTest extends NeedsMySql {
+    private static final String SCHEMA = "create table orders (id int primary key)";
+
+    @SimTest(seeds = 2)
+    void each_order_is_charged_once(Sim sim) {
+        MySql db = MySql.on(sim, "db", "create table charge (order_id int unique)");
+        sim.clients(3, client -> client.retry(() -> charge(db.url(), client.id())));
+        sim.run(Faults.of(CRASH, POWER_LOSS, PARTITION));
+        assertThat(db.queryColumn("select order_id from charge")).containsExactlyInAnyOrder("1", "2", "3");
+    }
+
+    private static void charge(String url, int order) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url + "?socketTimeout=5000", "app", "")) {
+            connection.createStatement().execute("insert ignore into charge values (" + order + ")");
+        }
+    }
+
+    @SimTest(seeds = 1)
+    void the_test_can_query_the_server(Sim sim) {
+        MySql db = MySql.on(sim, "db", SCHEMA);
+        db.execute("insert into orders values (1); insert into orders values (2)");
+        assertThat(db.queryLong("select sum(id) from orders")).isEqualTo(3);
+        assertThat(db.query("select null, 'größe', date(now()), length(repeat('x', 70000))"))
+                .containsExactly(Arrays.asList(null, "größe", "2026-01-01", "70000"));
+        assertThat(db.queryColumn("select repeat('x', 70000)").get(0)).hasSize(70_000);
+        assertThatThrownBy(() -> db.execute("insert into orders values (1)"))
+                .hasMessage(
+                        "Cannot run \"insert into orders values (1)\" on db: ERROR 1062 (23000): Duplicate entry '1' for key 'orders.PRIMARY'");
+    }
+
+    @Test
+    void a_script_that_fails_ends_the_run_with_its_error() {
+        Sim run = Sim.play(sim -> MySql.on(sim, "db", "create tabel t (id int)"), 1, Budget.USUAL, new Trace());
+        assertThat(run.violation().detail())
+                .startsWith("The server's data could not be prepared. Cannot run \"create tabel")
+                .contains("ERROR 1064");
+    }
+
+    /** A program with client-side and server-side prepared statements. */
+    public static void main(String[] arguments) throws SQLException {
+        for (String option : List.of("false", "true")) {
+            try (Connection connection =
+                            DriverManager.getConnection("jdbc:mysql://db/app?useServerPrepStmts=" + option, "app", "");
+                    PreparedStatement insert = connection.prepareStatement("insert ignore into orders values (?)")) {
+                insert.setInt(1, 7);
+                insert.execute();
+                connection.createStatement().execute("select id from orders");
+            }
+        }
+        System.out.println("done");
+    }
+
+    private static Sim runProgram(Trace trace) {
+        return Sim.play(
+                sim -> {
+                    MySql.on(sim, "db", SCHEMA);
+                    sim.awaitReady();
+                    Machine program = sim.server("program", MySqlTest.class);
+                    sim.await(
+                            "the end",
+                            Duration.ofSeconds(10),
+                            () -> program.log().contains("done"));
+                },
+                1,
+                Budget.USUAL,
+                trace);
+    }
+
+    @Test
+    void the_trace_shows_statements_and_does_not_change_the_hash() {
+        List<String> lines = new ArrayList<>();
+        Sim traced = runProgram(new Trace(lines::add, new Chronicle()));
+        assertThat(traced.violation()).isNull();
+        assertThat(String.join("\n", lines))
+                .contains(
+                        "insert ignore into orders values (7)",
+                        "OK, 1 row affected",
+                        "(prepare) insert ignore into orders values (?)",
+                        "1 row: id=7");
+        assertThat(runProgram(new Trace()).world().trace().hashText())
+                .isEqualTo(traced.world().trace().hashText());
+    }
+}
