@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.ariadne</groupId>
-      <artifactId>ariadne-sim-lockstep</artifactId>
+      <artifactId>ariadne-sim-linux</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.postgres;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +88,7 @@ final class DirectSession implements Backend.Owner {
         for (Message message; (message = responses.next()) != null; ) {
             switch (message.type) {
                 case 'T' -> rows = new ArrayList<>();
-                case 'D' -> rows.add(texts(message));
+                case 'D' -> rows.add(message.readTexts());
                 case 'E' -> error = message.readError();
                 case 'Z' -> {
                     isReady = true;
@@ -99,14 +97,6 @@ final class DirectSession implements Backend.Owner {
                 default -> {}
             }
         }
-    }
-
-    private static List<@Nullable String> texts(Message row) {
-        List<@Nullable String> texts = new ArrayList<>();
-        for (byte[] value : row.readValues()) {
-            texts.add(value == null ? null : new String(value, UTF_8));
-        }
-        return texts;
     }
 
     @Override

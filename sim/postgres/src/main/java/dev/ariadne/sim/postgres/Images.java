@@ -5,16 +5,13 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.ServerException;
-import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * Prepares the database clusters from which runs start. Each is prepared only once per JVM. Every run needs a fresh copy of a whole cluster, because
@@ -23,8 +20,6 @@ import java.util.stream.Collectors;
 final class Images {
     private static final Schema.Recipe EMPTY = new Schema.Scripts(List.of());
     private static final ServerClock START = new ServerClock(0, Bridge.START_EPOCH_MICROS);
-    private static final Duration MIGRATION_TIME_MAX = Duration.ofMinutes(10);
-    private static final int LOG_LINES = 12;
 
     private record Key(Installation installation, Schema.Recipe recipe, List<String> options) {}
 
@@ -120,25 +115,7 @@ final class Images {
 
     private static Cluster migrate(Sim sim, Cluster empty, Settings settings, Schema.Migration migration) {
         Bridge<PostgresServer> database = PostgresServer.add(sim, "db", settings, () -> empty);
-        sim.awaitReady();
-        Machine program = sim.lowLevel().machine("migration");
-        program.main(migration.mainClass(), migration.arguments().toArray(String[]::new));
-        sim.lowLevel().runUntil(() -> program.exitStatus().isPresent(), MIGRATION_TIME_MAX);
-        if (program.exitStatus().orElse(-1) != 0) {
-            String outcome = program.isUp()
-                    ? " did not exit within " + MIGRATION_TIME_MAX.toMinutes() + " simulated minutes."
-                    : " exited with status " + program.exitStatus().orElseThrow() + ".";
-            List<String> lines = program.log()
-                    .lines()
-                    .filter(line -> !line.matches("\\s+(at|\\.\\.\\.) .*"))
-                    .toList();
-            throw sim.fail(migration.mainClass()
-                    + outcome
-                    + lines.stream()
-                            .skip(Math.max(0, lines.size() - LOG_LINES))
-                            .map(line -> "\n  " + line)
-                            .collect(Collectors.joining()));
-        }
+        migration.run(sim);
         return database.call(PostgresServer::stopAndCopy);
     }
 

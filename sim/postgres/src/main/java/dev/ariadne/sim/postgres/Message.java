@@ -123,6 +123,15 @@ final class Message {
         return values;
     }
 
+    /** Reads the values of a row in the text format. */
+    List<@Nullable String> readTexts() {
+        List<@Nullable String> texts = new ArrayList<>();
+        for (byte[] value : readValues()) {
+            texts.add(value == null ? null : new String(value, UTF_8));
+        }
+        return texts;
+    }
+
     /** Reads the parameters of a startup message. */
     Map<String, String> readParameters() {
         Map<String, String> parameters = new TreeMap<>();

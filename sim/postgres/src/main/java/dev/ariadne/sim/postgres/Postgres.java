@@ -1,11 +1,11 @@
 package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.linux.server.Rows;
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.MachineFault;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -129,20 +129,12 @@ public final class Postgres {
 
     /** Returns the first column of a {@link #query}. */
     public List<@Nullable String> queryColumn(String sql) {
-        List<@Nullable String> column = new ArrayList<>();
-        query(sql).forEach(row -> column.add(row.get(0)));
-        return column;
+        return Rows.firstColumn(query(sql));
     }
 
     /** Returns the result of a {@link #query} that must be a single integer. */
     public long queryLong(String sql) {
-        List<List<@Nullable String>> rows = query(sql);
-        String value = rows.size() == 1 && rows.get(0).size() == 1 ? rows.get(0).get(0) : null;
-        if (value == null || !value.matches("-?\\d+")) {
-            throw new IllegalStateException("queryLong needs a single integer, but " + Statement.task(sql)
-                    + " returned " + Statement.clip(rows.toString(), 200) + ".");
-        }
-        return Long.parseLong(value);
+        return Rows.singleLong(sql, query(sql));
     }
 
     /** Runs statements in the same way as {@link #query}, for example to insert test data. */

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.postgres;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.linux.server.Texts;
+import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.TestClasses;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +19,33 @@ public final class Schema {
 
     record Scripts(List<String> texts) implements Recipe {}
 
-    record Migration(ClassLoader classes, String mainClass, List<String> arguments) implements Recipe {}
+    record Migration(ClassLoader classes, String mainClass, List<String> arguments) implements Recipe {
+        private static final Duration MIGRATION_TIME_MAX = Duration.ofMinutes(10);
+        private static final int LOG_LINES = 12;
+
+        /** Runs the program in a simulation that has the server "db", and fails the run unless the program succeeds. */
+        void run(Sim sim) {
+            sim.awaitReady();
+            Machine program = sim.lowLevel().machine("migration", classes);
+            program.main(mainClass, arguments.toArray(String[]::new));
+            sim.lowLevel().runUntil(() -> program.exitStatus().isPresent(), MIGRATION_TIME_MAX);
+            if (program.exitStatus().orElse(-1) != 0) {
+                String outcome = program.isUp()
+                        ? " did not exit within " + MIGRATION_TIME_MAX.toMinutes() + " simulated minutes."
+                        : " exited with status " + program.exitStatus().orElseThrow() + ".";
+                List<String> lines = program.log()
+                        .lines()
+                        .filter(line -> !line.matches("\\s+(at|\\.\\.\\.) .*"))
+                        .toList();
+                throw sim.fail(mainClass
+                        + outcome
+                        + lines.stream()
+                                .skip(Math.max(0, lines.size() - LOG_LINES))
+                                .map(line -> "\n  " + line)
+                                .collect(Collectors.joining()));
+            }
+        }
+    }
 
     final Recipe recipe;
 
@@ -38,7 +64,7 @@ public final class Schema {
      * @param paths such as {@code db/migration/V1__orders.sql}
      */
     public static Schema resources(String... paths) {
-        return sql(Stream.of(paths).map(Schema::read).toArray(String[]::new));
+        return sql(Stream.of(paths).map(Texts::resource).toArray(String[]::new));
     }
 
     /**
@@ -48,18 +74,5 @@ public final class Schema {
     public static Schema migration(Class<?> mainClass, String... arguments) {
         return new Schema(
                 new Migration(TestClasses.origin(mainClass.getClassLoader()), mainClass.getName(), List.of(arguments)));
-    }
-
-    private static String read(String path) {
-        ClassLoader loader = TestClasses.defaultOrigin();
-        try (InputStream in = loader.getResourceAsStream(path.startsWith("/") ? path.substring(1) : path)) {
-            if (in == null) {
-                throw new IllegalArgumentException("The SQL script " + path
-                        + " is not on the class path. Give its path relative to a folder such as src/main/resources.");
-            }
-            return new String(in.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.linux.server.Texts;
 import dev.ariadne.sim.world.ProtocolDecoder;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ final class SqlDecoder implements ProtocolDecoder, Conversation.Listener {
     }
 
     private String takeText() {
-        String text = Statement.clip(String.join("; ", parts), TEXT_MAX);
+        String text = Texts.clip(String.join("; ", parts), TEXT_MAX);
         parts.clear();
         return text;
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.linux.server.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -84,30 +85,30 @@ final class Statement {
             text.append(token.start() > end && end > 0 ? " " : "");
             text.append(
                     index >= 0 && index < parameters.size()
-                            ? clip(parameters.get(index).literal(), VALUE_MAX)
+                            ? Texts.clip(parameters.get(index).literal(), VALUE_MAX)
                             : token.text());
             end = token.end();
         }
-        return clip(text.toString(), TEXT_MAX);
+        return Texts.clip(text.toString(), TEXT_MAX);
     }
 
     /** Returns the result on one line, such as {@code 1 row: id=1, balance=100}, {@code UPDATE 1} or the error. */
     String result() {
         if (error != null) {
-            return clip(error, TEXT_MAX);
+            return Texts.clip(error, TEXT_MAX);
         } else if (rowCount == 0) {
             return tag.startsWith("SELECT") ? "no rows" : tag.isEmpty() ? "done" : tag;
         }
         boolean isQuery = tag.isEmpty() || tag.startsWith("SELECT");
         String shown = rows.stream().limit(ROWS_SHOWN).map(this::describe).collect(Collectors.joining("; "));
         String head = !isQuery ? tag : rowCount + (rowCount == 1 ? " row" : " rows");
-        return clip(head + ": " + shown + (rowCount > ROWS_SHOWN ? "; ..." : ""), TEXT_MAX);
+        return Texts.clip(head + ": " + shown + (rowCount > ROWS_SHOWN ? "; ..." : ""), TEXT_MAX);
     }
 
     private String describe(List<Value> row) {
         return IntStream.range(0, row.size())
                 .mapToObj(i -> (i < columns.size() ? columns.get(i) + "=" : "")
-                        + clip(row.get(i).text(), VALUE_MAX))
+                        + Texts.clip(row.get(i).text(), VALUE_MAX))
                 .collect(Collectors.joining(", "));
     }
 
@@ -126,13 +127,5 @@ final class Statement {
 
     static String task(String sql) {
         return new Statement(sql, List.of(), 0, 0).task();
-    }
-
-    /** Puts a text on one line, and omits its middle if it is long. The end is kept because it contains the conditions of a statement. */
-    static String clip(String text, int length) {
-        String shortened = text.length() <= length
-                ? text
-                : text.substring(0, length / 2 - 2) + " ... " + text.substring(text.length() - length / 2 + 3);
-        return shortened.replaceAll("\\p{Cntrl}+", " ");
     }
 }

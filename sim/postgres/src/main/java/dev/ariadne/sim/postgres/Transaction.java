@@ -1,5 +1,6 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.linux.server.Texts;
 import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.story.DisputedValues;
 import dev.ariadne.sim.story.SideBySide;
@@ -82,8 +83,8 @@ record Transaction(ClientConnection client, String machine, List<Step> steps, lo
     }
 
     private static String describe(Statement statement) {
-        String text = Statement.clip(statement.text(), TEXT_MAX);
-        String result = Statement.clip(statement.result(), TEXT_MAX);
+        String text = Texts.clip(statement.text(), TEXT_MAX);
+        String result = Texts.clip(statement.result(), TEXT_MAX);
         long waitedMicros = (statement.completedAt - statement.receivedAt) / 1_000;
         return (text.equalsIgnoreCase(result) ? text : text + "\n-> " + result)
                 + (statement.hasWaited && waitedMicros > 0 ? " (after waiting " + waitedMicros / 1_000.0 + " ms)" : "");

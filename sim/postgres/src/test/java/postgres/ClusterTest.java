@@ -1,0 +1,126 @@
+package postgres;
+
+import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
+import static dev.ariadne.sim.nemesis.FaultKind.PARTITION;
+import static dev.ariadne.sim.nemesis.FaultKind.POWER_LOSS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.postgres.PostgresCluster;
+import dev.ariadne.sim.postgres.Schema;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks what PostgreSQL's manual says about replication, durability and concurrent statements. */
+@NeedsPostgres
+class ClusterTest {
+    private static final Schema SCHEMA = Schema.sql(
+            "create table orders (id int); create table stock as select id, 0 as count from generate_series(1, 2) id");
+
+    @SimTest(seeds = 3)
+    void a_failover_to_a_synchronous_standby_keeps_every_acknowledged_order(Sim sim) {
+        PostgresCluster db = PostgresCluster.withStandby(sim, "db", SCHEMA).synchronous();
+        assertThat(lostAfterFailover(sim, db)).isEmpty();
+    }
+
+    @SimTest(seeds = 3, reachAll = true)
+    void a_failover_to_an_asynchronous_standby_loses_an_acknowledged_order(Sim sim) {
+        PostgresCluster db = PostgresCluster.withStandby(sim, "db", SCHEMA);
+        sim.sometimes("an order is lost", !lostAfterFailover(sim, db).isEmpty());
+    }
+
+    private static List<String> lostAfterFailover(Sim sim, PostgresCluster db) {
+        sim.awaitReady();
+        sim.after(Duration.ofMillis(sim.pick("failover", 1_000, 5_000)), db::failover);
+        List<String> lost = lostOrders(sim, db, Faults.of(CRASH, POWER_LOSS, PARTITION));
+        assertThat(db.primary().name()).isEqualTo("db2");
+        assertThat(db.machines().get(0).isUp()).isFalse();
+        db.execute("insert into orders values (0)");
+        return lost;
+    }
+
+    @SimTest(seeds = 2, reachAll = true)
+    void a_power_loss_loses_a_commit_without_synchronous_commit(Sim sim) {
+        PostgresCluster db = PostgresCluster.on(sim, "db", SCHEMA).setting("synchronous_commit", "off");
+        sim.sometimes(
+                "a commit is lost", !lostOrders(sim, db, Faults.of(POWER_LOSS)).isEmpty());
+    }
+
+    private static Connection connect(PostgresCluster db) throws SQLException {
+        return DriverManager.getConnection(db.url() + "&connectTimeout=1&socketTimeout=2", "app", "");
+    }
+
+    private static List<String> lostOrders(Sim sim, PostgresCluster db, Faults faults) {
+        List<String> acknowledged = new ArrayList<>();
+        sim.clients(2, client -> {
+            for (int batch = 0; client.faultsAreActive(); batch++) {
+                int first = 1_000_000 * client.id() + 20 * batch;
+                client.attempt(() -> {
+                    try (Connection connection = connect(db)) {
+                        for (int id = first; id < first + 20; id++) {
+                            Jdbc.sql(connection, "insert into orders values (?)", id);
+                            acknowledged.add(Integer.toString(id));
+                            Thread.sleep(50);
+                        }
+                    }
+                });
+            }
+        });
+        sim.run(faults.during(Duration.ofSeconds(8))
+                .every(Duration.ofSeconds(1))
+                .lasting(Duration.ofSeconds(2)));
+        assertThat(acknowledged).isNotEmpty();
+        acknowledged.removeAll(db.queryColumn("select id from orders"));
+        return acknowledged;
+    }
+
+    @SimTest(seeds = 3, reachAll = true)
+    void statements_of_different_sessions_overlap(Sim sim) {
+        PostgresCluster db = PostgresCluster.on(sim, "db", SCHEMA).setting("deadlock_timeout", "10ms");
+        sim.declare("two batches deadlock");
+        sim.clients(2, client -> {
+            try (Connection connection = connect(db);
+                    Statement batch = connection.createStatement()) {
+                connection.setAutoCommit(false);
+                for (int round = 0; round < 30; round++) {
+                    Thread.sleep(100 - System.currentTimeMillis() % 100);
+                    Jdbc.sql(
+                            connection,
+                            "insert into orders select ? where not exists (select from orders where id = ?)",
+                            round,
+                            round);
+                    connection.commit();
+                    batch.addBatch("update stock set count = count + 1 where id = " + client.id());
+                    batch.addBatch("update stock set count = count + 1 where id = " + (3 - client.id()));
+                    try {
+                        batch.executeBatch();
+                    } catch (SQLException e) {
+                        sim.sometimes("two batches deadlock", e.getSQLState().equals("40P01"));
+                    }
+                    connection.rollback();
+                }
+            }
+        });
+        sim.run();
+        sim.sometimes(
+                "insert where not exists races", db.queryLong("select count(*) - count(distinct id) from orders") > 0);
+    }
+
+    @SimTest(seeds = 1)
+    void a_slot_for_logical_decoding_survives_a_power_loss(Sim sim) {
+        PostgresCluster db = PostgresCluster.on(sim, "db", SCHEMA).setting("wal_level", "logical");
+        db.execute("select pg_create_logical_replication_slot('changes', 'test_decoding')");
+        db.execute("insert into orders values (7)");
+        db.primary().powerOff();
+        db.primary().start();
+        assertThat(db.queryColumn("select data from pg_logical_slot_get_changes('changes', null, null)"))
+                .contains("table public.orders: INSERT: id[integer]:7");
+    }
+}
