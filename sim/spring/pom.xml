@@ -36,6 +36,16 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-sim-mysql</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-sim-mongodb</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <!-- Users choose their own version. -->
       <groupId>org.springframework</groupId>
       <artifactId>spring-context</artifactId>

@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mongodb.client.ClientSession;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -11,8 +15,12 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
+import org.bson.Document;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.mongodb.MongoDBContainer;
+import org.testcontainers.mysql.MySQLContainer;
 
 /** Ordinary tests that use Testcontainers without Spring. Those named {@code unsupported_*} must be reported as not simulated. */
 class PlainContainerTest {
@@ -40,8 +48,36 @@ class PlainContainerTest {
     }
 
     @Test
+    void mysql_container_has_its_database_user_and_options() throws Exception {
+        try (MySQLContainer mysql =
+                new MySQLContainer("mysql:9").withDatabaseName("shop").withCommand("--max-connections=17")) {
+            mysql.start();
+            try (Connection connection = mysql.createConnection("");
+                    ResultSet row = connection
+                            .createStatement()
+                            .executeQuery("select concat_ws(' ', database(), current_user(), @@max_connections)")) {
+                assertThat(row.next()).isTrue();
+                assertThat(row.getString(1)).isEqualTo("shop test@% 17");
+            }
+        }
+    }
+
+    @Test
+    void mongodb_container_with_a_replica_set_has_transactions() {
+        try (MongoDBContainer mongo = new MongoDBContainer("mongo:8").withReplicaSet()) {
+            mongo.start();
+            try (MongoClient client = MongoClients.create(mongo.getReplicaSetUrl());
+                    ClientSession session = client.startSession()) {
+                MongoCollection<Document> books = client.getDatabase("test").getCollection("books");
+                session.withTransaction(() -> books.insertOne(session, new Document("title", "Emma")));
+                assertThat(books.countDocuments()).isOne();
+            }
+        }
+    }
+
+    @Test
     void unsupported_image() {
-        new GenericContainer<>("mysql:9").start();
+        new GenericContainer<>("rabbitmq:4").start();
     }
 
     @Test

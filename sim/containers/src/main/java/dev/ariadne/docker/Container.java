@@ -50,9 +50,10 @@ final class Container {
         ports.put(port.contains("/") ? port : port + "/tcp", Daemon.INSTANCE.hostPort(hostPort));
     }
 
-    /** Reads a mounted file or folder if it holds scripts that the server runs. Other mounts have no effect. */
+    /** Reads a mounted file or folder if it holds scripts or settings for the server. Other mounts have no effect. */
     void mount(Path source, String target) {
-        if (!(target + "/").startsWith(ServerKind.INIT_SCRIPTS)) {
+        if (!(target + "/").startsWith(ServerKind.INIT_SCRIPTS)
+                && !(target + "/").startsWith(ServerKind.MYSQL_SETTINGS)) {
             return;
         }
         try (Stream<Path> paths = Files.isDirectory(source) ? Files.list(source) : Stream.of(source)) {

@@ -32,7 +32,7 @@ final class Daemon {
     static ServerKind kindOf(String image) {
         return ServerKind.of(image)
                 .orElseThrow(() -> test().reject("It needs a container of the image " + image
-                        + ", but only PostgreSQL, Redis and Kafka can be simulated."));
+                        + ", but only PostgreSQL, MySQL, MongoDB, Redis and Kafka can be simulated."));
     }
 
     /** Creates a container. Its machine will be named after the kind of server: postgres, postgres2 and so on. */

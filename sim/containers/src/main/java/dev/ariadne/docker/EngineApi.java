@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class EngineApi implements DockerHttpClient {
     private static final Pattern OF_CONTAINER = Pattern.compile("/containers/(\\d+)(.*)");
 
-    /** Matches the commands that only test whether a server is ready. They succeed, because a start returns only when the server is ready. */
-    private static final Pattern READINESS_CHECK =
-            Pattern.compile(".*/proc/net/tcp.*|(/bin/sh -c )?(pg_isready[^;&|]*|redis-cli ping)");
+    /** Matches the commands that only test whether a server is ready. They succeed, because a start returns only when the server is ready. So do those with which Testcontainers initiates a replica set. */
+    private static final Pattern READINESS_CHECK = Pattern.compile(
+            ".*/proc/net/tcp.*|(/bin/sh -c )?(pg_isready[^;&|]*|redis-cli ping|mysqladmin [^;&|]*ping[^;&|]*)"
+                    + "|(?s:sh -c mongosh .*(rs\\.initiate\\(\\);|isMaster).*)");
 
     private static final Map<String, Object> VERSION = Map.of(
             "Version", Daemon.VERSION,

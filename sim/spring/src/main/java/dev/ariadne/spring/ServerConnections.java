@@ -4,6 +4,8 @@ import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.TestMachine;
 import dev.ariadne.sim.kafka.Kafka;
+import dev.ariadne.sim.mongodb.MongoDb;
+import dev.ariadne.sim.mysql.MySql;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.redis.Redis;
 import java.lang.reflect.Field;
@@ -12,7 +14,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
@@ -26,6 +30,13 @@ import org.springframework.util.ReflectionUtils;
 
 /** Starts the servers of the {@link SimulatedServer} fields, and passes their addresses to Spring Boot as properties. */
 final class ServerConnections implements ContextCustomizerFactory {
+    private static final Map<Class<?>, BiFunction<Sim, String, Object>> SERVERS = Map.of(
+            Postgres.class, Postgres::on,
+            MySql.class, MySql::on,
+            MongoDb.class, (sim, host) -> MongoDb.replicaSet(sim, host, 1),
+            Redis.class, Redis::on,
+            Kafka.class, Kafka::on);
+
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(
             Class<?> test, List<ContextConfigurationAttributes> attributes) {
@@ -37,9 +48,9 @@ final class ServerConnections implements ContextCustomizerFactory {
         }
         for (Field field : fields) {
             Assert.state(
-                    Modifier.isStatic(field.getModifiers())
-                            && List.of(Postgres.class, Redis.class, Kafka.class).contains(field.getType()),
-                    () -> describe(field) + " must be static, and must have the type Postgres, Redis or Kafka.");
+                    Modifier.isStatic(field.getModifiers()) && SERVERS.containsKey(field.getType()),
+                    () -> describe(field)
+                            + " must be static, and must have the type Postgres, MySql, MongoDb, Redis or Kafka.");
             Assert.state(
                     fields.stream()
                                     .filter(other -> other.getType() == field.getType())
@@ -79,9 +90,7 @@ final class ServerConnections implements ContextCustomizerFactory {
         Object server = ReflectionUtils.getField(field, null);
         if (server == null) {
             String host = field.getName().replaceAll("[^A-Za-z0-9]", "-");
-            server = field.getType() == Postgres.class
-                    ? Postgres.on(sim, host)
-                    : field.getType() == Redis.class ? Redis.on(sim, host) : Kafka.on(sim, host);
+            server = Objects.requireNonNull(SERVERS.get(field.getType())).apply(sim, host);
             ReflectionUtils.setField(field, null, server);
         }
         return server;
@@ -89,17 +98,12 @@ final class ServerConnections implements ContextCustomizerFactory {
 
     private static void addProperties(Object server, PropertyResolver usual, Map<String, Object> properties) {
         if (server instanceof Postgres postgres) {
-            // The driver's options, such as timeouts, decide how the service handles faults.
-            String url = usual.resolvePlaceholders("${spring.datasource.url:}");
-            String options = url.startsWith("jdbc:postgresql:") ? url.replaceFirst("[^?]*", "") : "";
-            properties.put("spring.datasource.url", postgres.url() + options);
-            properties.put("spring.datasource.username", "app");
-            properties.put("spring.datasource.password", "app");
-            properties.put("spring.datasource.driver-class-name", "org.postgresql.Driver");
-            properties.put("spring.r2dbc.url", postgres.url().replace("jdbc:", "r2dbc:"));
-            properties.put("spring.r2dbc.username", "app");
-            properties.put("spring.test.database.replace", "none");
-            overrideIfSet(usual, properties, postgres.url(), "spring.flyway.url", "spring.liquibase.url");
+            addDataSource(postgres.url(), "app", "org.postgresql.Driver", usual, properties);
+        } else if (server instanceof MySql mysql) {
+            addDataSource(mysql.url(), "", "com.mysql.cj.jdbc.Driver", usual, properties);
+        } else if (server instanceof MongoDb mongo) {
+            properties.put("spring.mongodb.uri", mongo.uri());
+            properties.put("spring.data.mongodb.uri", mongo.uri()); // before Spring Boot 4
         } else if (server instanceof Redis redis) {
             properties.put("spring.data.redis.host", redis.machine().name());
             properties.put("spring.data.redis.port", Redis.PORT);
@@ -111,6 +115,21 @@ final class ServerConnections implements ContextCustomizerFactory {
                         usual, properties, kafka.bootstrapServers(), "spring.kafka." + client + ".bootstrap-servers");
             }
         }
+    }
+
+    private static void addDataSource(
+            String url, String password, String driver, PropertyResolver usual, Map<String, Object> properties) {
+        // The driver's options, such as timeouts, decide how the service handles faults.
+        String own = usual.resolvePlaceholders("${spring.datasource.url:}");
+        String options = own.startsWith(url.substring(0, url.indexOf("//"))) ? own.replaceFirst("[^?]*", "") : "";
+        properties.put("spring.datasource.url", url + options);
+        properties.put("spring.datasource.username", "app");
+        properties.put("spring.datasource.password", password);
+        properties.put("spring.datasource.driver-class-name", driver);
+        properties.put("spring.r2dbc.url", url.replace("jdbc:", "r2dbc:"));
+        properties.put("spring.r2dbc.username", "app");
+        properties.put("spring.test.database.replace", "none");
+        overrideIfSet(usual, properties, url, "spring.flyway.url", "spring.liquibase.url");
     }
 
     private static void overrideIfSet(

@@ -4,6 +4,8 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.TestMachine;
 import dev.ariadne.sim.kafka.Kafka;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.mongodb.MongoDb;
+import dev.ariadne.sim.mysql.MySql;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.redis.Redis;
 import java.util.List;
@@ -22,35 +24,55 @@ public enum ServerKind {
             """) {
         @Override
         Machine add(Sim sim, String name, ContainerSpec spec) {
-            Postgres.whyUnavailable().ifPresent(reason -> {
-                throw new IllegalStateException(reason);
-            });
+            requireAvailable(Postgres.whyUnavailable());
             String user = spec.environment().getOrDefault("POSTGRES_USER", "postgres");
             Postgres server = Postgres.on(sim, name).database(spec.environment().getOrDefault("POSTGRES_DB", user));
-            for (String option : options(spec.command(), "postgres", "(?:^| )(?:-c |--)")) {
+            for (String option : spec.options("postgres", "(?:^| )(?:-c |--)")) {
                 String[] setting = option.split("=", 2);
                 require(setting.length == 2, "The argument '" + option + "' is not supported.");
                 server.setting(setting[0].replace('-', '_'), setting[1]);
             }
-            new TreeMap<>(spec.files()).forEach((path, script) -> {
-                if (path.startsWith(INIT_SCRIPTS)) {
-                    require(
-                            !path.matches(".*\\.(sh|sql\\.\\w+)"),
-                            "Only plain SQL can initialize the database, not " + path + ".");
-                    if (path.endsWith(".sql")) {
-                        server.execute(script);
-                    }
-                }
-            });
+            spec.sqlScripts().forEach(server::execute);
             return server.machine();
         }
     },
 
+    MYSQL(
+            MySql.PORT,
+            "mysql",
+            "/usr/sbin/mysqld: ready for connections. socket: '/var/run/mysqld/mysqld.sock'  port: 3306\n") {
+        @Override
+        Machine add(Sim sim, String name, ContainerSpec spec) {
+            return MySqlContainer.add(sim, name, spec);
+        }
+    },
+    MONGODB(MongoDb.PORT, "mongo|mongodb-community-server", "{\"msg\":\"Waiting for connections\"}\n") {
+        @Override
+        Machine add(Sim sim, String name, ContainerSpec spec) {
+            requireAvailable(MongoDb.whyUnavailable());
+            List<String> options = spec.options("mongod", "(?:^| )--");
+            options.forEach(option -> require(
+                    option.matches("(replSet|bind_ip)\\w*([ =].*)?|quiet"),
+                    "The argument '" + option + "' is not supported."));
+            require(
+                    spec.files().keySet().stream().noneMatch(path -> path.startsWith(INIT_SCRIPTS)),
+                    "Scripts for the MongoDB shell are not supported.");
+            boolean isReplicaSet = options.stream().anyMatch(option -> option.startsWith("replSet"));
+            MongoDb server = isReplicaSet ? MongoDb.replicaSet(sim, name, 1) : MongoDb.on(sim, name);
+            String user = spec.environment().get("MONGO_INITDB_ROOT_USERNAME");
+            if (user != null) {
+                String password = spec.environment().getOrDefault("MONGO_INITDB_ROOT_PASSWORD", "");
+                server.command("{createUser: " + ContainerSpec.quote(user) + ", pwd: " + ContainerSpec.quote(password)
+                        + ", roles: ['root'], $db: 'admin'}");
+            }
+            return server.primary();
+        }
+    },
     REDIS(Redis.PORT, "redis|valkey", "* Ready to accept connections tcp\n") {
         @Override
         Machine add(Sim sim, String name, ContainerSpec spec) {
             Redis server = Redis.on(sim, name);
-            for (String option : options(spec.command(), "(redis|valkey)-server", "(?:^| )--")) {
+            for (String option : spec.options("(redis|valkey)-server", "(?:^| )--")) {
                 String[] setting = option.split(" ", 2);
                 require(setting.length == 2, "The argument '" + option + "' is not supported.");
                 server.setting(setting[0], setting[1]);
@@ -84,8 +106,11 @@ public enum ServerKind {
         }
     };
 
-    /** The folder whose scripts PostgreSQL's image runs at the first start. */
+    /** The folder whose scripts the images of databases run at the first start. */
     public static final String INIT_SCRIPTS = "/docker-entrypoint-initdb.d/";
+
+    /** The folder of the configuration files of MySQL's image. */
+    public static final String MYSQL_SETTINGS = "/etc/mysql/conf.d/";
 
     /** Matches the settings that describe a broker's place in a cluster or its JVM. The simulated broker has its own. */
     private static final Pattern KAFKA_DEPLOYMENT = Pattern.compile(
@@ -136,19 +161,13 @@ public enum ServerKind {
 
     abstract Machine add(Sim sim, String name, ContainerSpec spec);
 
-    /** Splits a command into its options, without the program's name and the options' prefix. */
-    private static List<String> options(List<String> command, String program, String prefix) {
-        String line = String.join(" ", command).replaceFirst("^" + program + "( |$)", "");
-        require(
-                line.isEmpty() || line.startsWith("-"),
-                "The command '" + String.join(" ", command) + "' is not supported.");
-        return Pattern.compile(prefix)
-                .splitAsStream(line)
-                .filter(option -> !option.isEmpty())
-                .toList();
+    static void requireAvailable(Optional<String> whyUnavailable) {
+        if (whyUnavailable.isPresent()) {
+            throw new IllegalStateException(whyUnavailable.get());
+        }
     }
 
-    private static void require(boolean condition, String message) {
+    static void require(boolean condition, String message) {
         if (!condition) {
             throw new IllegalArgumentException(message);
         }
