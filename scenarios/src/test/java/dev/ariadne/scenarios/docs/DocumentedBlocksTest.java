@@ -146,6 +146,9 @@ class DocumentedBlocksTest {
                     spring-boot.md | @SimTest | TemplateTest
                     spring-boot.md | Likely cause | example
                     spring-boot.md | @Testcontainers | not run
+                    linux.md | @SimTest | ServersTest
+                    mysql.md | @SimTest | MySqlTest
+                    mongodb.md | @SimTest | MongoDbTest
                     postgres.md | @SimTest | .ci/servers
                     postgres.md | Lost update | example
                     postgres.md | .ci/servers | .ci/run
@@ -218,6 +221,17 @@ class DocumentedBlocksTest {
         }
     }
 
+    @Test
+    void the_examples_for_native_programs_are_copies_of_their_tests() throws IOException {
+        for (DocumentedBlock block : blocks()) {
+            for (Runner runner : RUNNERS) {
+                if (runner.runs(block) && block.page().matches("(linux|mysql|mongodb)\\.md")) {
+                    assertThat(SOURCES.get(runner.verifier())).content().containsIgnoringWhitespaces(block.text());
+                }
+            }
+        }
+    }
+
     /** Returns the text of the section that contains a block. */
     private static String section(Runner runner) throws IOException {
         String page = Files.readString(DocumentedBlock.pages().stream()
@@ -255,6 +269,9 @@ class DocumentedBlocksTest {
                 "raft",
                 "kvstore",
                 "sim",
+                "sim/linux",
+                "sim/mysql",
+                "sim/mongodb",
                 "checker",
                 "scenarios",
                 "scenarios/systems/jgroups-raft",
