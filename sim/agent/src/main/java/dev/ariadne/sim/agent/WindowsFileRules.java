@@ -62,6 +62,11 @@ final class WindowsFileRules {
         String converter = FS + "Path.toWindowsPath(" + PATH + ")L" + FS + "Path;";
         rules.replaceFirstArgument(converter, HOOKS + "onHost");
         rules.require(converter);
+        // This method checks the type of its path without the converter.
+        String open = FS + "FileSystemProvider.newFileChannel(" + PATH + "Ljava/util/Set;[" + NIO
+                + "attribute/FileAttribute;)Ljava/nio/channels/FileChannel;";
+        rules.replaceFirstArgument(open, HOOKS + "onHost");
+        rules.require(open);
         for (String method : List.of(
                 "isAbsolute()Z",
                 "getRoot()" + PATH,

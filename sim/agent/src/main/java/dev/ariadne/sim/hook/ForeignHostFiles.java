@@ -7,7 +7,9 @@ import java.lang.invoke.MethodHandle;
 import java.net.URI;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
+import java.nio.file.attribute.FileAttribute;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Gives {@link File} and the default file system the syntax of Linux, on a machine whose host runs Windows. */
@@ -147,5 +149,9 @@ public final class ForeignHostFiles {
     /** Converts a machine's path that reaches the host's provider. */
     public static Path onHost(Path path) {
         return path instanceof MachinePath own ? own.onHost() : path;
+    }
+
+    public static Path onHost(Object provider, Path path, Set<?> options, FileAttribute<?>[] attributes) {
+        return onHost(path);
     }
 }
