@@ -1,0 +1,15 @@
+@echo off
+rem Starts the command line of the key-value store on Windows. It needs only a Java runtime, 17 or later.
+setlocal
+set "java=java"
+if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java.exe"
+if defined JAVA_HOME (if exist "%java%" goto found) else for %%f in (java.exe) do if not "%%~$PATH:f"=="" goto found
+echo ariadne: no Java at "%java%"; install a Java runtime, 17 or later, or set JAVA_HOME 1>&2
+exit /b 2
+
+:found
+set "options=-XX:+UseParallelGC"
+rem A node must not pause for a full collection.
+if "%~1"=="node" set "options=-XX:+UseG1GC --enable-native-access=ALL-UNNAMED -Dio.netty.leakDetection.level=disabled"
+"%java%" %options% "-Dariadne.command=%~0" -cp "%~dp0..\lib\*" dev.ariadne.kvstore.cli.StoreMain %*
+exit /b %errorlevel%

@@ -1,0 +1,17 @@
+@echo off
+rem Starts Ariadne's command line on Windows. It needs only a Java runtime from 17 to 27.
+setlocal
+set "java=java"
+if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java.exe"
+if defined JAVA_HOME (if exist "%java%" goto found) else for %%f in (java.exe) do if not "%%~$PATH:f"=="" goto found
+echo ariadne: no Java at "%java%"; install a Java runtime from 17 to 27, or set JAVA_HOME 1>&2
+exit /b 2
+
+:found
+set "options=-XX:+UseParallelGC"
+rem A node must not pause for a full collection.
+if "%~1"=="node" set "options=-XX:+UseG1GC --enable-native-access=ALL-UNNAMED -Dio.netty.leakDetection.level=disabled"
+rem These commands end before the optimizing compiler would pay off.
+for %%c in (power-loss tour) do if "%~1"=="%%c" set "options=%options% -XX:TieredStopAtLevel=1"
+"%java%" %options% "-Dariadne.command=%~0" -cp "%~dp0..\lib\*" dev.ariadne.scenarios.cli.Main %*
+exit /b %errorlevel%
