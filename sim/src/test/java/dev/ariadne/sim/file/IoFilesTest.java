@@ -17,9 +17,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that {@link IoFiles} gives the same results and exceptions as {@code java.io} on real files. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "The reference is the real file system of Linux.")
 class IoFilesTest {
     private static final List<String> NAMES = List.of("a", "b", "c", "a/x", "a/y", "b/x", "b/../a", ".", "a/..");
 

@@ -37,13 +37,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a machine's file system provider gives the same results and exceptions as the real provider. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "The reference is the real file system of Linux.")
 class SameAsRealTest {
     private static final FileSystemProvider REAL = FileSystems.getDefault().provider();
     private static final List<String> NAMES =

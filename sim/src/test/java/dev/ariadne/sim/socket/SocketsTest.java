@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +34,7 @@ class SocketsTest {
                 AsynchronousCases.class,
                 AddressCases.class
             })
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The reference is the real network stack of Linux.")
     void program_behaves_as_on_a_real_network(Class<?> program) throws Exception {
         Played played = Played.of(7, sim -> {
             sim.lowLevel().machine("one").main(program.getName());
