@@ -59,6 +59,7 @@ class DocumentedBlocksTest {
                     README.md | mvn test | .ci/run
                     README.md | mvn dev.ariadne | .ci/existing-tests
                     README.md | mvn install | .ci/template
+                    platforms.md | .ci/platforms | .ci/platforms
                     CONTRIBUTING.md | RunReport | ShownExamplesTest
                     CONTRIBUTING.md | mvn test -pl sim | NoteServerTest
                     CONTRIBUTING.md | mvn spotless:apply | by hand
