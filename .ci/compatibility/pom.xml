@@ -115,5 +115,10 @@
       <artifactId>spring-test</artifactId>
       <version>7.0.5</version>
     </dependency>
+    <dependency>
+      <groupId>org.mongodb</groupId>
+      <artifactId>bson</artifactId>
+      <version>5.15.0</version>
+    </dependency>
   </dependencies>
 </project>
