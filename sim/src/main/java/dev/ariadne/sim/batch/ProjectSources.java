@@ -77,8 +77,8 @@ final class ProjectSources implements SourceFile.Finder {
             }
             // Unlike readAllLines, this constructor accepts text in another encoding.
             String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-            return Optional.of(
-                    new SourceFile(top.relativize(file).toString(), text.lines().toList()));
+            return Optional.of(new SourceFile(
+                    BuildTool.withSlashes(top.relativize(file)), text.lines().toList()));
         } catch (IOException | InvalidPathException e) {
             return Optional.empty();
         }

@@ -98,7 +98,7 @@ public record ShardResult(
                     one("hash", lines),
                     Double.parseDouble(one("seconds", lines)),
                     all("failure", lines).stream()
-                            .map(failure -> String.join(System.lineSeparator(), failure))
+                            .map(failure -> String.join("\n", failure))
                             .toList(),
                     all("total", lines));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {

@@ -15,7 +15,7 @@ public final class SimFailure extends AssertionError {
 
     /** @param where the exception of the violation, or null if the failure belongs to no source line */
     public SimFailure(List<String> lines, @Nullable Throwable where) {
-        super(String.join(System.lineSeparator(), lines), cause(where));
+        super(String.join("\n", lines), cause(where));
         setStackTrace(where == null ? new StackTraceElement[0] : Frames.trim(where.getStackTrace()));
         if (where != null
                 && isInMessage(where)
