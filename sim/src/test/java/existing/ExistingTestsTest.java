@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.platform.engine.Filter;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.EngineFilter;
@@ -170,7 +171,10 @@ class ExistingTestsTest {
 
             assertThat(results.get("connects_to_a_real_server()"))
                     .contains("tries to use the server at 127.0.0.1:" + port);
-            assertThat(results.get("connects_to_a_real_unix_socket()")).contains("the server at target/absent.sock");
+            if (!OS.WINDOWS.isCurrentOs()) { // not every version has Unix domain sockets
+                assertThat(results.get("connects_to_a_real_unix_socket()"))
+                        .contains("the server at target/absent.sock");
+            }
             assertThat(results.get("starts_a_program()")).contains("tries to use the program true");
             assertThat(results.get("connects_to_its_own_server()")).contains("passes on the real JVM");
             server.configureBlocking(false);

@@ -2,6 +2,7 @@ package programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.file.MachinePaths;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
@@ -17,6 +18,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that read the real files of an unpacked distribution. */
@@ -92,6 +95,7 @@ class DistributionTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Creating a symbolic link needs a privilege.")
     void files_are_visible_through_the_given_link_and_at_their_real_path() throws IOException {
         Path link = Files.createSymbolicLink(folder.resolve("current"), home);
         JavaProgram program = JavaProgram.of(Server.class).withFiles(link);
@@ -102,15 +106,17 @@ class DistributionTest {
     @Test
     void warning_names_the_remedy_for_a_file_or_directory_that_only_the_real_computer_has() {
         JavaProgram program = JavaProgram.of(Server.class);
+        String start = "app: " + MachinePaths.text(home.toString());
         String remedy = " exists on this computer, but not on the machine. Share it or its directory with JavaProgram";
         assertThat(start(program, home).warnings())
-                .anyMatch(warning -> warning.startsWith("app: " + home.resolve("conf/settings") + remedy));
+                .anyMatch(warning -> warning.startsWith(start + "/conf/settings" + remedy));
         assertThat(start(program.withFiles(home.resolve("conf")), home).warnings())
-                .anyMatch(warning -> warning.startsWith("app: " + home.resolve("logs") + remedy));
+                .anyMatch(warning -> warning.startsWith(start + "/logs" + remedy));
         assertThat(start(program, folder.resolve("nowhere")).warnings()).noneMatch(warning -> warning.contains(remedy));
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Creating a symbolic link needs a privilege.")
     void bad_path_is_rejected_with_its_cause() throws IOException {
         assertThat(rejection(folder.resolve("none"))).contains("none does not exist");
         assertThat(rejection(Path.of("/"))).contains("is the root directory");

@@ -29,8 +29,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests a machine's files, including their state after a power loss. */
 class SimFilesTest {
@@ -79,6 +82,7 @@ class SimFilesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test uses the host's paths as those of a machine.")
     void synced_file_and_its_directory_survive_a_power_loss() throws IOException {
         provider.createDirectory(Path.of("data"));
         write(Path.of("/srv/app/data/f"), "x", StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -173,6 +177,7 @@ class SimFilesTest {
 
     @Test
     @EnabledForJreRange(min = JRE.JAVA_21)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The test reads a real file in /proc.")
     void copy_of_an_unreadable_file_keeps_the_target() throws IOException {
         Path target = Path.of("target");
         provider.copy(Path.of("/proc/version"), target);
@@ -184,6 +189,7 @@ class SimFilesTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The test reads a real file in /proc.")
     void real_files_are_read_only() throws IOException {
         Path real = Path.of("/proc/version");
         assertThat(read(real)).contains("Linux");
@@ -194,6 +200,7 @@ class SimFilesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test uses the host's paths as those of a machine.")
     void temporary_files_are_named_by_the_seed() throws IOException {
         Path directory = Path.of(SimFiles.TEMPORARY);
         Path first = files.createTemporaryFile(directory, "a", ".tmp");

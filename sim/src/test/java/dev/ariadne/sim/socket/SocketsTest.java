@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class SocketsTest {
 
     @ParameterizedTest
     @CsvSource("inherited, java.lang.System.inheritedChannel")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no inherited channel.")
     void call_that_would_escape_the_simulated_network_ends_the_run(String way, String call) {
         Played played = Played.of(7, sim -> {
             sim.lowLevel().machine("one").main(WaysOut.class.getName(), way);
