@@ -1,5 +1,8 @@
 package dev.ariadne.scenarios.oracle;
 
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.network.NetworkCounters;
+import dev.ariadne.sim.process.SimProcess;
 import java.util.EnumMap;
 
 /** Holds a total for each {@link Count}. */
@@ -16,5 +19,20 @@ public final class Counts {
 
     public long get(Count count) {
         return sums.getOrDefault(count, 0L);
+    }
+
+    /** Adds the messages, starts, disk calls, events and simulated time of a finished run. */
+    public void addTotalsOf(Sim sim) {
+        NetworkCounters network = sim.network().counters();
+        add(Count.MESSAGES_DELIVERED, network.delivered());
+        add(Count.MESSAGES_LOST, network.lost());
+        add(Count.MESSAGES_CUT_OFF, network.cutOff());
+        for (SimProcess process : sim.supervisor().processes()) {
+            add(Count.STARTS, process.incarnations());
+            add(Count.DISK_COMPLETIONS, process.disk().completions());
+            add(Count.WRITES_LOST_BY_POWER, process.disk().lostByPower());
+        }
+        add(Count.EVENTS, sim.world().steps());
+        add(Count.SIMULATED_MILLIS, sim.world().now() / 1_000_000);
     }
 }

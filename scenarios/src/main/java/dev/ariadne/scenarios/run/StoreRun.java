@@ -1,17 +1,12 @@
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.checker.model.Models;
-import dev.ariadne.checker.search.Answer;
-import dev.ariadne.checker.search.Limits;
-import dev.ariadne.checker.search.LinearizabilityChecker;
-import dev.ariadne.checker.search.OnlineChecker;
-import dev.ariadne.checker.search.Verdict;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
+import dev.ariadne.scenarios.oracle.HistoryCheck;
 import dev.ariadne.scenarios.oracle.Oracles;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.workload.Workload;
@@ -40,14 +35,6 @@ final class StoreRun {
     /** A run with more events than this is treated as non-terminating. */
     private static final long STEPS_MAX = 20_000_000;
 
-    private static final long CHECKER_STEPS_MAX = 2_000_000;
-
-    /**
-     * The step budget for checking all keys as one object. Indeterminate operations make that search expensive, because
-     * each of them may have changed any page that a later range query returns.
-     */
-    private static final long TOGETHER_STEPS_MAX = 50_000;
-
     /** How many times a run checks that a replacement cluster could be restored from the current one. */
     private static final int SUCCESSORS = 4;
 
@@ -58,8 +45,8 @@ final class StoreRun {
     private final Counts counts = new Counts();
     private final KvCluster cluster;
     private final ClusterGenerations generations;
-    private final OnlineChecker checker = new OnlineChecker(Models.keyValue(), CHECKER_STEPS_MAX);
-    private final OnlineChecker together = new OnlineChecker(Models.joinedKeyValue(), TOGETHER_STEPS_MAX);
+    private final HistoryCheck historyCheck =
+            new HistoryCheck(counts, what -> oracles().report("Linearizability", 0, what));
     private final Workload workload;
     private final Buggify buggify;
     private final Nemesis nemesis;
@@ -80,8 +67,8 @@ final class StoreRun {
         workload = new Workload(
                 cluster,
                 knobs,
-                checker,
-                together,
+                historyCheck.perKey(),
+                historyCheck.allKeys(),
                 what -> oracles().report("Reply", 0, what),
                 this::canSpare,
                 generations);
@@ -195,41 +182,18 @@ final class StoreRun {
 
     /** Returns whether there is a violation, including one in the clients' history so far. */
     private boolean isViolated() {
-        if (oracles().violation() == null && checker.answer() == Answer.NOT_LINEARIZABLE) {
+        if (oracles().violation() == null && historyCheck.isKeyViolated()) {
             checkHistory();
         }
-        if (oracles().violation() == null && together.answer() == Answer.NOT_LINEARIZABLE) {
-            oracles()
-                    .report(
-                            "Linearizability",
-                            0,
-                            "no order of the operations on all keys explains the results of the range reads");
+        if (oracles().violation() == null) {
+            historyCheck.checkRanges();
         }
         return oracles().violation() != null;
     }
 
     private void checkHistory() {
         generations.checkAcknowledged();
-        Verdict verdict =
-                LinearizabilityChecker.check(Models.keyValue(), workload.history(), Limits.steps(CHECKER_STEPS_MAX));
-        counts.add(Count.CHECKER_STEPS, verdict.steps());
-        switch (verdict.answer()) {
-            case LINEARIZABLE -> {}
-            case UNKNOWN -> {
-                counts.add(Count.UNDECIDED, 1);
-                if (checker.answer() == Answer.NOT_LINEARIZABLE) {
-                    oracles()
-                            .report("Linearizability", 0, "no order of the clients' operations explains their results");
-                }
-            }
-            case NOT_LINEARIZABLE ->
-                oracles()
-                        .report(
-                                "Linearizability",
-                                0,
-                                "key " + verdict.key() + ": no order explains the completion at event "
-                                        + verdict.event().getAsInt());
-        }
+        historyCheck.checkKeys(workload.history());
     }
 
     /** Returns whether every relevant voter group keeps a majority without the given node. */

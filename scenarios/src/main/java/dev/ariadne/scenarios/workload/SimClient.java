@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a production client on the simulated network. Only servers crash; clients never do. */
-final class SimClient {
+final class SimClient implements StoreClient {
     private final KvCluster cluster;
     private final World world;
     private final int endpoint;
@@ -41,16 +41,18 @@ final class SimClient {
         world.trace().name(endpoint, "client " + number);
     }
 
-    boolean isIdle() {
+    @Override
+    public boolean isIdle() {
         return client.isIdle();
     }
 
-    /** Returns the request that awaits a response, or null if the current operation has not sent one. */
-    KvRequest.@Nullable Body waitsFor() {
+    @Override
+    public KvRequest.@Nullable Body waitsFor() {
         return sent;
     }
 
-    void start(KvOperation operation, Consumer<Outcome> then) {
+    @Override
+    public void start(KvOperation operation, Consumer<Outcome> then) {
         verify(onOutcome == null, "client %s is busy", endpoint);
         sent = null;
         onOutcome = then;

@@ -21,6 +21,7 @@ import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.scenarios.workload.PlannedOperation.Kind;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.world.World;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +44,7 @@ public final class Workload {
     /** A client with its queue of pending operations. */
     private static final class Worker {
         final int number;
-        final SimClient client;
+        final StoreClient client;
         final Deque<PlannedOperation> queue = new ArrayDeque<>();
 
         /** The value that this client last saw for each key, or null if the key was absent. */
@@ -67,7 +69,7 @@ public final class Workload {
          */
         boolean mustStartOver;
 
-        Worker(int number, SimClient client) {
+        Worker(int number, StoreClient client) {
             this.number = number;
             this.client = client;
         }
@@ -81,7 +83,7 @@ public final class Workload {
     private static final int PAGE = 2;
     private static final long WATCH_NANOS = 50_000_000;
 
-    private final KvCluster cluster;
+    private final World world;
     private final Consumer<String> complain;
     private final int valueBytes;
     private final long patience;
@@ -95,7 +97,10 @@ public final class Workload {
 
     private final HotKeys keys = new HotKeys();
     private final List<Worker> workers = new ArrayList<>();
-    private final Operator operator;
+
+    /** Null if the workload runs against another store. */
+    private final @Nullable Operator operator;
+
     private long probes;
     private long done;
     private long refused;
@@ -135,23 +140,66 @@ public final class Workload {
             Consumer<String> complain,
             IntPredicate canSpare,
             @Nullable Successors successors) {
-        this.cluster = cluster;
+        this(
+                cluster.world(),
+                knobs,
+                checker,
+                together,
+                complain,
+                new Operator(cluster, knobs, canSpare, successors),
+                number -> new SimClient(cluster, number, config(cluster, knobs)));
+    }
+
+    /**
+     * Creates a workload for another key-value store. Its plans must not contain requests of an operator.
+     *
+     * @param clients creates the client with the given number
+     */
+    public Workload(
+            World world,
+            Knobs knobs,
+            OnlineChecker checker,
+            OnlineChecker together,
+            Consumer<String> complain,
+            IntFunction<StoreClient> clients) {
+        this(world, knobs, checker, together, complain, null, clients);
+    }
+
+    private Workload(
+            World world,
+            Knobs knobs,
+            OnlineChecker checker,
+            OnlineChecker together,
+            Consumer<String> complain,
+            @Nullable Operator operator,
+            IntFunction<StoreClient> clients) {
+        this.world = world;
         this.checker = checker;
         this.allKeys = new AllKeys(together, this::now);
         this.complain = complain;
+        this.operator = operator;
         patience = knobs.nanos(Knob.OPERATION_MILLIS);
         valueBytes = (int) knobs.get(Knob.VALUE_BYTES);
-        ClientConfig config = new ClientConfig(
+        for (int i = 0; i < knobs.get(Knob.CLIENTS); i++) {
+            workers.add(new Worker(i, clients.apply(i)));
+        }
+    }
+
+    private static ClientConfig config(KvCluster cluster, Knobs knobs) {
+        return new ClientConfig(
                 cluster.nodes().stream().map(NodeId::of).toList(),
-                patience,
+                knobs.nanos(Knob.OPERATION_MILLIS),
                 knobs.nanos(Knob.ATTEMPT_MILLIS),
                 5_000_000,
                 100_000_000,
                 knobs.get(Knob.READ_ANYWHERE) == 1);
-        operator = new Operator(cluster, knobs, canSpare, successors);
-        for (int i = 0; i < knobs.get(Knob.CLIENTS); i++) {
-            workers.add(new Worker(i, new SimClient(cluster, i, config)));
+    }
+
+    private Operator operator() {
+        if (operator == null) {
+            throw new IllegalArgumentException("this scenario has no operator");
         }
+        return operator;
     }
 
     /** @throws IllegalArgumentException if an operation is invalid, or its client does not exist */
@@ -159,7 +207,8 @@ public final class Workload {
         for (TimedOperation timed : operations) {
             if (timed.operation().startsWith(PlannedChange.PREFIX)) {
                 PlannedChange change = PlannedChange.parse(timed.operation());
-                scheduleUnlessStopped(timed.at(), () -> operator.add(change));
+                Operator receiver = operator();
+                scheduleUnlessStopped(timed.at(), () -> receiver.add(change));
             } else {
                 schedule(timed);
             }
@@ -181,7 +230,7 @@ public final class Workload {
     }
 
     private void scheduleUnlessStopped(long at, Runnable action) {
-        cluster.world().schedule(at, () -> {
+        world.schedule(at, () -> {
             if (!stopped) {
                 action.run();
             }
@@ -194,7 +243,7 @@ public final class Workload {
      */
     public void beginAnew(int members, long last) {
         workers.stream().filter(worker -> worker.watched > last).forEach(worker -> worker.mustStartOver = true);
-        operator.beginAnew(members);
+        operator().beginAnew(members);
     }
 
     /**
@@ -237,7 +286,9 @@ public final class Workload {
     public void stop() {
         stopped = true;
         workers.forEach(worker -> worker.queue.clear());
-        operator.stop();
+        if (operator != null) {
+            operator.stop();
+        }
     }
 
     /** Makes every client perform one more write and one more read. */
@@ -252,13 +303,13 @@ public final class Workload {
 
     /** Returns whether all clients and the operator have finished their operations. */
     public boolean isIdle() {
-        return operator.isIdle()
+        return isOperatorIdle()
                 && workers.stream().allMatch(worker -> worker.client.isIdle() && worker.queue.isEmpty());
     }
 
     /** Returns whether the operator has no request in flight or queued. */
     public boolean isOperatorIdle() {
-        return operator.isIdle();
+        return operator == null || operator.isIdle();
     }
 
     public long done() {
@@ -493,10 +544,10 @@ public final class Workload {
     }
 
     private long now() {
-        return cluster.world().now();
+        return world.now();
     }
 
     private void tell(Worker worker, String kind, String text) {
-        cluster.world().trace().record(now(), kind, KvCluster.CLIENTS_FROM + worker.number, worker.number, 0, text);
+        world.trace().record(now(), kind, KvCluster.CLIENTS_FROM + worker.number, worker.number, 0, text);
     }
 }

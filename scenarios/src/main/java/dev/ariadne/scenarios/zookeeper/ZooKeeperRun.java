@@ -17,8 +17,6 @@ import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.network.NetworkCounters;
-import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.thread.SimThread;
@@ -330,17 +328,7 @@ public final class ZooKeeperRun {
                 callers.stream().mapToLong(Caller::unknown).sum());
         counts.add(Count.TERMS_WITH_LEADER, ledger == null ? 0 : ledger.epochs());
         counts.add(Count.FAULTS, plan.faults().size());
-        NetworkCounters network = played.network().counters();
-        counts.add(Count.MESSAGES_DELIVERED, network.delivered());
-        counts.add(Count.MESSAGES_LOST, network.lost());
-        counts.add(Count.MESSAGES_CUT_OFF, network.cutOff());
-        for (SimProcess process : played.supervisor().processes()) {
-            counts.add(Count.STARTS, process.incarnations());
-            counts.add(Count.DISK_COMPLETIONS, process.disk().completions());
-            counts.add(Count.WRITES_LOST_BY_POWER, process.disk().lostByPower());
-        }
-        counts.add(Count.EVENTS, played.world().steps());
-        counts.add(Count.SIMULATED_MILLIS, played.world().now() / 1_000_000);
+        counts.addTotalsOf(played);
     }
 
     // Results.
