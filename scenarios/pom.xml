@@ -41,6 +41,11 @@
     </dependency>
     <dependency>
       <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-sim-linux</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-checker</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * can neither compare the times of files nor hold so long a class path.
  */
 final class BuildIfStale {
-    private static final List<String> MODULES =
-            List.of("raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "checker", "scenarios");
+    private static final List<String> MODULES = List.of(
+            "raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "sim/lockstep", "sim/linux", "checker", "scenarios");
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path home = Path.of(arguments[0]).toAbsolutePath().normalize();

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A system that the command line can test, such as the key-value store or ZooKeeper. The commands {@code fuzz}, {@code
+ * A system that the command line can test, such as the key-value store, ZooKeeper or etcd. The commands {@code fuzz}, {@code
  * replay} and {@code prove} reach a system only through this interface. Its methods throw {@link
  * IllegalArgumentException} with a one-line reason if a scenario, an option or a plan is invalid.
  */
@@ -21,7 +21,7 @@ public interface TestedSystem {
      * any scenario name.
      */
     static TestedSystem of(String scenario) {
-        return List.of(new ZooKeeperSystem(), new StoreSystem()).stream()
+        return List.of(new ZooKeeperSystem(), new EtcdSystem(), new StoreSystem()).stream()
                 .filter(system -> system.hasScenario(scenario))
                 .findFirst()
                 .orElseThrow();
@@ -48,6 +48,6 @@ public interface TestedSystem {
      */
     PlanSource scenario(String name, @Nullable String version, List<String> known);
 
-    /** Downloads the libraries that the plan needs, unless they are cached. */
+    /** Downloads the libraries that the plan needs, unless they are cached, and checks that its programs are installed. */
     default void prepare(Plan plan) throws IOException {}
 }

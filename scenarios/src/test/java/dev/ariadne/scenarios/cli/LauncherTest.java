@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Java are replaced by scripts that print their arguments.
  */
 class LauncherTest {
-    private static final List<String> MODULES =
-            List.of("raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "checker", "scenarios");
+    private static final List<String> MODULES = List.of(
+            "raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "sim/lockstep", "sim/linux", "checker", "scenarios");
 
     @TempDir
     private Path temporary;

@@ -2,10 +2,12 @@ package dev.ariadne.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.linux.Linux;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +27,18 @@ class UnsupportedSystemTest {
             """)
     void command_ends_with_one_sentence(String option, String arguments, int planLines, String reason)
             throws Exception {
+        assertOneSentence(ariadne(option, arguments), planLines, reason);
+    }
+
+    /** The sentence names etcd, or else the missing compiler or permission that the tracer needs first. */
+    @Test
+    void etcd_scenario_without_etcd_ends_with_one_sentence() throws Exception {
+        ProcessBuilder builder = ariadne("-Dsim.linux.path=" + folder, "fuzz etcd --seeds 2");
+        builder.environment().put("PATH", folder.toString());
+        assertOneSentence(builder, 0, Linux.whyUnavailable("sh").isEmpty() ? "The program etcd was not found" : "");
+    }
+
+    private ProcessBuilder ariadne(String option, String arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -33,10 +47,11 @@ class UnsupportedSystemTest {
                 System.getProperty("java.class.path"),
                 Main.class.getName()));
         command.addAll(List.of(arguments.split(" ")));
-        Process process = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
+        return new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+    }
+
+    private static void assertOneSentence(ProcessBuilder builder, int planLines, String reason) throws Exception {
+        Process process = builder.start();
 
         List<String> lines = process.inputReader().lines().toList();
 

@@ -53,6 +53,7 @@ class DocumentedCommandsTest {
         reasons.put(".*(…|\\b[A-Z]{3,}\\b).*", "contains placeholders");
         reasons.put("(merge|check|convert)\\b.*", "needs the reader's files; its own tests supply examples");
         reasons.put("replay zookeeper .*", "needs jars from Maven Central");
+        reasons.put("replay etcd.*", "needs etcd; EtcdTest runs plans of this scenario");
         reasons.put("replay --plan .*", "needs a plan; ExplainedBugsTest replays ten");
         return reasons;
     }

@@ -43,7 +43,9 @@ import picocli.CommandLine.Parameters;
             "Scenarios: calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, "
                     + "catastrophe, disk-and-crash, reconfiguration, long-partition, short-reigns, overload, "
                     + "unrestricted and rewrites test the key-value store. The scenario zookeeper runs unmodified "
-                    + "Apache ZooKeeper servers, which Maven downloads on first use.",
+                    + "Apache ZooKeeper servers, which Maven downloads on first use. The scenarios etcd and "
+                    + "etcd-serializable run three unmodified servers of the etcd on the PATH, with linearizable or "
+                    + "with serializable reads.",
             ""
         })
 @SuppressWarnings("UnusedVariable") // the engine reads most flags through Options
@@ -143,8 +145,9 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
 
     @Option(
             names = "--crash-at-every-disk-call",
-            description = "Run each seed without faults, and then again for each disk call of that run, with one kill"
-                    + " or power loss at that call. One seed takes thousands of runs. Not available for zookeeper.")
+            description =
+                    "Run each seed without faults, and then again for each disk call of that run, with one kill"
+                            + " or power loss at that call. One seed takes thousands of runs. Not available for zookeeper and etcd.")
     private boolean crashes;
 
     @Option(

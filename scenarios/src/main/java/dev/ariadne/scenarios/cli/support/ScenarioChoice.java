@@ -4,6 +4,7 @@ import dev.ariadne.kvstore.cli.CommandLines;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.etcd.Etcd;
 import dev.ariadne.scenarios.run.TestedSystem;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.sim.nemesis.Plan;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options that select a scenario, which tests either the key-value store or ZooKeeper. */
+/** Options that select a scenario, which tests the key-value store, ZooKeeper or etcd. */
 public final class ScenarioChoice {
     @Option(
             names = {"-h", "--help"},
@@ -60,6 +61,9 @@ public final class ScenarioChoice {
     public static PlanSource of(Plan plan) {
         if (plan.scenario().equals(ZooKeeper.NAME)) {
             return scenario(plan.scenario(), plan.knobs().get("version"), ZooKeeper.known(plan));
+        }
+        if (Etcd.isScenario(plan.scenario())) {
+            return named(plan.scenario());
         }
         return Stream.of(Scenario.values())
                 .filter(one -> one.text().equals(plan.scenario()))

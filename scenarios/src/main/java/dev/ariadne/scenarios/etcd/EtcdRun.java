@@ -1,0 +1,232 @@
+package dev.ariadne.scenarios.etcd;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.checker.history.History;
+import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.KvOperation;
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.cluster.Knob;
+import dev.ariadne.scenarios.cluster.Knobs;
+import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.oracle.Counts;
+import dev.ariadne.scenarios.oracle.HistoryCheck;
+import dev.ariadne.scenarios.workload.PlannedOperation;
+import dev.ariadne.scenarios.workload.PlannedOperation.Kind;
+import dev.ariadne.scenarios.workload.Workload;
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.world.Trace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * One run of an etcd cluster. The history is checked continuously while clients and faults run. After the faults end, all servers must
+ * converge on the same keys, and the clients must be able to write and to read every key.
+ */
+public final class EtcdRun {
+    /** The counters of a run. */
+    static final List<Count> COUNTS = List.of(
+            Count.OPERATIONS_DONE,
+            Count.DONE_UNDER_FAULTS,
+            Count.OPERATIONS_REFUSED,
+            Count.OPERATIONS_UNKNOWN,
+            Count.TERMS_WITH_LEADER,
+            Count.FAULTS,
+            Count.STARTS,
+            Count.WRITES_LOST_BY_POWER,
+            Count.MESSAGES_DELIVERED,
+            Count.MESSAGES_LOST,
+            Count.MESSAGES_CUT_OFF,
+            Count.DISK_COMPLETIONS,
+            Count.EVENTS,
+            Count.SIMULATED_MILLIS,
+            Count.CHECKER_STEPS,
+            Count.UNDECIDED);
+
+    private static final Budget BUDGET = new Budget(20_000_000, 3_600_000_000_000L);
+
+    /** The time that each step of the recovery may take. It allows for TCP's growing pauses between retransmissions. */
+    private static final Duration RECOVERY = Duration.ofMinutes(1);
+
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
+    private static final KvOperation LOCAL_KEYS =
+            new KvOperation.Stale(new KvOperation.Range(Bytes.EMPTY, null, 1_000));
+
+    private final Sim sim;
+    private final Plan plan;
+    private final EtcdSettings settings;
+    private final Counts counts;
+    private final EtcdServers servers;
+    private final HistoryCheck historyCheck;
+    private final Workload workload;
+
+    /** One client for each server, which reads that server's local state. */
+    private final List<EtcdClient> inspectors;
+
+    /** The finished simulation, its counters, and the history of single-key operations. */
+    public record Result(Sim sim, Counts counts, History history) {}
+
+    private EtcdRun(Sim sim, Plan plan, EtcdSettings settings, Counts counts) {
+        this.sim = sim;
+        this.plan = plan;
+        this.settings = settings;
+        this.counts = counts;
+        sim.diskModel(settings.diskModel());
+        sim.schedule().use(settings.scheduling());
+        servers = new EtcdServers(sim, settings);
+        historyCheck = new HistoryCheck(counts, what -> sim.always("Linearizability", false, () -> what));
+        workload = new Workload(
+                sim.world(),
+                Knobs.USUAL
+                        .with(Knob.CLIENTS, settings.clients())
+                        .with(Knob.OPERATION_MILLIS, EtcdClient.TIMEOUT_MILLIS),
+                historyCheck.perKey(),
+                historyCheck.allKeys(),
+                what -> sim.always("Reply", false, () -> what),
+                number -> new EtcdClient(sim, number, EtcdServers.IDS, settings.serializableReads()));
+        inspectors = IntStream.range(0, EtcdServers.IDS.size())
+                .mapToObj(i -> new EtcdClient(sim, settings.clients() + i, List.of(EtcdServers.IDS.get(i)), true))
+                .toList();
+    }
+
+    /**
+     * Runs a plan.
+     *
+     * @param until the simulated time at which the run exceeds its budget
+     * @throws IllegalArgumentException if the plan is invalid for etcd
+     */
+    public static Result of(Plan plan, Trace trace, long until) {
+        EtcdSettings settings = EtcdSettings.fromText(plan.knobs());
+        plan.operations().forEach(timed -> checkOperation(timed, settings));
+        Counts counts = new Counts();
+        List<EtcdRun> started = new ArrayList<>();
+        // The run schedules the plan's faults itself.
+        Branch branch = new Branch(Branch.ofSeed(plan.seed()).given().withReseeds(plan.reseeds()), 0);
+        Sim finished = Sim.play(
+                sim -> {
+                    started.add(new EtcdRun(sim, plan, settings, counts));
+                    started.get(0).perform();
+                },
+                branch,
+                new Budget(BUDGET.events(), Math.min(until, BUDGET.nanos())),
+                trace);
+        counts.addTotalsOf(finished);
+        started.forEach(EtcdRun::count);
+        return new Result(
+                finished,
+                counts,
+                started.isEmpty()
+                        ? new History(List.of())
+                        : started.get(0).workload.history());
+    }
+
+    /** Returns whether the clients can perform an operation. They have no watches, and etcd has no lease reads. */
+    static boolean supports(PlannedOperation operation) {
+        return operation.kind() != Kind.WATCH && operation.kind() != Kind.LEASED;
+    }
+
+    private static void checkOperation(TimedOperation timed, EtcdSettings settings) {
+        PlannedOperation operation = PlannedOperation.parse(timed.operation());
+        checkArgument(supports(operation), "operation '%s' is not supported for etcd", timed.operation());
+        checkArgument(
+                operation.client() < settings.clients(),
+                "operation '%s': there are clients 0 to %s",
+                timed.operation(),
+                settings.clients() - 1);
+    }
+
+    private void perform() {
+        sim.nemesis().resolveWith(word -> word.equals(KvCluster.LEADER) ? servers.leader() : OptionalInt.empty());
+        sim.faults(plan.faults());
+        workload.schedule(plan.operations());
+        sim.afterEveryEvent(this::checkHistorySoFar);
+        sim.timeout(RECOVERY);
+        sim.awaitReady(); // from now on, a server that exits is restarted
+        long end = EtcdSettings.BEGIN_NANOS + settings.durationNanos();
+        sim.runFor(Duration.ofNanos(Math.max(0, end - sim.world().now())));
+        counts.add(Count.DONE_UNDER_FAULTS, workload.done());
+        sim.lowLevel().heal();
+        sim.awaitReady();
+        awaitAgreement();
+        sim.always(
+                "Answers",
+                retry(this::readBack),
+                () -> "clients still fail " + RECOVERY.toSeconds() + " s after the servers agreed");
+        historyCheck.checkKeys(workload.history());
+    }
+
+    private void checkHistorySoFar() {
+        if (sim.violation() == null && historyCheck.isKeyViolated()) {
+            historyCheck.checkKeys(workload.history());
+        }
+        if (sim.violation() == null) {
+            historyCheck.checkRanges();
+        }
+    }
+
+    /** Waits until the clients are idle, and all servers have the same revision, keys and values. */
+    private void awaitAgreement() {
+        sim.always(
+                "Answers",
+                sim.lowLevel().runUntil(workload::isIdle, RECOVERY),
+                () -> "clients still have queued operations " + RECOVERY.toSeconds() + " s after the last fault");
+        Outcome[] states = new Outcome[inspectors.size()];
+        boolean agree = retry(() -> {
+            for (int i = 0; i < states.length; i++) {
+                int server = i;
+                inspectors.get(server).start(LOCAL_KEYS, state -> states[server] = state);
+            }
+            sim.lowLevel().runUntil(() -> inspectors.stream().allMatch(EtcdClient::isIdle), RECOVERY);
+            return states[0] instanceof Outcome.Done && List.of(states).stream().allMatch(states[0]::equals);
+        });
+        sim.always(
+                "Agreement",
+                agree,
+                () -> "the servers' states still differ after " + RECOVERY.toSeconds() + " s: " + List.of(states));
+    }
+
+    /** Makes every client write, and reads the current key of every slot, so that the history shows a lost write. Returns whether all succeeded. */
+    private boolean readBack() {
+        long failures = workload.refused() + workload.unknown();
+        long now = sim.world().now();
+        workload.schedule(plan.operations().stream()
+                .map(timed -> PlannedOperation.parse(timed.operation()))
+                .filter(operation -> operation.value() != null)
+                .map(operation -> new PlannedOperation(0, Kind.GET, operation.slot(), null).toText())
+                .distinct()
+                .map(read -> new TimedOperation(now, read))
+                .toList());
+        workload.probe();
+        return sim.lowLevel().runUntil(workload::isIdle, RECOVERY)
+                && failures == workload.refused() + workload.unknown();
+    }
+
+    /** Repeats an attempt until it succeeds or {@link #RECOVERY} has passed. */
+    private boolean retry(BooleanSupplier attempt) {
+        long deadline = sim.world().now() + RECOVERY.toNanos();
+        while (!attempt.getAsBoolean()) {
+            if (sim.world().now() >= deadline) {
+                return false;
+            }
+            sim.runFor(RETRY_PAUSE);
+        }
+        return true;
+    }
+
+    private void count() {
+        counts.add(Count.OPERATIONS_DONE, workload.done());
+        counts.add(Count.OPERATIONS_REFUSED, workload.refused());
+        counts.add(Count.OPERATIONS_UNKNOWN, workload.unknown());
+        counts.add(Count.TERMS_WITH_LEADER, servers.termsWithLeader());
+        counts.add(Count.FAULTS, plan.faults().size());
+    }
+}

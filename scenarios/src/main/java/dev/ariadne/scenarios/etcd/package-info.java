@@ -1,0 +1,7 @@
+/** Runs unmodified etcd servers with the workload, the faults and the linearizability check of our own store. */
+@Internal
+@NullMarked
+package dev.ariadne.scenarios.etcd;
+
+import dev.ariadne.sim.Internal;
+import org.jspecify.annotations.NullMarked;
