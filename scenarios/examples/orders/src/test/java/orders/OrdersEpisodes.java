@@ -33,7 +33,7 @@ class OrdersEpisodes {
         var servers = sim.cluster("orders", 2, OrdersApplication.class)
                 .readyOnPort(8080)
                 .machines();
-        Shop shop = new Shop();
+        Shop shop = new Shop(ofSeconds(1)); // shorter than an outage, so that a retry can overtake its request
 
         sim.episodes(EPISODES, () -> {
             shop.beginEpisode();

@@ -21,7 +21,7 @@ class OrdersTest {
         sim.awaitReady();
         JavaProgram v1 = JavaProgram.of(OrdersApplication.class);
         var servers = sim.cluster("orders", 2, v1).readyOnPort(8080).machines();
-        Shop shop = new Shop();
+        Shop shop = new Shop(ofSeconds(3));
         sim.clients(3, shop::buyBooks);
         Faults faults = Faults.of(CRASH, PAUSE, PARTITION).plus(db.lostCommitResponse());
         faults = faults.on(servers).during(ofSeconds(3)).lasting(ofSeconds(3));
