@@ -4,7 +4,6 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads and writes a fault as a name followed by all its fields, as {@code key=value} in any order. */
 final class FaultText {
@@ -92,18 +91,21 @@ final class FaultText {
         throw new IllegalArgumentException("there is no fault '" + words[0] + "', but " + known);
     }
 
-    /** The syntax of one kind of fault: its name, and the key of each component of its record, in order. */
-    private record Form(String name, Class<? extends Fault> type, List<String> keys) {
+    /**
+     * The syntax of one kind of fault: its name, and the key of each component of its record, in order.
+     *
+     * @param components are kept because every run traces its faults, and the JDK would link new accessors after each lookup
+     */
+    private record Form(String name, Class<? extends Fault> type, List<String> keys, List<RecordComponent> components) {
         Form(String name, Class<? extends Fault> type, String keys) {
-            this(name, type, List.of(keys.split(" ")));
+            this(name, type, List.of(keys.split(" ")), List.of(type.getRecordComponents()));
         }
 
         String write(Fault fault) {
             FaultFields fields = new FaultFields();
-            RecordComponent[] components = type.getRecordComponents();
             try {
-                for (int i = 0; i < components.length; i++) {
-                    fields.put(keys.get(i), components[i].getAccessor().invoke(fault));
+                for (int i = 0; i < components.size(); i++) {
+                    fields.put(keys.get(i), components.get(i).getAccessor().invoke(fault));
                 }
             } catch (ReflectiveOperationException e) {
                 throw new LinkageError(name, e);
@@ -112,9 +114,7 @@ final class FaultText {
         }
 
         Fault read(FaultFields fields) {
-            Class<?>[] types = Stream.of(type.getRecordComponents())
-                    .map(RecordComponent::getType)
-                    .toArray(Class<?>[]::new);
+            Class<?>[] types = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
             Object[] values = new Object[types.length];
             Arrays.setAll(values, i -> fields.take(keys.get(i), types[i]));
             try {

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.nemesis;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.network.LinkQuality;
@@ -121,10 +119,10 @@ public final class Nemesis {
     @Internal
     public void schedule(List<TimedFault> faults) {
         for (TimedFault timed : faults) {
-            checkArgument(
-                    !FaultWindow.isDeploymentLine(timed),
-                    "The line '%s' cannot be scheduled directly. Request it with sim.run(Faults...), or remove it.",
-                    FaultText.write(timed.fault()));
+            if (FaultWindow.isDeploymentLine(timed)) {
+                throw new IllegalArgumentException("The line '" + FaultText.write(timed.fault())
+                        + "' cannot be scheduled directly. Request it with sim.run(Faults...), or remove it.");
+            }
             schedule(kinds.remove(timed), timed);
         }
     }
