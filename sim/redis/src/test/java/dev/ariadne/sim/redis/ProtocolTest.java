@@ -100,7 +100,7 @@ class ProtocolTest {
     @Test
     void info_keeps_only_the_fields_that_follow_the_seed() {
         String text =
-                "txt:# Server\r\nredis_version:7.0.15\r\nos:Linux\r\ntcp_port:0\r\n\r\nnew_field:1\r\ndb0:keys=1\r\n";
+                "txt:# Server\r\nredis_version:7.0.15\r\nos:Linux\r\ntcp_port:6379\r\n\r\nnew_field:1\r\ndb0:keys=1\r\n";
         Reply filtered =
                 ReplyFilter.apply(Command.of("info"), new Reply(bytes("=" + text.length() + "\r\n" + text + "\r\n")));
 
