@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>ariadne-sim-linux</artifactId>
-  <name>Ariadne sim Linux</name>
+  <name>Ariadne sim linux</name>
   <description>Runs unmodified Linux programs on simulated machines.</description>
 
   <properties>
