@@ -292,7 +292,6 @@ class Areas {
             HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
             HttpRequest get = HttpRequest.newBuilder(URI.create("http://web:8080/"))
                     .timeout(Duration.ofSeconds(1))
-                    .header("User-Agent", "browser") // the default names the JDK's build
                     .build();
             for (int i = 0; i < 20; i++) {
                 client.retry(() -> http.send(get, HttpResponse.BodyHandlers.discarding()));

@@ -3,7 +3,7 @@ package dev.ariadne.sim.agent;
 import java.util.List;
 import java.util.Locale;
 
-/** The rules that hide the host's operating system and JDK vendor, so that a machine behaves like Linux everywhere. */
+/** The rules that hide the host's operating system, processor and JDK vendor, so that a machine behaves like Linux everywhere. */
 final class HostRules {
     private static final String CH = "sun/nio/ch/";
     private static final String FS = "sun/nio/fs/";
@@ -13,6 +13,7 @@ final class HostRules {
     private HostRules() {}
 
     static void add(Rules rules, HostSystem host) {
+        processor(rules);
         vendor(rules);
         switch (host) {
             case LINUX -> {
@@ -30,6 +31,14 @@ final class HostRules {
                 WindowsFileRules.add(rules);
             }
         }
+    }
+
+    /** HotSpot has its own versions of these functions for each processor, and their results differ in the last bit. */
+    private static void processor(Rules rules) {
+        for (String function : List.of("sin", "cos", "tan", "sinh", "tanh", "exp", "log", "log10", "cbrt")) {
+            rules.call("java/lang/Math." + function + "(D)D", "MathHooks." + function);
+        }
+        rules.call("java/lang/Math.pow(DD)D", "MathHooks.pow");
     }
 
     /** Azul Zulu reads the clock in these classes to monitor connections, which must not take simulated time. */

@@ -190,6 +190,7 @@ final class StateRules {
                 "java/net/URL.factory",
                 "java/net/URL.handlers",
                 "jdk/internal/net/http/AuthenticationFilter.caches",
+                "jdk/internal/net/http/HttpRequestImpl.USER_AGENT",
                 "sun/net/www/URLConnection.proxiedHosts",
                 "sun/net/www/protocol/http/AuthCacheImpl.caches",
                 "sun/net/www/protocol/http/AuthCacheValue.cache",
