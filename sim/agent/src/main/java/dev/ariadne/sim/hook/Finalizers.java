@@ -103,8 +103,10 @@ final class Finalizers implements Runnable {
         for (Probe probe : probes) {
             Object survivor = probe.weak.get();
             Object object = survivor != null ? survivor : Pins.referent(probe.keeper);
-            if (object != null) {
-                (survivor != null ? finalizable : due).add(object);
+            if (survivor != null) {
+                finalizable.add(survivor);
+            } else if (object != null) {
+                due.add(object);
             }
         }
         probes.clear();
