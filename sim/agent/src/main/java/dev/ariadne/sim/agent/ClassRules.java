@@ -152,6 +152,9 @@ final class ClassRules {
             rules.enter(
                     builder + ".defineProxyClass(" + context + "Ljava/util/List;)" + CLASS, "LinkHooks.definesProxy");
         }
+        // All runs share the proxy module of a host's loader, so the run that creates it must not assign its identity
+        // hash.
+        rules.outsideIf(builder + ".getDynamicModule(" + LOADER + ")Ljava/lang/Module;", "ProgramLoaders.isOfHost");
         String atomic = "java/util/concurrent/atomic/Atomic";
         rules.callWithin(builder, atomic + "Long.getAndIncrement()J", "LinkHooks.proxyNumber");
         rules.callWithin(builder, atomic + "Integer.incrementAndGet()I", "LinkHooks.proxyModule");
