@@ -27,14 +27,13 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.LongStream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class DeploymentTest {
     private static final Budget BUDGET =
             new Budget(1_000_000, Duration.ofMinutes(10).toNanos());
     private static final Faults CRASHES = Faults.of(CRASH).during(Duration.ofSeconds(1));
 
-    @TempDir
+    @JarFolder
     Path folder;
 
     /** Migrates its data, and prints the version that a library contains. System properties plant the bugs. */

@@ -24,7 +24,6 @@ import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A jar's manifest has the same effects on a machine as under {@code java -jar}. */
 class ExecutableJarTest {
@@ -71,7 +70,7 @@ class ExecutableJarTest {
     }
 
     @BeforeEach
-    void pack(@TempDir Path folder) throws IOException {
+    void pack(@JarFolder Path folder) throws IOException {
         Map<String, String> entries = new TreeMap<>(Map.of(
                 "META-INF/MANIFEST.MF", MANIFEST,
                 "text", "base",

@@ -55,6 +55,7 @@ class LinuxFilesTest {
 
     @SimTest(seeds = 2)
     void another_thread_can_find_the_target_of_a_replacing_copy_missing(Sim sim) {
+        sim.holdThreads(Duration.ZERO); // a held reader could miss all copies
         run(sim, sim.lowLevel().machine("one"), () -> {
             Path source = Files.writeString(Path.of("source"), "new");
             Path target = Files.writeString(Path.of("target"), "old");

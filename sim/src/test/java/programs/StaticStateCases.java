@@ -105,15 +105,23 @@ public final class StaticStateCases {
         }
     }
 
-    /** @param arguments {@code settings}, {@code random} or {@code services} */
+    /** @param arguments {@code settings}, {@code random}, {@code preferences} or {@code services} */
     public static void main(String[] arguments) throws Exception {
         switch (arguments[0]) {
             case "settings" -> settings();
             case "random" -> random();
+            case "preferences" -> preferences();
             default -> services();
         }
         System.out.println("done");
         System.exit(0);
+    }
+
+    private static void preferences() throws Exception {
+        Preferences preferences = Preferences.userRoot();
+        tell("earlier", () -> preferences.get("key", "none"));
+        preferences.put("key", "set");
+        preferences.flush();
     }
 
     private static void settings() throws Exception {
@@ -230,13 +238,6 @@ public final class StaticStateCases {
                     .newTransformer()
                     .transform(new StreamSource(new StringReader("<a>b</a>")), new StreamResult(out));
             return out;
-        });
-        tell("preferences", () -> {
-            Preferences preferences = Preferences.userRoot();
-            String earlier = preferences.get("key", "none");
-            preferences.put("key", "set");
-            preferences.flush();
-            return earlier;
         });
         tell("naming", () -> new InitialContext().composeName("name", ""));
         tell("beans", () -> Introspector.getBeanInfo(Timer.class).getMethodDescriptors().length);

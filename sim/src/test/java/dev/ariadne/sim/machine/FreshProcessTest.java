@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import programs.StaticStateCases;
@@ -75,6 +77,13 @@ class FreshProcessTest {
         List<String> first = run(cases, Map.of());
         assertThat(first).contains("done").noneMatch(line -> line.contains("Exception") || line.contains("Chmod"));
         assertThat(run(cases, Map.of())).isEqualTo(first);
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The JDK for Windows cannot store preferences in files.")
+    void preferences_do_not_outlive_a_run() {
+        assertThat(run("preferences", Map.of())).contains("earlier: none", "done");
+        assertThat(run("preferences", Map.of())).contains("earlier: none", "done");
     }
 
     private static List<String> run(String cases, Map<String, String> properties) {

@@ -19,19 +19,19 @@ import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
+import programs.JarFolder;
 
 /** Processes reuse the classes of a loader that their program creates, and the program cannot observe the reuse. */
 public class LauncherLoadersTest {
     private static final List<Class<?>> APPLICATIONS = new ArrayList<>();
     private static final List<Integer> LOADER_HASHES = new ArrayList<>();
 
-    @TempDir
+    @JarFolder
     Path folder;
 
     /** Called by the launcher, which shares this class with the test. */

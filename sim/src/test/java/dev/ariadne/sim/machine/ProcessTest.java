@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -65,6 +67,7 @@ class ProcessTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "A machine can load a native library only on Linux.")
     void a_native_library_is_read_only_if_it_is_allowed() {
         assertThat(run(MISHAPS, "library").warnings()).anyMatch(text -> text.contains("libsum.so was not loaded"));
         assertThat(run(machine -> machine.allowNative("sum"), MISHAPS, "library")
