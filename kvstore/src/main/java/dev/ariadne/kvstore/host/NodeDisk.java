@@ -214,6 +214,6 @@ final class NodeDisk implements Closeable {
 
     @Override
     public void close() throws IOException {
-        disk.close();
+        disk.closeWithFiles();
     }
 }

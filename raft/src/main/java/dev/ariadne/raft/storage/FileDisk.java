@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.ariadne.raft.Internal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -162,6 +163,16 @@ public final class FileDisk implements Disk, Closeable {
     @Override
     public void close() throws IOException {
         lock.close();
+    }
+
+    /** Closes the open files without writing to them, and releases the directory lock. No thread may use the files any more. */
+    @Internal
+    public void closeWithFiles() throws IOException {
+        try (lock) {
+            for (ChannelFile file : openFiles) {
+                file.channel.close();
+            }
+        }
     }
 
     /** Returns the number of file syncs so far. */

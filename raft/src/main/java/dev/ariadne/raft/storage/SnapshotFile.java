@@ -155,13 +155,14 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /** Replaces this file with a durable copy, and verifies each piece while copying it. */
+    /** Replaces this file with a durable copy, verifies each piece while copying it, and closes this file. */
     void rewrite(Disk disk, long clusterId) throws IOException {
         SnapshotWriter copy = SnapshotWriter.create(disk, clusterId, meta);
         Pieces pieces = new Pieces();
         for (Bytes piece = pieces.read(); piece != null; piece = pieces.read()) {
             copy.append(piece);
         }
+        close(); // Windows cannot replace an open file
         copy.commit();
     }
 
