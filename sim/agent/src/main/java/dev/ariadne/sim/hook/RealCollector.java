@@ -1,5 +1,6 @@
 package dev.ariadne.sim.hook;
 
+import java.io.File;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
@@ -83,6 +84,15 @@ final class RealCollector {
         }
         Object libraries = Objects.requireNonNull(Reflect.call(
                 Reflect.method(Reflect.type("jdk.internal.loader.BootLoader"), "getNativeLibraries"), null));
+        // Windows finds a symbol only in a library that was loaded by its name, not in that library's dependencies.
+        File windowsJvm = new File(System.getProperty("sun.boot.library.path"), "server/jvm.dll");
+        if (windowsJvm.exists()) {
+            Reflect.call(
+                    Reflect.method(libraries.getClass(), "loadLibrary", Class.class, File.class),
+                    libraries,
+                    Object.class,
+                    windowsJvm);
+        }
         long address = (Long) Objects.requireNonNull(
                 Reflect.call(Reflect.method(libraries.getClass(), "find", String.class), libraries, symbol));
         return address == 0 ? 0 : UNSAFE.getLong(address);
