@@ -434,6 +434,7 @@
           <systemPropertyVariables>
             <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
+            <picocli.ansi>false</picocli.ansi>
             <checker.histories>${checker.histories}</checker.histories>
             <tests.full>${tests.full}</tests.full>
             <!-- The base of relative paths that a user passes to a test. -->

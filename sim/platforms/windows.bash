@@ -41,18 +41,33 @@ part_windows_use() {
   expect read-after-kill '^blue \(status 200' with_node || status=1
   expect store-launcher 'colour' batch "$store" wal dump store || status=1
   expect tour 'Power loss on server at .* never synced' batch "$ariadne" tour || status=1
+  expect demo 'operations.*: linearizable' batch "$ariadne" demo --tour --no-page || status=1
   expect sim-all '^Ariadne simulated 4 of 4 tests: 4 passed' run_ordinary_tests || status=1
   return $status
 }
 
-# Compiles the tests of sim on Linux, and lists their libraries.
-set_up_tests() {
-  mvn -q -B -ntp -f "$home" -pl sim -am test-compile dependency:build-classpath -Dmdep.outputFile=target/platforms.classpath || fail "the build failed"
+# Prepares a Maven for Windows that works offline. A short build on Linux first downloads the libraries and plugins.
+set_up_maven() {
+  local maven=$scratch/maven repository=${MAVEN_REPOSITORY:-$HOME/.m2/repository}
+  mvn -q -B -ntp -f "$home" test org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath -Dmdep.outputFile=target/platforms.classpath \
+    -Dtest=DrawsTest -Dsurefire.failIfNoSpecifiedTests=false || fail "the build failed"
+  rm -rf "$maven"
+  cp -rL "$(mvn -B -v | sed -n 's/^Maven home: //p')" "$maven"
+  # Under Wine, Maven's native library for colours crashes, and its own batch file does not work.
+  rm -rf "$maven"/lib/jansi*
+  cat >"$maven/bin/mvn.cmd" <<END
+@"%JAVA_HOME%\\bin\\java.exe" @.mvn/jvm.config -cp "Z:$maven/boot/*" "-Dclassworlds.conf=Z:$maven/bin/m2.conf" "-Dmaven.home=Z:$maven" "-Dmaven.multiModuleProjectDirectory=%CD%" org.codehaus.plexus.classworlds.launcher.Launcher -o "-Dmaven.repo.local=Z:$repository" %*
+END
 }
 
+# Builds and tests the current commit in a clone that has a space in its path, with git's default for line ends on Windows.
 part_windows_tests() {
-  cd "$home/sim" || return
-  classpath=$PWD/target/test-classes:$PWD/target/classes:$(<target/platforms.classpath):$build/checks
-  expect sim-tests '^[0-9]{3,} tests passed, 0 failed' java_on windows -Djqwik.tries.default=200 -Djqwik.reporting.onlyfailures=true \
-    "-Djqwik.database=Z:$runs/jqwik" "-Dariadne.top=Z:$home" platforms.ModuleTests target/test-classes
+  local status=0
+  git -c core.autocrlf=true clone -q "$home" "$runs/my clone"
+  cd "$runs/my clone" || return
+  export WINEPATH=Z:${scratch//\//\\}\\maven\\bin
+  expect clone-launcher '^nothing found' wine cmd /c ariadne.cmd replay swarm --seed 17 || status=1
+  expect mvn-test 'BUILD SUCCESS' wine cmd /c mvn.cmd -B test || status=1
+  grep -a 'Tests run:' "$runs/mvn-test.log"
+  return $status
 }

@@ -33,8 +33,7 @@ class DeploymentTest {
             new Budget(1_000_000, Duration.ofMinutes(10).toNanos());
     private static final Faults CRASHES = Faults.of(CRASH).during(Duration.ofSeconds(1));
 
-    @JarFolder
-    Path folder;
+    private final Path folder = JarFolder.create();
 
     /** Migrates its data, and prints the version that a library contains. System properties plant the bugs. */
     public static final class Store {

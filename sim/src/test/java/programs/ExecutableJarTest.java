@@ -70,7 +70,8 @@ class ExecutableJarTest {
     }
 
     @BeforeEach
-    void pack(@JarFolder Path folder) throws IOException {
+    void pack() throws IOException {
+        Path folder = JarFolder.create();
         Map<String, String> entries = new TreeMap<>(Map.of(
                 "META-INF/MANIFEST.MF", MANIFEST,
                 "text", "base",

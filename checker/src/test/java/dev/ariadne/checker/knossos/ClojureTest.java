@@ -112,7 +112,7 @@ class ClojureTest {
     private static String namespace(Path source) {
         String text = source.subpath(3, source.getNameCount()).toString();
         return text.substring(0, text.length() - ".clj".length())
-                .replace('/', '.')
+                .replace(File.separatorChar, '.')
                 .replace('_', '-');
     }
 }

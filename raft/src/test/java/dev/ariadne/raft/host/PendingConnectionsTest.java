@@ -3,6 +3,8 @@ package dev.ariadne.raft.host;
 import static dev.ariadne.raft.host.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
 import java.io.IOException;
@@ -84,6 +86,7 @@ class PendingConnectionsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no limit on open files.")
     void limit_is_a_share_of_the_open_file_limit() {
         assertThat(OpenFiles.share(1, 64)).isEqualTo(64);
         assertThat(OpenFiles.share(Integer.MAX_VALUE, 64)).isZero();

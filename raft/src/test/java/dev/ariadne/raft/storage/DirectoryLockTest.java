@@ -3,6 +3,8 @@ package dev.ariadne.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import dev.ariadne.raft.host.ReadOnlyDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +32,7 @@ class DirectoryLockTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Creating a symbolic link needs a privilege.")
     void symbolic_link_does_not_bypass_the_lock() throws IOException {
         Path directory = temporary.resolve("disk");
         Path link = temporary.resolve("link");

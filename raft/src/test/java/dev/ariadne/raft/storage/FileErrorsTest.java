@@ -2,6 +2,8 @@ package dev.ariadne.raft.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -25,6 +27,7 @@ class FileErrorsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no Unix permissions.")
     void permission_error_names_the_owner_of_the_file() throws IOException {
         Path file = Files.createFile(directory.resolve("log"));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
@@ -34,6 +37,7 @@ class FileErrorsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no Unix permissions.")
     void permission_error_on_creation_names_the_directory() {
         assertThat(FileErrors.reason(
                         new AccessDeniedException(directory.resolve("new").toString())))

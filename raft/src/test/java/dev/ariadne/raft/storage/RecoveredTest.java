@@ -205,6 +205,7 @@ class RecoveredTest {
                 step.action().run();
             }
             written = Recovered.inspect(files);
+            files.closeWithFiles();
         }
         try (FileDisk files = FileDisk.open(parent.resolve("node-2"))) {
             Recovered recovered = Recovered.recover(files, OPTIONS);

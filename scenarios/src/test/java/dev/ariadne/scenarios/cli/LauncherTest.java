@@ -3,6 +3,8 @@ package dev.ariadne.scenarios.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import dev.ariadne.kvstore.cli.StoreMain;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that the program that the launcher has built still runs for another user or from another location. Maven and
  * Java are replaced by scripts that print their arguments.
  */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The launcher is a Bash script.")
 class LauncherTest {
     private static final List<String> MODULES = List.of(
             "raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "sim/lockstep", "sim/linux", "checker", "scenarios");

@@ -2,6 +2,8 @@ package dev.ariadne.scenarios.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import dev.ariadne.scenarios.cli.Main;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +21,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * Checks that {@code docs/cli.md} shows the commands, options and help texts that the program has. With {@code
  * -Ddocs.update}, the test rewrites the page's generated part instead.
  */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The page shows default paths with slashes.")
 class CommandReferenceTest {
     private static final Path PAGE = Path.of("../docs/cli.md");
     private static final String MARKER = "<!-- CommandReferenceTest generates the rest of this page. -->\n";

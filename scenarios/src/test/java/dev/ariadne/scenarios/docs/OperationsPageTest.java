@@ -3,6 +3,9 @@ package dev.ariadne.scenarios.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import dev.ariadne.kvstore.cli.NodeCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,6 +36,7 @@ class OperationsPageTest {
     }
 
     @Test
+@EnabledOnOs(value = OS.LINUX, disabledReason = "Only Linux has systemd.")
     void systemd_accepts_the_unit_file() throws Exception {
         assumeTrue(Files.isExecutable(VERIFIER), "no systemd on this machine");
         Path launcher = Path.of("../ariadne").toRealPath();
@@ -62,7 +66,7 @@ class OperationsPageTest {
         command.execute("--config", file.toString(), "--print-config");
         assertThat(err.toString())
                 .as("only the files that the settings name are missing")
-                .contains(keys + "/");
+                .contains(keys + File.separator);
     }
 
     private String find(String pattern) {

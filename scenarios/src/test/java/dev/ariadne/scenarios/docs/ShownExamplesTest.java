@@ -73,7 +73,7 @@ class ShownExamplesTest {
             Main.commandLine().setOut(new PrintWriter(said, true)).execute(command);
             assertThat(said.toString().stripTrailing())
                     .as(page)
-                    .isEqualTo(
+                    .isEqualToNormalizingNewlines(
                             shown.lines().skip(1).reduce((a, b) -> a + "\n" + b).orElseThrow());
         }
     }
@@ -84,7 +84,7 @@ class ShownExamplesTest {
         String code = Stream.of("docs/linearizability.md", "docs/transactions.md", "CONTRIBUTING.md")
                 .map(page -> "{\n" + code(page, "java") + "\n}\n")
                 .collect(Collectors.joining())
-                .replace("Path.of(\"", "Path.of(\"" + directory + "/");
+                .replace("Path.of(\"", "Path.of(\"" + directory.toString().replace('\\', '/') + "/");
         ShownCode.run(
                 code,
                 directory,

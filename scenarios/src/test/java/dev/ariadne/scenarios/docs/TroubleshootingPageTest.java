@@ -42,6 +42,6 @@ class TroubleshootingPageTest {
     }
 
     private static boolean isSource(Path file) {
-        return file.toString().endsWith(".java") && file.toString().contains("/src/main/");
+        return file.toString().endsWith(".java") && file.toString().replace('\\', '/').contains("/src/main/");
     }
 }

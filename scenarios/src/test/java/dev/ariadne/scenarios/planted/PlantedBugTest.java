@@ -122,6 +122,7 @@ class PlantedBugTest {
 
     @Test
     void every_patch_in_the_folder_applies() {
+        Git.assumeInstalled();
         StringWriter out = new StringWriter();
         CommandLine commandLine = Main.commandLine().setOut(new PrintWriter(out, true));
 
@@ -152,6 +153,7 @@ class PlantedBugTest {
 
     @Test
     void patch_that_no_longer_applies_is_rejected() throws IOException {
+        Git.assumeInstalled();
         Path file = folder.resolve("outdated.patch");
         Files.writeString(file, HEAD + CHANGE.replace("-package dev.ariadne.raft.storage;", "-package was.once;"));
 

@@ -27,6 +27,7 @@ final class PlantedProgram implements AutoCloseable {
     private final URLClassLoader classes;
 
     PlantedProgram(String bug) throws Exception {
+        Git.assumeInstalled();
         Path patch = root.resolve("scenarios/bugs/" + bug + ".patch");
         Path copy = Path.of("scenarios/target/explained", bug);
         List<String> files = new ArrayList<>();

@@ -31,8 +31,7 @@ public class LauncherLoadersTest {
     private static final List<Class<?>> APPLICATIONS = new ArrayList<>();
     private static final List<Integer> LOADER_HASHES = new ArrayList<>();
 
-    @JarFolder
-    Path folder;
+    private final Path folder = JarFolder.create();
 
     /** Called by the launcher, which shares this class with the test. */
     public static void report(Class<?> application, int loaderHash) {

@@ -2,6 +2,8 @@ package dev.ariadne.kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,7 @@ class AdjustableClockTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot delete the file while it is mapped.")
     void is_controlled_through_a_file(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("clock");
         AdjustableClock.Control control = AdjustableClock.control(file);

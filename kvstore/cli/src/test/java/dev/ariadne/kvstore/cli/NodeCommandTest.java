@@ -48,7 +48,7 @@ class NodeCommandTest {
         Path nowhere = temporary.resolve("no/where");
         complains(CANNOT_RUN, "cannot open directory " + nowhere + ": ", "--data", nowhere.toString());
         assumeThat(Path.of("/proc/self")).exists();
-        complains(CANNOT_RUN, "cannot open directory /proc/ariadne: ", "--data", "/proc/ariadne");
+        complains(CANNOT_RUN, "cannot open directory " + Path.of("/proc/ariadne") + ": ", "--data", "/proc/ariadne");
     }
 
     @Test
@@ -80,9 +80,9 @@ class NodeCommandTest {
                 join = true
                 """);
         Map<String, String> environment =
-                Map.of("ARIADNE_PORT", "2003", "ARIADNE_WAITING", "88", "ARIADNE_DATA", "/d", "ARIADNE_HOME", "/h");
+                Map.of("ARIADNE_PORT", "2003", "ARIADNE_WAITING", "88", "ARIADNE_DATA", "d", "ARIADNE_HOME", "/h");
         assertThat(printed(environment, "--config", file.toString(), "--waiting", "99"))
-                .contains("cluster = 127.0.0.1:1,127.0.0.1:2,127.0.0.1:3", "id = 3", "join = true", "data = /d")
+                .contains("cluster = 127.0.0.1:1,127.0.0.1:2,127.0.0.1:3", "id = 3", "join = true", "data = d")
                 .contains("port = 2003", "waiting = 99", "sessions = 10000", "# listen =")
                 .noneMatch(line -> line.contains("config"));
         assertThat(printed(Map.of())).contains("port = 9121", "join = false", "id = 1");
@@ -146,7 +146,7 @@ class NodeCommandTest {
                 "the size limit for all bodies (1048576 bytes) must not be less than the limit for one body (2102272 bytes)",
                 "bodies-mib = 1",
                 Map.of());
-        complains(USAGE, "cannot read " + temporary + "/none: ", "--config", temporary + "/none");
+        complains(USAGE, "cannot read " + temporary.resolve("none") + ": ", "--config", temporary + "/none");
     }
 
     private void says(String beginning, String contents, Map<String, String> environment) throws Exception {

@@ -53,6 +53,6 @@ class NodeFlagsTest {
         System.arraycopy(flags, 0, all, 0, flags.length);
         all[flags.length] = "--print-config";
         assertThat(command.execute(all)).isZero();
-        return out.toString();
+        return out.toString().replace(System.lineSeparator(), "\n");
     }
 }

@@ -68,7 +68,7 @@ class TransactionCheckTest {
     void weaker_level_allows_write_skew() throws IOException {
         assertThat(check(WRITE_SKEW, "--model", "list-append", "--level", "snapshot-isolation"))
                 .isZero();
-        assertThat(out.toString()).startsWith("snapshot-isolation\n");
+        assertThat(out.toString().lines()).startsWith("snapshot-isolation");
     }
 
     @Test
@@ -137,6 +137,6 @@ class TransactionCheckTest {
                 {:process 0, :type :ok, :f :read, :value {0 10, 1 9}}
                 """;
         assertThat(check(bank, "--model", "bank")).isEqualTo(1);
-        assertThat(out.toString()).startsWith("not valid: wrong-total 1\n");
+        assertThat(out.toString().lines()).startsWith("not valid: wrong-total 1");
     }
 }
