@@ -3,10 +3,8 @@ package dev.ariadne.scenarios.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import dev.ariadne.kvstore.cli.NodeCommand;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,6 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
@@ -36,7 +36,7 @@ class OperationsPageTest {
     }
 
     @Test
-@EnabledOnOs(value = OS.LINUX, disabledReason = "Only Linux has systemd.")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "Only Linux has systemd.")
     void systemd_accepts_the_unit_file() throws Exception {
         assumeTrue(Files.isExecutable(VERIFIER), "no systemd on this machine");
         Path launcher = Path.of("../ariadne").toRealPath();

@@ -42,6 +42,7 @@ class TroubleshootingPageTest {
     }
 
     private static boolean isSource(Path file) {
-        return file.toString().endsWith(".java") && file.toString().replace('\\', '/').contains("/src/main/");
+        return file.toString().endsWith(".java")
+                && file.toString().replace('\\', '/').contains("/src/main/");
     }
 }
