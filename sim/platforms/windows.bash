@@ -41,7 +41,7 @@ part_windows_use() {
   expect read-after-kill '^blue \(status 200' with_node || status=1
   expect store-launcher 'colour' batch "$store" wal dump store || status=1
   expect tour 'Power loss on server at .* never synced' batch "$ariadne" tour || status=1
-  expect demo 'operations.*: linearizable' batch "$ariadne" demo --tour --no-page || status=1
+  expect demo 'no acknowledged write was lost' batch "$ariadne" demo --tour --no-page || status=1
   expect sim-all '^Ariadne simulated 4 of 4 tests: 4 passed' run_ordinary_tests || status=1
   return $status
 }

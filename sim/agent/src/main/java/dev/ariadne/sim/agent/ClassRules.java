@@ -57,6 +57,9 @@ final class ClassRules {
         rules.replaceFirstArgument(LOOKUP + "defineHiddenClass([B" + options, "ProgramLoaders.hiddenClass");
         rules.replaceFirstArgument(
                 LOOKUP + "defineHiddenClassWithClassData([B" + OBJECT + options, "ProgramLoaders.hiddenClass");
+        // With --patch-module, the first call of ModuleFinder.ofSystem in a JVM reads the patches from the real disk.
+        String module = "Ljava/lang/module/ModuleReference;";
+        rules.outside("jdk/internal/module/ModulePatcher.patchIfNeeded(" + module + ")" + module);
         rules.outside("sun/instrument/InstrumentationImpl.transform(Ljava/lang/Module;" + LOADER + STRING + CLASS
                 + "Ljava/security/ProtectionDomain;[BZ)[B");
     }
@@ -152,9 +155,6 @@ final class ClassRules {
             rules.enter(
                     builder + ".defineProxyClass(" + context + "Ljava/util/List;)" + CLASS, "LinkHooks.definesProxy");
         }
-        // All runs share the proxy module of a host's loader, so the run that creates it must not assign its identity
-        // hash.
-        rules.outsideIf(builder + ".getDynamicModule(" + LOADER + ")Ljava/lang/Module;", "ProgramLoaders.isOfHost");
         String atomic = "java/util/concurrent/atomic/Atomic";
         rules.callWithin(builder, atomic + "Long.getAndIncrement()J", "LinkHooks.proxyNumber");
         rules.callWithin(builder, atomic + "Integer.incrementAndGet()I", "LinkHooks.proxyModule");

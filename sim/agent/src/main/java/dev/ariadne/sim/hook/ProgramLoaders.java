@@ -166,12 +166,8 @@ public final class ProgramLoaders {
         return loader instanceof ProgramLoader ? ClassLoader.getPlatformClassLoader() : real;
     }
 
+    /** Returns whether neither a loader nor any of its ancestors belongs to a program. */
     public static boolean isOfHost(ClassLoader loader, String className, boolean resolves) {
-        return isOfHost(loader);
-    }
-
-    /** Returns whether neither a loader nor any of its ancestors belongs to a program. Null stands for the boot loader. */
-    public static boolean isOfHost(@Nullable ClassLoader loader) {
         Guest.beginOutside();
         try {
             for (ClassLoader each = loader; each != null; each = each.getParent()) {
