@@ -160,6 +160,7 @@ class DocumentedBlocksTest {
                     releasing.md | .ci/release/build | .ci/release/check
                     releasing.md | .ci/ | .ci/nightly
                     security.md | Access access | RaftexampleTest
+                    platforms.md | mvn test | .ci/platforms
                     security.md | mvn test -pl | KvFuzzTest
                     security.md | mvn test | .ci/run
                     store-simulation.md | mvn test | ScenarioTest
