@@ -60,6 +60,7 @@ final class ProcessRules {
                     "ForeignHooks.isSimulated",
                     "ForeignHooks.allow");
         }
+        rules.returns("java/lang/Module.isNativeAccessEnabled()Z", "ForeignHooks.hasNativeAccess");
         rules.returns(
                 "jdk/internal/loader/RawNativeLibraries$RawNativeLibraryImpl.find(Ljava/lang/String;)J",
                 "ForeignHooks.found");

@@ -85,4 +85,9 @@ public final class ForeignHooks {
     public static void allow(Module module, Class<?> owner, String method, @Nullable Class<?> caller) {}
 
     public static void allow(Module module, Class<?> owner, String method) {}
+
+    /** The host's first native call enables native access for all unnamed modules. A machine must not see that, because Netty would then use malloc. */
+    public static boolean hasNativeAccess(boolean real, Module module) {
+        return real && (module.isNamed() || !Guest.isHere());
+    }
 }
