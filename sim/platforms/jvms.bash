@@ -1,8 +1,8 @@
 # Sets up the foreign JVMs below $scratch for .ci/platforms.
 # Each foreign JVM has a Linux JVM of the same update release as its reference, because an update can change a hash.
 
-debian_jdk=$scratch/debian/usr/lib/jvm/java-17-openjdk-amd64 # the reference for macOS and Arm
-arm_jdk=$scratch/arm/usr/lib/jvm/java-17-openjdk-arm64
+debian_jdk=$scratch/debian/jdk # the reference for macOS and Arm
+arm_jdk=$scratch/arm/jdk
 macos_jdk=$scratch/macos/jdk
 conda_release=17.0.18
 conda_jdk=$scratch/conda/lib/jvm # the reference for Windows
@@ -58,6 +58,12 @@ unpack() {
   done
 }
 
+# unpack_jdk ARCHITECTURE PACKAGE...: unpacks Debian's JDK 17 and further packages, and links 'jdk' to the JDK's home.
+unpack_jdk() {
+  unpack "$1" openjdk-17-{jre,jdk}-headless "${@:2}"
+  ln -s "$(dirname "$(find . -type d -name jmods)")" jdk
+}
+
 install_conda_jdk() {
   command -v micromamba >/dev/null || { echo "Install micromamba, which provides the JDKs for Windows." && return 1; }
   micromamba create -y -q -r "$scratch/mamba" -p "$PWD/environment" -c conda-forge --override-channels --platform "$1" "openjdk=$2"
@@ -66,7 +72,7 @@ install_conda_jdk() {
 
 unpack_arm() {
   local program
-  unpack arm64 openjdk-17-{jre,jdk}-headless libc6 libstdc++6 libgcc-s1 zlib1g
+  unpack_jdk arm64 libc6 libstdc++6 libgcc-s1 zlib1g
   # The kernel cannot start Arm programs, so the two programs that attach the agent become scripts.
   for program in "$arm_jdk"/{bin/java,lib/jspawnhelper}; do
     mv "$program" "$program.arm"
@@ -138,7 +144,7 @@ create_wine_prefix() {
 set_up() {
   local release
   once tools unpack amd64 wine64 libwine libz-mingw-w64 libunwind8 qemu-user-static patchelf
-  once debian unpack amd64 openjdk-17-{jre,jdk}-headless
+  once debian unpack_jdk amd64
   case $1 in
     macos) once macos build_macos ;;
     arm) once arm unpack_arm ;;
