@@ -247,7 +247,7 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [id, role, term, leader, commit, applied, diskFull, dropped]
+                required: [id, role, term, leader, commit, applied, diskFull, dropped, log]
                 properties:
                   id: {type: integer}
                   role: {type: string, enum: [FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER]}
@@ -260,6 +260,18 @@ paths:
                     type: object
                     description: The number of dropped messages between nodes, by reason.
                     additionalProperties: {type: integer, format: int64}
+                  log:
+                    type: object
+                    required: [first, last, snapshot, terms]
+                    properties:
+                      first: {type: integer, format: int64, description: The index of the first entry. It is last + 1 if the log is empty.}
+                      last: {type: integer, format: int64, description: The index of the last entry.}
+                      snapshot: {type: integer, format: int64, description: 'The last index in the newest snapshot, or 0.'}
+                      terms:
+                        type: array
+                        description: The terms of the last entries, oldest first.
+                        maxItems: 32
+                        items: {type: integer, format: int64}
         "503": {$ref: '#/components/responses/NotDone'}
         default: {$ref: '#/components/responses/Error'}
   /v1/rpc:

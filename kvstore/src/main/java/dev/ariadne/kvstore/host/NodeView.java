@@ -12,11 +12,16 @@ import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds status reports from a node's state. Only the node loop may use this class. */
 final class NodeView {
+    /** The number of entries at the end of the log whose terms the status lists. */
+    private static final int TERMS_MAX = 32;
+
     private final KvServer server;
     private final TcpTransport transport;
     private final NodeLoop loop;
@@ -102,6 +107,19 @@ final class NodeView {
                 .with("commit", status.hardState().commit())
                 .with("applied", status.applied())
                 .with("diskFull", node.isDiskFull())
-                .with("dropped", dropped);
+                .with("dropped", dropped)
+                .with("log", log(node, status));
+    }
+
+    private static JsonObject log(RaftNode node, Status status) {
+        long last = status.last().index();
+        List<Long> terms = LongStream.rangeClosed(Math.max(status.firstIndex(), last - TERMS_MAX + 1), last)
+                .mapToObj(node::termAt)
+                .toList();
+        return new JsonObject()
+                .with("first", status.firstIndex())
+                .with("last", last)
+                .with("snapshot", node.snapshotIndex())
+                .with("terms", terms);
     }
 }

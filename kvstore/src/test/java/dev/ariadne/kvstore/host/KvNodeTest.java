@@ -38,7 +38,8 @@ class KvNodeTest extends KvNodeFixture {
             assertThat(ask(id, "GET", "/v1/status", ""))
                     .matches(
                             "200 \\{\"id\":" + id
-                                    + ",\"role\":\"[A-Z]+\",\"term\":\\d+,\"leader\":\\d,\"commit\":\\d+,\"applied\":\\d+,\"diskFull\":false,\"dropped\":\\{\"damaged\":0,\"stale\":\\d+,\"foreign\":0,\"strangers\":0,\"unwritable\":0,\"overflow\":0}}\n");
+                                    + ",\"role\":\"[A-Z]+\",\"term\":\\d+,\"leader\":\\d,\"commit\":\\d+,\"applied\":\\d+,\"diskFull\":false,\"dropped\":\\{\"damaged\":0,\"stale\":\\d+,\"foreign\":0,\"strangers\":0,\"unwritable\":0,\"overflow\":0}"
+                                    + ",\"log\":\\{\"first\":\\d+,\"last\":\\d+,\"snapshot\":\\d+,\"terms\":\\[[1-9]\\d*(,[1-9]\\d*){0,31}]}}\n");
         }
     }
 
