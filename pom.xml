@@ -32,25 +32,16 @@
     <developerConnection>scm:git:${repository.url}</developerConnection>
   </scm>
 
+  <!-- The modules that the scenarios depend on. The profile `all-modules` lists the others. -->
   <modules>
-    <module>bom</module>
     <module>raft</module>
     <module>kvstore</module>
     <module>kvstore/cli</module>
     <module>sim/agent</module>
     <module>sim</module>
-    <module>sim/maven</module>
-    <module>sim/kafka</module>
     <module>checker</module>
     <module>sim/lockstep</module>
     <module>sim/linux</module>
-    <module>sim/postgres</module>
-    <module>sim/redis</module>
-    <module>sim/mysql</module>
-    <module>sim/mongodb</module>
-    <module>sim/containers</module>
-    <module>sim/spring</module>
-    <module>scenarios</module>
   </modules>
 
   <properties>
@@ -446,6 +437,42 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>all-modules</id>
+      <activation>
+        <property>
+          <name>!fuzz</name>
+        </property>
+      </activation>
+      <modules>
+        <module>bom</module>
+        <module>sim/maven</module>
+        <module>sim/kafka</module>
+        <module>sim/postgres</module>
+        <module>sim/redis</module>
+        <module>sim/mysql</module>
+        <module>sim/mongodb</module>
+        <module>sim/containers</module>
+        <module>sim/spring</module>
+        <!-- This module comes last, so that the build ends with the summary of the scenarios. -->
+        <module>scenarios</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- `-Dfuzz` runs only the seeded scenarios. The profile of the same name in scenarios/pom.xml selects them. -->
+      <id>fuzz</id>
+      <activation>
+        <property>
+          <name>fuzz</name>
+        </property>
+      </activation>
+      <modules>
+        <module>scenarios</module>
+      </modules>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
     <profile>
       <!-- `-Dlint` runs the formatter and the linters, which make compilation four times slower. -->
       <id>lint</id>

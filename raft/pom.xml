@@ -67,6 +67,32 @@
   </build>
 
   <profiles>
+    <!-- `-Dfuzz` runs no test of this module, but the tests of the scenarios need the contracts to compile. -->
+    <profile>
+      <id>fuzz</id>
+      <activation>
+        <property>
+          <name>fuzz</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <skipTests>true</skipTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <testIncludes>
+                <testInclude>**/*Contract.java</testInclude>
+              </testIncludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- `mvn -P mutation -pl raft test` runs mutation tests of the Raft core. -->
     <profile>
       <id>mutation</id>

@@ -16,6 +16,7 @@
   <properties>
     <module.name>dev.ariadne.scenarios</module.name>
     <microraft.log>off</microraft.log>
+    <fuzz.summary>${project.build.directory}/fuzz-summary</fuzz.summary>
   </properties>
 
   <dependencies>
@@ -147,10 +148,67 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
+      <plugin>
+        <!-- Test output goes to files, so the build prints the summaries that the seeded scenarios write. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>delete-fuzz-summary</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${fuzz.summary}" quiet="true"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>print-fuzz-summary</id>
+            <phase>test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <fileset id="summaries" dir="${fuzz.summary}" includes="*.txt" erroronmissingdir="false"/>
+                <pathconvert property="summary.files" refid="summaries" setonempty="false"/>
+                <sequential if:set="summary.files" xmlns:if="ant:if">
+                  <!-- On its own, concat would print each line as a warning. -->
+                  <loadresource property="summary.text" encoding="UTF-8">
+                    <concat encoding="UTF-8" outputencoding="UTF-8" fixlastline="true">
+                      <sort>
+                        <fileset refid="summaries"/>
+                      </sort>
+                    </concat>
+                  </loadresource>
+                  <echo taskname="fuzz" level="info" message="${summary.text}"/>
+                </sequential>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <id>fuzz</id>
+      <activation>
+        <property>
+          <name>fuzz</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <tests.run>fuzz</tests.run>
+        <failIfNoTests>true</failIfNoTests>
+      </properties>
+    </profile>
     <profile>
       <!-- The test jar does not exist when tests are skipped, as in the launcher's build. -->
       <id>contracts</id>

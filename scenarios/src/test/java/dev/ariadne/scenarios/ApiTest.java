@@ -46,6 +46,7 @@ public class ApiTest {
                 .matcher(Files.readString(TOP.resolve("pom.xml")))
                 .results()
                 .map(module -> TOP.resolve(module.group(1)))
+                .distinct()
                 .filter(module -> Files.isDirectory(module.resolve("src/main/java")))
                 .map(module -> module.resolve("target/classes/dev/ariadne"))
                 .toList();
