@@ -32,6 +32,10 @@ public sealed interface ProposeResult {
         /** The leader's disk is full. */
         DISK_FULL,
         /** The node has stopped after a failure of its disk or state machine. */
-        STOPPED
+        STOPPED,
+        /** The proposal does not fit into one message. Every node rejects it, so a retry cannot succeed. */
+        TOO_LARGE,
+        /** The leader's disk is hung. Another node takes over if it can. */
+        DISK_HUNG
     }
 }

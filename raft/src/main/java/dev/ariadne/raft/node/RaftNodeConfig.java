@@ -7,20 +7,23 @@ import dev.ariadne.raft.core.RaftConfig.Limits;
 import dev.ariadne.raft.core.ReadOption;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.WalOptions;
+import java.time.Duration;
 
 /**
  * The configuration of a {@link RaftNode}. The node's identity is stored on its disk.
  *
  * @param tickNanos the length of a tick
  * @param electionTicks see {@link RaftConfig}, which also describes the next six parameters
- * @param limits see {@link RaftConfig}
+ * @param limits see {@link RaftConfig}. Even with higher limits, the node batches at most 8 MiB per message, and keeps
+ *     at most 1 GiB in flight or uncommitted.
  * @param snapshotEveryEntries the number of applied entries after which the node takes a snapshot
  * @param snapshotEveryBytes the total size of applied entries after which the node takes a snapshot, even if it has
  *     applied fewer than {@code snapshotEveryEntries} entries. This limit bounds the log regardless of the entry size.
  *     Use {@code Long.MAX_VALUE} to count only entries.
  * @param catchUpEntries the number of entries kept in the log after a snapshot has covered them, so that a slightly
  *     lagging follower does not need the snapshot. Their size is limited to half of {@code snapshotEveryBytes}.
- * @param chunkBytes the number of bytes of a snapshot file per message
+ * @param chunkBytes the number of bytes of a snapshot file per message; the node sends at most 32 MiB
+ * @param diskTimeout the time after which the node declares its disk hung if a single call has not returned
  */
 public record RaftNodeConfig(
         long tickNanos,
@@ -36,7 +39,8 @@ public record RaftNodeConfig(
         long snapshotEveryBytes,
         long catchUpEntries,
         int chunkBytes,
-        WalOptions wal) {
+        WalOptions wal,
+        Duration diskTimeout) {
     /**
      * The defaults: 100 ms ticks, an election timeout of 1 to 2 s, PreVote, CheckQuorum, lease reads on request with
      * 10% clock drift, 64 MiB in flight per follower, 64 MiB uncommitted, and a snapshot every 10,000 entries or 64
@@ -65,6 +69,61 @@ public record RaftNodeConfig(
         checkArgument(snapshotEveryBytes > 0, "snapshotEveryBytes is %s, but must be positive", snapshotEveryBytes);
         checkArgument(catchUpEntries >= 0, "catchUpEntries is %s, but must not be negative", catchUpEntries);
         checkArgument(chunkBytes > 0, "chunkBytes is %s, but must be positive", chunkBytes);
+        checkArgument(diskTimeout.compareTo(Duration.ZERO) > 0, "diskTimeout is %s, but must be positive", diskTimeout);
+    }
+
+    /** Creates a configuration with the default disk timeout of 5 s. */
+    public RaftNodeConfig(
+            long tickNanos,
+            int electionTicks,
+            int heartbeatTicks,
+            boolean preVote,
+            boolean checkQuorum,
+            ReadOption readOption,
+            int leaseDriftTicks,
+            boolean forwardProposals,
+            Limits limits,
+            long snapshotEveryEntries,
+            long snapshotEveryBytes,
+            long catchUpEntries,
+            int chunkBytes,
+            WalOptions wal) {
+        this(
+                tickNanos,
+                electionTicks,
+                heartbeatTicks,
+                preVote,
+                checkQuorum,
+                readOption,
+                leaseDriftTicks,
+                forwardProposals,
+                limits,
+                snapshotEveryEntries,
+                snapshotEveryBytes,
+                catchUpEntries,
+                chunkBytes,
+                wal,
+                Duration.ofSeconds(5));
+    }
+
+    /** Returns a copy with the given {@code diskTimeout}. */
+    public RaftNodeConfig withDiskTimeout(Duration timeout) {
+        return new RaftNodeConfig(
+                tickNanos,
+                electionTicks,
+                heartbeatTicks,
+                preVote,
+                checkQuorum,
+                readOption,
+                leaseDriftTicks,
+                forwardProposals,
+                limits,
+                snapshotEveryEntries,
+                snapshotEveryBytes,
+                catchUpEntries,
+                chunkBytes,
+                wal,
+                timeout);
     }
 
     public RaftNodeConfig withTickNanos(long nanos) {
@@ -82,7 +141,8 @@ public record RaftNodeConfig(
                 snapshotEveryBytes,
                 catchUpEntries,
                 chunkBytes,
-                wal);
+                wal,
+                diskTimeout);
     }
 
     /**
@@ -104,7 +164,12 @@ public record RaftNodeConfig(
                 everyBytes,
                 catchUp,
                 chunkBytes,
-                wal);
+                wal,
+                diskTimeout);
+    }
+
+    long diskTimeoutNanos() {
+        return diskTimeout.compareTo(Duration.ofNanos(Long.MAX_VALUE)) < 0 ? diskTimeout.toNanos() : Long.MAX_VALUE;
     }
 
     RaftConfig core(NodeId id) {
@@ -121,6 +186,6 @@ public record RaftNodeConfig(
                 true,
                 true,
                 true,
-                limits);
+                SizeLimits.cap(limits));
     }
 }

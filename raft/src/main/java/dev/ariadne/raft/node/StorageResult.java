@@ -24,6 +24,9 @@ sealed interface StorageResult {
     /** A local snapshot was abandoned and deleted because the disk was full. */
     record SnapshotGivenUp() implements StorageResult {}
 
+    /** The state machine threw an exception while it produced a snapshot, and the worker ignores all further jobs. */
+    record SnapshotFailed(Snapshot snapshot, RuntimeException cause) implements StorageResult {}
+
     /** The disk is full. The write and all later jobs wait until a {@code TryAgain} job finds free space. */
     record DiskFull() implements StorageResult {}
 

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 /**
  * Starts actors that run concurrently with the node's loop. Jobs and results are immutable, and an actor shares nothing
- * else with the loop.
+ * else with the loop, except for gauges.
  */
 public interface Workers {
     /**
@@ -18,4 +18,31 @@ public interface Workers {
      * @return a sink for jobs, which never blocks
      */
     <J, A> Consumer<J> start(String name, BiConsumer<List<J>, Consumer<A>> batch, Consumer<A> onAnswer);
+
+    /**
+     * Creates a gauge. The default suits actors that run on threads. A host whose actors run ahead of its clock, such
+     * as a simulator, must hide each value until the time at which the actor set it.
+     */
+    default Gauge gauge() {
+        return new Gauge() {
+            private volatile long value;
+
+            @Override
+            public void set(long newValue) {
+                value = newValue;
+            }
+
+            @Override
+            public long get() {
+                return value;
+            }
+        };
+    }
+
+    /** A number, initially zero, that one actor sets and the loop reads. Unlike a result, it does not wake the loop. */
+    interface Gauge {
+        void set(long value);
+
+        long get();
+    }
 }

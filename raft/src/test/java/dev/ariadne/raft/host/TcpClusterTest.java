@@ -87,6 +87,7 @@ class TcpClusterTest {
                                 .count()
                         >= 2);
         assertThat(cluster.nodes.values().stream().flatMap(node -> node.failures.stream()))
-                .allMatch(line -> line.startsWith("entry ") && line.endsWith(" cannot be applied: poisoned"));
+                .allMatch(line -> line.startsWith("entry ")
+                        && line.endsWith(" cannot be applied: java.lang.IllegalStateException: poisoned"));
     }
 }

@@ -17,6 +17,8 @@ final class ListMachine implements StateMachine {
     final List<Long> readable = new ArrayList<>();
 
     boolean failsSnapshots;
+    RuntimeException pieceFailure;
+    RuntimeException readFailure;
 
     @Override
     public void apply(Entry entry) {
@@ -33,11 +35,19 @@ final class ListMachine implements StateMachine {
         if (failsSnapshots) {
             throw new IllegalStateException("snapshot failed");
         }
+        if (pieceFailure != null) {
+            return () -> {
+                throw pieceFailure;
+            };
+        }
         return data.stream().map(Bytes::utf8).toList();
     }
 
     @Override
     public void readable(long read) {
+        if (readFailure != null) {
+            throw readFailure;
+        }
         readable.add(read);
     }
 

@@ -16,6 +16,7 @@ import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.MemoryDisk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,9 @@ class RaftNodeFailureTest {
         one.propose(ListMachine.POISON);
         one.propose("after");
         cluster.settle();
-        assertThat(one.node.failure()).matches("entry \\d+/6 cannot be applied: poisoned entry");
+        assertThat(one.node.failure())
+                .matches("entry \\d+/6 cannot be applied: java.lang.IllegalStateException: poisoned entry");
+        assertThat(one.node.failureCause()).hasStackTraceContaining("ListMachine.apply");
         assertThat(one.machine.data).containsExactly("x1");
         assertThatStopped();
     }
@@ -62,7 +65,9 @@ class RaftNodeFailureTest {
         one.receive(new AppendEntries(TWO, ONE, 1, FORMATTED, entries, 15));
         one.work();
         one.hear();
-        assertThat(one.node.failure()).isEqualTo("snapshot 1/10 cannot be taken: snapshot failed");
+        assertThat(one.node.failure())
+                .isEqualTo("snapshot 1/10 cannot be taken: java.lang.IllegalStateException: snapshot failed");
+        assertThat(one.node.failureCause()).hasStackTraceContaining("ListMachine.snapshot");
         assertThat(one.machine.data).hasSize(7).endsWith("x10");
         assertThatStopped();
     }
@@ -75,7 +80,30 @@ class RaftNodeFailureTest {
         cluster.replica(3).machine.failsSnapshots = true;
         cluster.heal();
         cluster.tick(2);
-        assertThat(cluster.replica(3).node.failure()).matches("snapshot \\d+/20 cannot be restored: snapshot failed");
+        assertThat(cluster.replica(3).node.failure())
+                .matches("snapshot \\d+/20 cannot be restored: java.lang.IllegalStateException: snapshot failed");
+        assertThat(cluster.replica(3).node.failureCause()).hasStackTraceContaining("ListMachine.restore");
+    }
+
+    @Test
+    void exception_while_the_worker_reads_a_snapshot_is_not_blamed_on_the_disk() throws IOException {
+        one.machine.pieceFailure = new UncheckedIOException(new IOException("not serializable"));
+        cluster.elect(1);
+        cluster.propose(1, 1, 6);
+        assertThat(one.node.failure()).startsWith("snapshot 2/10 cannot be taken: java.io.UncheckedIOException");
+        assertThat(one.node.failureCause()).isSameAs(one.machine.pieceFailure);
+        assertThatStopped();
+    }
+
+    @Test
+    void exception_while_serving_a_read_stops_the_node() throws IOException {
+        one.machine.readFailure = new ArithmeticException();
+        cluster.elect(1);
+        one.read(1);
+        cluster.settle();
+        assertThat(one.node.failure()).isEqualTo("a read cannot be served: java.lang.ArithmeticException");
+        assertThat(one.node.failureCause()).isSameAs(one.machine.readFailure);
+        assertThatStopped();
     }
 
     @Test

@@ -319,7 +319,8 @@ class RaftNodeTest {
                 new StorageResult.ChunkMissing(TWO, snapshot),
                 new StorageResult.ChunkKept(chunk, 1),
                 new StorageResult.SnapshotReceived(chunk),
-                new StorageResult.Failed("enough"));
+                new StorageResult.Failed("enough"),
+                new StorageResult.SnapshotFailed(snapshot, new IllegalStateException()));
         assertThat(answers.stream().map(Object::getClass))
                 .containsExactlyInAnyOrder(StorageResult.class.getPermittedSubclasses());
         answers.forEach(one::hear);
