@@ -8,6 +8,7 @@ import dev.ariadne.sim.world.World;
 /** Counts node events and situations, and writes the events to the trace if tracing is enabled. */
 final class EventCounter {
     private final GlobalView view;
+    private boolean isSampling;
 
     EventCounter(GlobalView view) {
         this.view = view;
@@ -78,6 +79,10 @@ final class EventCounter {
         World world = view.cluster().world();
         if (!world.trace().isTold()) {
             return;
+        }
+        if (!isSampling) {
+            isSampling = true;
+            ReplicaSampler.start(view, world.trace());
         }
         if (event instanceof RaftEvent.RoleChanged e) {
             String leader = e.leader() == null ? "" : " under " + e.leader();

@@ -13,15 +13,19 @@ final class Links {
         this.maker = maker;
     }
 
-    Link at(int from, int to) {
+    /** Returns the link, or null if it has never been used. */
+    @Nullable
+    Link find(int from, int to) {
         if (from >= 0 && from < rows.length) {
             @Nullable Link[] row = rows[from];
-            Link link = row != null && to >= 0 && to < row.length ? row[to] : null;
-            if (link != null) {
-                return link;
-            }
+            return row != null && to >= 0 && to < row.length ? row[to] : null;
         }
-        return make(from, to);
+        return null;
+    }
+
+    Link at(int from, int to) {
+        Link link = find(from, to);
+        return link != null ? link : make(from, to);
     }
 
     private Link make(int from, int to) {

@@ -4,11 +4,13 @@ import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,9 @@ public final class Page {
     private static final Pattern CONDITIONAL = Pattern.compile("(?m)^<!--(\\w+)-->(.*\\n)");
 
     private static final String OTHER_FAILED = "The run failed";
+
+    /** Longer data is compressed. Shorter data stays readable, so that text tools can search the file. */
+    private static final int PLAIN_CHARS_MAX = 500_000;
 
     private final String title;
     private final String promise;
@@ -125,11 +131,13 @@ public final class Page {
         out.append("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n");
         out.append("<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n");
         out.append("<title>").append(escape(title)).append("</title>\n<style>\n");
-        out.append(resource("page.css")).append("</style>\n</head>\n<body>\n");
+        out.append(resource("page.css")).append(resource("logs.css")).append("</style>\n</head>\n<body>\n");
         out.append(header).append(body()).append(data(causes, header));
         out.append(history.isEmpty() ? "" : json("checked", history));
-        out.append("<script>\n'use strict';\n");
-        Stream.of("axis.js", "sources.js", "page.js").forEach(name -> out.append(resource(name)));
+        out.append("<script type=\"text/plain\" id=\"program\">\n'use strict';\n");
+        Stream.of("axis.js", "sources.js", "logs.js", "replication.js", "page.js")
+                .forEach(name -> out.append(resource(name)));
+        out.append("</script>\n<script>\n").append(resource("start.js"));
         return out.append("</script>\n</body>\n</html>\n").toString();
     }
 
@@ -153,7 +161,20 @@ public final class Page {
     }
 
     private static String json(String id, Object value) {
-        return "<script type=\"application/json\" id=\"" + id + "\">" + JsonText.of(value) + "</script>\n";
+        String text = JsonText.of(value);
+        boolean isPlain = text.length() <= PLAIN_CHARS_MAX;
+        return "<script type=\"application/" + (isPlain ? "json" : "gzip") + "\" id=\"" + id + "\">"
+                + (isPlain ? text : compress(text)) + "</script>\n";
+    }
+
+    private static String compress(String text) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(text.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
 
     private String violation(Event end) {

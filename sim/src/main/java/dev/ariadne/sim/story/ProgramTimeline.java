@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ProgramTimeline {
     /** The kinds of simulator events that are shown for machines, because no activity of a program represents them. */
     private static final ImmutableSet<String> SHOWN =
-            ImmutableSet.of("start", "crash", "halt", "fail", "boot-fail", "pause", "resume", "power-loss");
+            ImmutableSet.of("start", "crash", "halt", "fail", "boot-fail", "pause", "resume", "power-loss", "role");
 
     /** The number of activities of a run that is shown for comparison. */
     static final int COMPARED_MAX = 20_000;

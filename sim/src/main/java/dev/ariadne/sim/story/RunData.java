@@ -74,6 +74,7 @@ final class RunData {
         json.put("kinds", List.copyOf(kinds.keySet()));
         json.put("texts", List.copyOf(texts.keySet()));
         json.put("faults", faults());
+        json.put("replication", Replication.json(chronicle, lanes));
         json.put("slice", timeline.steps().keySet().stream().map(this::index).toList());
         json.put(
                 "why",

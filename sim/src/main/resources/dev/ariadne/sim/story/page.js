@@ -3,7 +3,7 @@ const $ = id => document.getElementById(id);
 const css = name => getComputedStyle(document.documentElement).getPropertyValue('--' + name).trim();
 const MESSAGES = new Set(['send', 'arrive', 'cut', 'lose', 'hold', 'reset', 'overflow', 'nobody']);
 const AWAY = new Set(['cut', 'lose', 'reset', 'overflow', 'nobody']);
-const LANE = 46, CLIENT = 22, TRACK = 30, STATE = 24, TOP = 74, RULER = 25, FAULTS = 47, LABEL = 20, RADIUS = 10;
+const LANE = 46, CLIENT = 22, TRACK = 30, STATE = 24, TOP = 74, RULER = 25, FAULTS = 47, LABEL = 20, RADIUS = 10, MESSAGE_GAP = 10;
 const FONT = '12px system-ui, sans-serif';
 /** The tracks of a machine's lane, from top to bottom, with the kinds of events on each. */
 const TRACKS = [['send', 'arrive', 'network', 'timeout'], ['write', 'sync', 'lost', 'file'], ['log'], ['thread', 'process']];
@@ -28,6 +28,7 @@ class Run {
     this.sliceAt = new Map(this.slice.map((event, place) => [event, place]));
     this.findStates();
     this.layOut();
+    this.replicas = new Replication(this);
   }
   layOut() {
     const used = this.lanes.map(() => new Set());
@@ -207,7 +208,8 @@ class Chart {
     this.canvas.setAttribute('role', 'img');
     this.canvas.setAttribute('aria-label', 'Timeline of each node. The same events are listed below.');
     this.map = element('canvas', 'map');
-    const box = element('div', 'run', ...(title ? [element('h2', '', title)] : []), this.canvas, this.map);
+    this.note = element('div', 'at');
+    const box = element('div', 'run', ...(title ? [element('h2', '', title)] : []), this.canvas, this.map, this.note);
     parent.append(box);
     this.width = box.clientWidth;
     this.listen();
@@ -216,6 +218,7 @@ class Chart {
   get view() { return axis.view; }
   place(i) { return this.scale.placeOf(this.run, i); }
   x(place) { return (place - this.view[0]) / (this.view[1] - this.view[0]) * this.width; }
+  timeAt(x) { return this.scale.time(this.view[0] + x / this.width * (this.view[1] - this.view[0])); }
   zoom(factor, x = this.width / 2) {
     axis.zoom(factor, x / this.width);
     draw();
@@ -278,7 +281,7 @@ class Chart {
     run.slice.forEach(i => consider(i, 6));
     this.visible(i => consider(i, 1));
     if (best >= 0) select(this, best);
-    else selectTime(this, this.scale.time(this.view[0] + x / this.width * (this.view[1] - this.view[0])));
+    else selectTime(this, this.timeAt(x));
   }
   visible(each) {
     const from = this.run.firstAt(this.scale.time(this.view[0])), to = this.run.firstAt(this.scale.time(this.view[1]) + 1);
@@ -303,7 +306,9 @@ class Chart {
     this.labels = new Labels(pen, this.width, colour);
     this.drawLanes(pen, colour);
     this.drawFaults(pen, colour);
+    this.drawMessages(pen, colour);
     this.drawEvents(pen, colour);
+    this.drawReplication(pen, colour);
     this.drawSlice(pen, colour);
     this.drawLabels(colour);
     this.drawTimes(pen, colour);
@@ -378,20 +383,42 @@ class Chart {
       }
     }
   }
+  /** Marks the intervals without a quorum, and the time whose logs are shown. */
+  drawReplication(pen, colour) {
+    const x = time => this.x(this.scale.place(Math.min(time, this.run.end)));
+    pen.fillStyle = colour.bad;
+    for (const {from, to} of this.run.replicas.losses) pen.fillRect(x(from), this.run.height - 5, Math.max(1, x(to) - x(from)), 4);
+    if (chosen.chart !== this || this.run.replicas.isEmpty) return;
+    const at = this.run.t[chosen.event] === chosen.time ? this.x(this.place(chosen.event)) : x(chosen.time);
+    pen.strokeStyle = colour.ink;
+    line(pen, at, RULER, at, this.run.height);
+  }
+  /** Draws the messages in view. If their lines would merge, it draws one delivered and one lost message for every few pixels. */
+  drawMessages(pen, colour) {
+    const run = this.run, all = [];
+    this.visible(i => { if (MESSAGES.has(run.kind(i)) && run.kind(i) !== 'send') all.push(i); });
+    const isDense = all.length > this.width / 4, drawn = new Set();
+    pen.globalAlpha = isDense ? 0.25 : 0.4;
+    for (const i of all) {
+      const arrives = run.kind(i) === 'arrive', slot = isDense ? 2 * Math.floor(this.x(this.place(i)) / MESSAGE_GAP) + arrives : i;
+      if (drawn.has(slot)) continue;
+      drawn.add(slot);
+      const path = new Path2D();
+      this.trace(path, i);
+      pen.strokeStyle = arrives ? colour.soft : colour.bad;
+      pen.stroke(path);
+    }
+    pen.globalAlpha = 1;
+    this.note.textContent = drawn.size < all.length ? `${drawn.size} of ${all.length.toLocaleString('en')} messages are drawn. Zoom in to see all.` : '';
+  }
   drawEvents(pen, colour) {
     const run = this.run, found = searched;
-    const seen = new Set();
-    const lines = {soft: new Path2D(), bad: new Path2D(), ticks: new Path2D(), syncs: new Path2D(), taken: new Path2D(), dots: new Path2D()};
+    const lines = {ticks: new Path2D(), syncs: new Path2D(), taken: new Path2D(), dots: new Path2D()};
     const marked = new Set();
     this.visible(i => {
       const kind = run.kind(i), lane = run.lane(i);
       if (!lane) return;
       const x = this.x(this.place(i)), track = run.track(i), bottom = track === undefined ? lane.y + lane.h : track + 9;
-      if (MESSAGES.has(kind) && kind !== 'send') {
-        const place = (Math.round(x / 2) * 64 + run.s[i]) * 64 + run.o[i]; // messages in one place look the same
-        if (!seen.has(place)) this.trace(kind === 'arrive' ? lines.soft : lines.bad, i);
-        seen.add(place);
-      }
       const mark = (Math.round(x) * 4096 + bottom) * 256 + run.k[i];
       if (marked.has(mark)) return;
       marked.add(mark);
@@ -406,12 +433,6 @@ class Chart {
         path.lineTo(x, bottom - (kind === 'sync' ? 9 : kind === 'network' || kind === 'file' ? 2 : 6));
       }
     });
-    const alpha = seen.size > 1000 ? 0.12 : seen.size > 200 ? 0.2 : 0.4;
-    pen.globalAlpha = alpha;
-    pen.strokeStyle = colour.soft;
-    pen.stroke(lines.soft);
-    pen.strokeStyle = colour.bad;
-    pen.stroke(lines.bad);
     pen.globalAlpha = 0.6;
     pen.strokeStyle = colour.soft;
     pen.stroke(lines.ticks);
@@ -492,7 +513,7 @@ class Chart {
   }
   /** Draws the ruler. Where time is stretched, it has a tick for each change of scale, and the duration between the ticks. */
   drawTimes(pen, colour) {
-    const run = this.run, scale = this.scale, timeAt = x => scale.time(this.view[0] + x / this.width * (this.view[1] - this.view[0]));
+    const run = this.run, scale = this.scale, timeAt = x => this.timeAt(x);
     const count = Math.max(2, Math.floor(this.width / 160));
     const anchors = scale.places.map((place, at) => [this.x(place), Math.min(scale.times[at], axis.end)]).filter(([x]) => x >= 0 && x <= this.width);
     const regular = Array.from({length: count}, (_, i) => (i + 0.5) / count * this.width).map(x => [x, timeAt(x)]);
@@ -548,7 +569,7 @@ function arrow(pen, [x0, y0, x1, y1]) {
 
 const axis = new Axis(new Run(data.run)), sources = new Sources(data.sources);
 const charts = [new Chart(axis.run, $('charts'), data.titles?.[0])];
-const chosen = {chart: charts[0], event: -1};
+const chosen = {chart: charts[0], event: -1, time: 0};
 let searched = null, pending = false;
 
 function fit() {
@@ -559,7 +580,18 @@ function fit() {
 function draw() {
   if (pending) return;
   pending = true;
-  requestAnimationFrame(() => { pending = false; charts.slice(0, isComparing() ? 2 : 1).forEach(chart => chart.draw()); });
+  requestAnimationFrame(() => { pending = false; charts.slice(0, isComparing() ? 2 : 1).forEach(chart => chart.draw()); showLogs(); });
+}
+
+/** Shows the logs at the selected time. The slider covers the part of the run that is in view. */
+function showLogs() {
+  const {chart, time} = chosen, {run, view} = chart;
+  $('replication').hidden = run.replicas.isEmpty;
+  if (run.replicas.isEmpty) return;
+  $('logs-at').textContent = (chart === charts[0] ? 'Logs at ' : 'Logs of the second run at ') + run.clock(time);
+  if (document.activeElement !== $('time')) $('time').value = $('time').max * (chart.scale.place(time) - view[0]) / (view[1] - view[0]);
+  $('quorum').textContent = run.replicas.lossAt(time);
+  renderLogs($('logs'), run.replicas.logsAt(time));
 }
 
 function isComparing() { return charts.length > 1 && $('compared').open; }
@@ -658,6 +690,7 @@ function select(chart, i) {
 
 /** Shows the state of every node at an instant. */
 function selectTime(chart, time) {
+  Object.assign(chosen, {chart, time, event: chart === chosen.chart ? chosen.event : -1});
   $('instant').textContent = 'State at ' + chart.run.clock(time);
   $('states').replaceChildren(...chart.run.lanes.map(lane => {
     const row = document.createElement('tr'), name = document.createElement('th'), state = document.createElement('td');
@@ -727,6 +760,10 @@ $('even').addEventListener('click', () => {
   axis.isSpread = !axis.isSpread;
   $('even').setAttribute('aria-pressed', axis.isSpread);
   fit();
+});
+$('time').addEventListener('input', ({target}) => {
+  const chart = chosen.chart;
+  selectTime(chart, Math.max(0, Math.min(chart.run.end, chart.timeAt(chart.width * target.value / target.max))));
 });
 $('back').addEventListener('click', () => step(-1));
 $('on').addEventListener('click', () => step(1));
