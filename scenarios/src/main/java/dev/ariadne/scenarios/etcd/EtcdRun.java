@@ -2,10 +2,10 @@ package dev.ariadne.scenarios.etcd;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.checker.history.History;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.catalog.MachineRun;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.cluster.KvCluster;
@@ -15,14 +15,11 @@ import dev.ariadne.scenarios.oracle.HistoryCheck;
 import dev.ariadne.scenarios.workload.PlannedOperation;
 import dev.ariadne.scenarios.workload.PlannedOperation.Kind;
 import dev.ariadne.scenarios.workload.Workload;
-import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
-import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
@@ -52,8 +49,6 @@ public final class EtcdRun {
             Count.CHECKER_STEPS,
             Count.UNDECIDED);
 
-    private static final Budget BUDGET = new Budget(20_000_000, 3_600_000_000_000L);
-
     /** The time that each step of the recovery may take. It allows for TCP's growing pauses between retransmissions. */
     private static final Duration RECOVERY = Duration.ofMinutes(1);
 
@@ -71,9 +66,6 @@ public final class EtcdRun {
 
     /** One client for each server, which reads that server's local state. */
     private final List<EtcdClient> inspectors;
-
-    /** The finished simulation, its counters, and the history of single-key operations. */
-    public record Result(Sim sim, Counts counts, History history) {}
 
     private EtcdRun(Sim sim, Plan plan, EtcdSettings settings, Counts counts) {
         this.sim = sim;
@@ -104,29 +96,14 @@ public final class EtcdRun {
      * @param until the simulated time at which the run exceeds its budget
      * @throws IllegalArgumentException if the plan is invalid for etcd
      */
-    public static Result of(Plan plan, Trace trace, long until) {
+    public static MachineRun of(Plan plan, Trace trace, long until) {
         EtcdSettings settings = EtcdSettings.fromText(plan.knobs());
         plan.operations().forEach(timed -> checkOperation(timed, settings));
-        Counts counts = new Counts();
-        List<EtcdRun> started = new ArrayList<>();
-        // The run schedules the plan's faults itself.
-        Branch branch = new Branch(Branch.ofSeed(plan.seed()).given().withReseeds(plan.reseeds()), 0);
-        Sim finished = Sim.play(
-                sim -> {
-                    started.add(new EtcdRun(sim, plan, settings, counts));
-                    started.get(0).perform();
-                },
-                branch,
-                new Budget(BUDGET.events(), Math.min(until, BUDGET.nanos())),
-                trace);
-        counts.addTotalsOf(finished);
-        started.forEach(EtcdRun::count);
-        return new Result(
-                finished,
-                counts,
-                started.isEmpty()
-                        ? new History(List.of())
-                        : started.get(0).workload.history());
+        return MachineRun.of(plan, trace, until, (sim, counts) -> {
+            EtcdRun run = new EtcdRun(sim, plan, settings, counts);
+            sim.atEnd(() -> counts.add(Count.TERMS_WITH_LEADER, run.servers.termsWithLeader()));
+            return new MachineRun.Prepared(run.workload, run::perform);
+        });
     }
 
     /** Returns whether the clients can perform an operation. They have no watches, and etcd has no lease reads. */
@@ -197,15 +174,7 @@ public final class EtcdRun {
     /** Makes every client write, and reads the current key of every slot, so that the history shows a lost write. Returns whether all succeeded. */
     private boolean readBack() {
         long failures = workload.refused() + workload.unknown();
-        long now = sim.world().now();
-        workload.schedule(plan.operations().stream()
-                .map(timed -> PlannedOperation.parse(timed.operation()))
-                .filter(operation -> operation.value() != null)
-                .map(operation -> new PlannedOperation(0, Kind.GET, operation.slot(), null).toText())
-                .distinct()
-                .map(read -> new TimedOperation(now, read))
-                .toList());
-        workload.probe();
+        workload.readBack(plan.operations());
         return sim.lowLevel().runUntil(workload::isIdle, RECOVERY)
                 && failures == workload.refused() + workload.unknown();
     }
@@ -220,13 +189,5 @@ public final class EtcdRun {
             sim.runFor(RETRY_PAUSE);
         }
         return true;
-    }
-
-    private void count() {
-        counts.add(Count.OPERATIONS_DONE, workload.done());
-        counts.add(Count.OPERATIONS_REFUSED, workload.refused());
-        counts.add(Count.OPERATIONS_UNKNOWN, workload.unknown());
-        counts.add(Count.TERMS_WITH_LEADER, servers.termsWithLeader());
-        counts.add(Count.FAULTS, plan.faults().size());
     }
 }

@@ -1,8 +1,6 @@
 package dev.ariadne.scenarios.etcd;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
-import com.google.common.primitives.Ints;
+import dev.ariadne.scenarios.catalog.PlanKnobs;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.schedule.Scheduling;
 import java.util.Map;
@@ -43,29 +41,17 @@ record EtcdSettings(
 
     /** @throws IllegalArgumentException if a knob is unknown or has an invalid value */
     static EtcdSettings fromText(Map<String, String> text) {
+        PlanKnobs knobs = new PlanKnobs(text);
         EtcdSettings settings = new EtcdSettings(
-                number(text, "clients", 4, 1, 64),
-                number(text, "duration-millis", 8_000, 1, 600_000),
-                number(text, "snapshot-count", 100_000, 1, Integer.MAX_VALUE),
-                number(text, "pre-vote", 0, 0, 1) == 1,
-                number(text, "serializable-reads", 0, 0, 1) == 1,
-                DiskModel.parse(text.getOrDefault(DiskModel.KNOB, DiskModel.STRICT.label())),
+                knobs.number("clients", 4, 1, 64),
+                knobs.number("duration-millis", 8_000, 1, 600_000),
+                knobs.number("snapshot-count", 100_000, 1, Integer.MAX_VALUE),
+                knobs.number("pre-vote", 0, 0, 1) == 1,
+                knobs.number("serializable-reads", 0, 0, 1) == 1,
+                knobs.diskModel(),
                 Scheduling.of(text));
-        SortedMap<String, String> all = settings.toText();
-        for (String name : text.keySet()) {
-            checkArgument(all.containsKey(name), "unknown knob '%s'; the knobs are %s", name, all.keySet());
-        }
+        knobs.allowOnly(settings.toText().keySet());
         return settings;
-    }
-
-    private static int number(Map<String, String> text, String name, int usual, int min, int max) {
-        String value = text.getOrDefault(name, Integer.toString(usual));
-        Integer number = Ints.tryParse(value);
-        if (number == null || number < min || number > max) {
-            throw new IllegalArgumentException("knob " + name + " must be a whole number between " + min + " and " + max
-                    + ", not '" + value + "'");
-        }
-        return number;
     }
 
     long durationNanos() {

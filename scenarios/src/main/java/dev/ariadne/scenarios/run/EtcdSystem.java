@@ -5,14 +5,12 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.etcd.Etcd;
 import dev.ariadne.scenarios.etcd.EtcdRun;
-import dev.ariadne.scenarios.oracle.Violation;
-import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.scenarios.run.TestedSystem.Finished;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The etcd that is installed on this computer, as a system under test. */
@@ -39,19 +37,6 @@ final class EtcdSystem implements TestedSystem {
 
     @Override
     public Finished run(Plan plan, Trace trace, long until) {
-        EtcdRun.Result run = EtcdRun.of(plan, trace, until);
-        Sim sim = run.sim();
-        dev.ariadne.sim.check.Violation first = sim.violation();
-        return new Finished(
-                sim,
-                new RunReport(
-                        plan,
-                        trace.hashText(),
-                        first == null ? null : new Violation(first.check(), first.at(), 0, first.detail()),
-                        run.counts(),
-                        new TreeMap<>(),
-                        sim.nemesis().effects(),
-                        run.history()),
-                null);
+        return Finished.of(plan, EtcdRun.of(plan, trace, until));
     }
 }

@@ -1,12 +1,15 @@
 package dev.ariadne.scenarios.run;
 
+import dev.ariadne.scenarios.catalog.MachineRun;
 import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +24,7 @@ public interface TestedSystem {
      * any scenario name.
      */
     static TestedSystem of(String scenario) {
-        return List.of(new ZooKeeperSystem(), new EtcdSystem(), new StoreSystem()).stream()
+        return List.of(new ZooKeeperSystem(), new EtcdSystem(), new NodeSystem(), new StoreSystem()).stream()
                 .filter(system -> system.hasScenario(scenario))
                 .findFirst()
                 .orElseThrow();
@@ -35,7 +38,21 @@ public interface TestedSystem {
     Finished run(Plan plan, Trace trace, long until);
 
     /** @param cause the exception that ended the run, or null */
-    record Finished(Sim sim, RunReport report, @Nullable Throwable cause) {}
+    record Finished(Sim sim, RunReport report, @Nullable Throwable cause) {
+        static Finished of(Plan plan, MachineRun run) {
+            Sim sim = run.sim();
+            dev.ariadne.sim.check.Violation first = sim.violation();
+            RunReport report = new RunReport(
+                    plan,
+                    sim.world().trace().hashText(),
+                    first == null ? null : new Violation(first.check(), first.at(), 0, first.detail()),
+                    run.counts(),
+                    new TreeMap<>(),
+                    sim.nemesis().effects(),
+                    run.history());
+            return new Finished(sim, report, null);
+        }
+    }
 
     /** Returns whether the scenario tests this system. */
     boolean hasScenario(String name);

@@ -5,6 +5,7 @@ import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.etcd.Etcd;
+import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.run.TestedSystem;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.sim.nemesis.Plan;
@@ -62,7 +63,7 @@ public final class ScenarioChoice {
         if (plan.scenario().equals(ZooKeeper.NAME)) {
             return scenario(plan.scenario(), plan.knobs().get("version"), ZooKeeper.known(plan));
         }
-        if (Etcd.isScenario(plan.scenario())) {
+        if (Etcd.isScenario(plan.scenario()) || plan.scenario().equals(NodeScenario.NAME)) {
             return named(plan.scenario());
         }
         return Stream.of(Scenario.values())

@@ -1,0 +1,35 @@
+package dev.ariadne.scenarios.catalog;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.primitives.Ints;
+import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.disk.DiskModel;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads the knobs of a plan whose servers run on machines. An invalid knob causes an {@link IllegalArgumentException}. */
+@Internal
+public record PlanKnobs(Map<String, String> text) {
+    /** Returns the value of a knob, or {@code usual} if the plan omits the knob. */
+    public int number(String name, int usual, int min, int max) {
+        String value = text.getOrDefault(name, Integer.toString(usual));
+        Integer number = Ints.tryParse(value);
+        if (number == null || number < min || number > max) {
+            throw new IllegalArgumentException("knob " + name + " must be a whole number between " + min + " and " + max
+                    + ", not '" + value + "'");
+        }
+        return number;
+    }
+
+    public DiskModel diskModel() {
+        return DiskModel.parse(text.getOrDefault(DiskModel.KNOB, DiskModel.STRICT.label()));
+    }
+
+    /** Rejects every knob that is not among the given names. */
+    public void allowOnly(Set<String> names) {
+        for (String name : text.keySet()) {
+            checkArgument(names.contains(name), "unknown knob '%s'; the knobs are %s", name, names);
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package dev.ariadne.scenarios.node;
+
+import dev.ariadne.kvstore.cli.StoreMain;
+import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.oracle.Counts;
+import dev.ariadne.sim.disk.Crash;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.Fault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Starts the nodes as {@code ./ariadne node} does, restarts a node that fails as a service manager would, and reads the nodes' logs. */
+final class NodeServers {
+    static final int CLIENT_PORT = 9121;
+
+    private static final int PEER_PORT = 9021;
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
+    private static final Pattern ELECTED = Pattern.compile("term=(\\d+) became leader");
+
+    private final Sim sim;
+    private final FaultTimeline faults;
+    private final Counts counts;
+    private final List<Server> servers = new ArrayList<>();
+
+    /** The winner of the election of each term. */
+    private final TreeMap<Long, Server> leaders = new TreeMap<>();
+
+    /** The nodes must be the first machines of the run. */
+    NodeServers(Sim sim, NodeSettings settings, FaultTimeline faults, Counts counts) {
+        this.sim = sim;
+        this.faults = faults;
+        this.counts = counts;
+        String cluster =
+                settings.machines().stream().map(NodeServers::peerAddress).collect(Collectors.joining(","));
+        for (int number : settings.machines()) {
+            Server server = new Server(sim.lowLevel().machine(host(number)));
+            servers.add(server);
+            server.machine.main(
+                    StoreMain.class.getName(),
+                    "node",
+                    "--cluster=" + cluster,
+                    "--listen=" + peerAddress(number),
+                    "--insecure",
+                    "--poll-micros=0", // busy polling is expensive to simulate
+                    "--snapshot-entries=" + settings.snapshotEntries());
+        }
+    }
+
+    static String host(int machine) {
+        return "n" + machine;
+    }
+
+    static String peerAddress(int machine) {
+        return host(machine) + ":" + PEER_PORT;
+    }
+
+    Server on(int machine) {
+        return servers.get(machine - 1);
+    }
+
+    /** Returns the host of each node ID. */
+    Map<Integer, String> hostsById() {
+        Map<Integer, String> hosts = new TreeMap<>();
+        servers.forEach(server -> hosts.put(server.id, server.machine.name()));
+        return hosts;
+    }
+
+    /** Returns the machine that won the latest election. */
+    OptionalInt leader() {
+        return leaders.isEmpty()
+                ? OptionalInt.empty()
+                : OptionalInt.of(leaders.lastEntry().getValue().machine.id());
+    }
+
+    /** Notices the processes that have started or exited. The run calls this method periodically. */
+    void supervise() {
+        servers.forEach(Server::supervise);
+    }
+
+    /** One machine, and the node that currently runs on it. */
+    final class Server {
+        private final Machine machine;
+        private int id;
+        private int directories;
+        private int incarnation;
+        private int exitedIncarnation;
+        private int servingIncarnation;
+        private long startedAt;
+        private long interruptedAt;
+        private boolean isBeingReplaced;
+        private boolean knowsRemoval;
+        private String lastLine = "";
+
+        private Server(Machine machine) {
+            this.machine = machine;
+            machine.onPrint(this::printed);
+            configure(machine.id());
+        }
+
+        private void configure(int nodeId) {
+            id = nodeId;
+            machine.environment("ARIADNE_ID", Integer.toString(id))
+                    .environment("ARIADNE_JOIN", Boolean.toString(directories > 0))
+                    .environment("ARIADNE_DATA", "/data" + ++directories);
+        }
+
+        /** Returns the node's ID, which differs from the machine's ID after some replacements. */
+        int id() {
+            return id;
+        }
+
+        boolean isUp() {
+            return machine.isUp();
+        }
+
+        /** Returns the last time at which the node was down, restarted or was being replaced. */
+        long interruptedAt() {
+            return interruptedAt;
+        }
+
+        String lastLine() {
+            return lastLine;
+        }
+
+        void setBeingReplaced(boolean replaced) {
+            isBeingReplaced = replaced;
+        }
+
+        /** Returns whether the node has reported that it was removed from the cluster. */
+        boolean knowsRemoval() {
+            return knowsRemoval;
+        }
+
+        /** Replaces the node with one that has an empty directory and joins the cluster. */
+        void rejoinAs(int nodeId) {
+            sim.supervisor().crash(machine.id(), Crash.PROCESS_KILL);
+            knowsRemoval = false;
+            configure(nodeId);
+            machine.start();
+        }
+
+        private int incarnation() {
+            return sim.supervisor().process(machine.id()).incarnations();
+        }
+
+        private void printed(String line) {
+            sim.always(
+                    "NoCrash",
+                    !line.startsWith("\tat "),
+                    () -> machine + " printed a stack trace: " + lastLine + " " + line.strip());
+            lastLine = line.replaceFirst("^\\S+Z (\\w+) ariadne - ", "$1 ");
+            Matcher elected = ELECTED.matcher(line);
+            if (elected.find()) {
+                Server other = leaders.put(Long.valueOf(elected.group(1)), this);
+                sim.always(
+                        "ElectionSafety",
+                        other == null,
+                        () -> "term " + elected.group(1) + " has a second leader, on " + machine);
+                counts.add(Count.TERMS_WITH_LEADER, 1);
+            } else if (line.endsWith("snapshot installed")) {
+                counts.add(Count.SNAPSHOTS_INSTALLED, 1);
+            } else if (line.contains("serves clients at")) {
+                servingIncarnation = incarnation();
+            } else if (line.contains("was removed from the cluster")) {
+                knowsRemoval = true;
+                sim.always("NoCrash", isBeingReplaced, () -> machine + " stops although it is a member: " + line);
+            }
+        }
+
+        private void supervise() {
+            long now = sim.world().now();
+            if (incarnation != incarnation() || !machine.isUp() || isBeingReplaced) {
+                interruptedAt = now;
+            }
+            if (incarnation != incarnation()) {
+                incarnation = incarnation();
+                startedAt = now - NodeRun.POLL.toNanos();
+            }
+            int status = machine.exitStatus().orElse(0);
+            if (status > 0 && status < 128 && exitedIncarnation != incarnation) { // a higher status is that of a signal
+                exitedIncarnation = incarnation;
+                sim.always(
+                        "NoCrash",
+                        mayFail(),
+                        () -> machine + " exited with status " + status + " without a disk error: " + lastLine);
+                counts.add(Count.FAIL_STOPS, 1);
+                sim.after(RESTART_DELAY, machine::start);
+            }
+        }
+
+        /** A node may exit after an I/O error. It may also fail to start if its disk is full, or if it cannot join yet. */
+        private boolean mayFail() {
+            boolean isStarting = servingIncarnation != incarnation;
+            return (isStarting && isBeingReplaced)
+                    || faults.during(startedAt, sim.world().now())
+                            .filter(outage -> outage.touches(machine.id()))
+                            .map(FaultTimeline.Outage::fault)
+                            .anyMatch(fault -> fault instanceof Fault.FailDisk
+                                    || (fault instanceof Fault.ShortTransfers transfers && transfers.thrown())
+                                    || (fault instanceof Fault.FillDisk && isStarting));
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package dev.ariadne.scenarios.node;
+
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
+import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.KvOperation;
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.sim.harness.Sim;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a key about once a second for the whole run, and remembers the responses since the last success. */
+abstract class Probe {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    final Sim sim;
+    final ClientMachine.Caller caller;
+    private final Multiset<String> failures = LinkedHashMultiset.create();
+    private long succeededAt;
+
+    private Probe(Sim sim, ClientMachine.Caller caller) {
+        this.sim = sim;
+        this.caller = caller;
+        sim.after(PAUSE, this::attempt);
+    }
+
+    /** Starts an attempt, which must end with a call of {@link #finish}. */
+    abstract void attempt();
+
+    /** @param failure what the client was told, or null after a success */
+    final void finish(@Nullable String failure) {
+        if (failure == null) {
+            succeededAt = sim.world().now();
+            failures.clear();
+        } else {
+            failures.add(failure);
+        }
+        sim.after(PAUSE, this::attempt);
+    }
+
+    final long succeededAt() {
+        return succeededAt;
+    }
+
+    /** Describes what the client was told since its last success. */
+    final String responses() {
+        return failures.isEmpty()
+                ? "no error"
+                : failures.entrySet().stream()
+                        .map(failure -> failure.getCount() + " x " + failure.getElement())
+                        .collect(Collectors.joining("; "));
+    }
+
+    /** Writes with the Java client, which finds the leader itself. */
+    static final class OfCluster extends Probe {
+        OfCluster(Sim sim, ClientMachine.Caller caller) {
+            super(sim, caller);
+        }
+
+        @Override
+        void attempt() {
+            caller.java(ClientProgram.BLOCKING, new KvOperation.Put(Bytes.utf8("alive"), Bytes.EMPTY), outcome -> {
+                if (outcome instanceof Outcome.Refused refused) {
+                    finish("rejected (" + refused.last() + ")");
+                } else {
+                    finish(outcome instanceof Outcome.Done ? null : "timeout with an unknown outcome");
+                }
+            });
+        }
+    }
+
+    /** Writes through one node over HTTP. An attempt succeeds if that node also applies the write and reports that it is ready. */
+    static final class OfNode extends Probe {
+        private static final Duration TIMEOUT = Duration.ofMillis(1_500);
+        private static final Duration REPLICATION = Duration.ofMillis(200);
+
+        private final int machine;
+        private String state = "has not responded yet";
+        private long readyAt;
+
+        OfNode(Sim sim, ClientMachine.Caller caller, int machine) {
+            super(sim, caller);
+            this.machine = machine;
+        }
+
+        @Override
+        void attempt() {
+            send(
+                    "PUT",
+                    "/v1/kv/alive",
+                    write -> sim.after(
+                            REPLICATION,
+                            () -> send("GET", "/v1/status", status -> {
+                                if (status.status() == 200) {
+                                    send("GET", "/ready", ready -> evaluate(write, status.json(), ready));
+                                } else {
+                                    state = "/v1/status gives " + status;
+                                    finish(write.toString());
+                                }
+                            })));
+        }
+
+        private void send(String method, String target, Consumer<Response> then) {
+            caller.http(machine, method, target, Bytes.EMPTY, TIMEOUT, then);
+        }
+
+        private void evaluate(Response write, Map<?, ?> status, Response ready) {
+            state = "%s in term %s, leader %s, commit %s, applied %s; /ready gives %s"
+                    .formatted(
+                            status.get("role"),
+                            status.get("term"),
+                            Objects.toString(status.get("leader"), "unknown"),
+                            status.get("commit"),
+                            status.get("applied"),
+                            ready);
+            if (ready.status() == 200) {
+                readyAt = sim.world().now();
+            }
+            if (write.status() != 204) {
+                finish(write.toString());
+            } else if (Response.number(status, "applied") < write.revision()) {
+                finish("204, but the node has not applied the write");
+            } else {
+                finish(ready.status() == 200 ? null : "204, but the node is not ready");
+            }
+        }
+
+        /** Describes the node's state, as the node last reported it. */
+        String state() {
+            return state;
+        }
+
+        /** Returns the last time at which the node reported that it was ready. */
+        long readyAt() {
+            return readyAt;
+        }
+    }
+}

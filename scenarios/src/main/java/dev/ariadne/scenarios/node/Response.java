@@ -1,0 +1,47 @@
+package dev.ariadne.scenarios.node;
+
+import dev.ariadne.checker.edn.JsonParser;
+import dev.ariadne.checker.edn.TextSource;
+import dev.ariadne.raft.log.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The result of an HTTP request.
+ *
+ * @param status an HTTP status, {@link #NOT_SENT} or {@link #NONE}
+ * @param revision the header {@code Revision}, or zero
+ * @param body the body, or the client's error message if no response arrived
+ */
+record Response(int status, long revision, Bytes body) {
+    /** The client could not connect. */
+    static final int NOT_SENT = 0;
+
+    /** The request may have arrived, but no complete response did. */
+    static final int NONE = -1;
+
+    Map<?, ?> json() {
+        return (Map<?, ?>) Objects.requireNonNull(new JsonParser(TextSource.of("response", body.toUtf8())).next());
+    }
+
+    static long number(Map<?, ?> object, String field) {
+        return object.get(field) instanceof Long number ? number : 0;
+    }
+
+    /** Returns the objects in a field that holds an array. */
+    static Stream<Map<?, ?>> objects(Map<?, ?> object, String field) {
+        return ((List<?>) Objects.requireNonNull(object.get(field))).stream().map(element -> (Map<?, ?>) element);
+    }
+
+    @Override
+    public String toString() {
+        String text = body.toUtf8().strip();
+        return switch (status) {
+            case NOT_SENT -> "no connection (" + text + ")";
+            case NONE -> "no response (" + text + ")";
+            default -> (status + " " + (text.startsWith("{\"error\"") ? json().get("message") : text)).strip();
+        };
+    }
+}

@@ -1,0 +1,7 @@
+/** Runs the production node of the store on machines, with its threads, TCP transport, HTTP server and files. */
+@Internal
+@NullMarked
+package dev.ariadne.scenarios.node;
+
+import dev.ariadne.sim.Internal;
+import org.jspecify.annotations.NullMarked;
