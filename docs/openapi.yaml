@@ -65,6 +65,7 @@ paths:
         "413": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/NotDone'}
         "504": {$ref: '#/components/responses/Error'}
+        "507": {$ref: '#/components/responses/Error'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       summary: Delete a key. Returns 204 once the deletion is committed and applied.
@@ -247,7 +248,7 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [id, role, term, leader, commit, applied, diskFull, dropped, log]
+                required: [id, role, term, leader, commit, applied, diskFull, dropped, log, diskHung, store]
                 properties:
                   id: {type: integer}
                   role: {type: string, enum: [FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER]}
@@ -272,6 +273,15 @@ paths:
                         description: The terms of the last entries, oldest first.
                         maxItems: 32
                         items: {type: integer, format: int64}
+                  diskHung: {type: boolean}
+                  store:
+                    type: object
+                    required: [bytes, quota, quotaNode, rejected]
+                    properties:
+                      bytes: {type: integer, format: int64, description: The size of the data as it counts against the quota.}
+                      quota: {type: integer, format: int64, description: The smallest known quota of the members in bytes.}
+                      quotaNode: {type: integer, description: The member that has this quota.}
+                      rejected: {type: integer, format: int64, description: The number of writes that this node has rejected as leader because the store was full.}
         "503": {$ref: '#/components/responses/NotDone'}
         default: {$ref: '#/components/responses/Error'}
   /v1/rpc:
@@ -308,13 +318,13 @@ paths:
         default: {$ref: '#/components/responses/Error'}
   /health:
     get:
-      summary: Liveness check. The node is healthy if it responds and neither its disk nor its state machine has failed.
+      summary: Liveness check. The node is healthy if it responds, has not failed, and its disk is not hung.
       responses:
         "200": {description: The node is healthy. A full disk does not count as a failure.}
         "503": {description: The node is unhealthy. The body gives the reason in one line.}
   /ready:
     get:
-      summary: Readiness check. The node is ready if it knows a leader and has applied nearly all entries known to be committed.
+      summary: Readiness check. The node is ready if it is healthy, has free disk space, knows a leader and has applied nearly all entries known to be committed.
       responses:
         "200": {description: The node is ready.}
         "503": {description: The node is not ready. The body gives the reason in one line.}
@@ -441,7 +451,7 @@ components:
       properties:
         error:
           type: string
-          enum: [malformed, unauthorized, forbidden, not-found, not-allowed, too-slow, conflict, gone, condition-failed, too-large, internal, not-done, unknown-outcome]
+          enum: [malformed, unauthorized, forbidden, not-found, not-allowed, too-slow, conflict, gone, condition-failed, too-large, internal, not-done, unknown-outcome, store-full]
         message: {type: string}
     Pair:
       type: object

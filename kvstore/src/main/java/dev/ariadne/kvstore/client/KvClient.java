@@ -174,6 +174,9 @@ public final class KvClient {
         } else if (reply instanceof KvReply.Refused refused) {
             call.unrefused.remove(answered);
             call.lastRefusal = refused.reason();
+            if (isLast && refused.reason().isFinal()) {
+                return giveUp(call);
+            }
             return isLast ? onRefusal(call, now, refused.leader()) : Optional.empty();
         } else if (reply instanceof KvReply.Unknown) {
             return isLast ? elsewhereLater(call, now) : Optional.empty();
@@ -312,7 +315,7 @@ public final class KvClient {
     }
 
     /**
-     * Ends the operation at its deadline. If it was never sent or every attempt was refused, it had no effect.
+     * Ends the operation without a result. If it was never sent or every attempt was refused, it had no effect.
      * Otherwise its outcome is unknown.
      */
     private Optional<Action> giveUp(Call call) {

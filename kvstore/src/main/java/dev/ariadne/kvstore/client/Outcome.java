@@ -15,7 +15,28 @@ public sealed interface Outcome {
      *
      * @param last the reason for the last refusal, or null if no server refused a request
      */
-    record Refused(KvReply.@Nullable Reason last) implements Outcome {}
+    record Refused(KvReply.@Nullable Reason last) implements Outcome {
+        /** Returns a one-line explanation for users. */
+        public String message() {
+            if (last == null) {
+                return "no node responded in time";
+            }
+            return switch (last) {
+                case NOT_LEADER -> "no leader was found in time";
+                case BUSY -> "too many requests are pending";
+                case STOPPED -> "no reachable node is accepting requests";
+                case DISK_FULL -> "the leader's disk is full";
+                case STORE_FULL ->
+                    "the store is full; delete keys, or raise the quota (--quota-mib) and the heap (-Xmx) of every node";
+                case VALUE_DIFFERS ->
+                    "the key has another value, which the sessions have no space to retain; read the key, or use a"
+                            + " condition on its revision";
+                case CHANGE_REFUSED ->
+                    "the membership change was rejected: another change is in progress, or this change is invalid for"
+                            + " the current members; check /v1/members and retry";
+            };
+        }
+    }
 
     /**
      * The operation is indeterminate: it may have taken effect, may take effect once at any later time, or may never do

@@ -1,5 +1,8 @@
 package dev.ariadne.kvstore.command;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.ConfChange.Single;
 import dev.ariadne.raft.membership.ConfChange.Transition;
@@ -33,4 +36,12 @@ public sealed interface Administration extends Operation, KvRequest.Body {
      * transfer.
      */
     record TransferLeadership(NodeId to) implements Administration {}
+
+    /** Reports a member's quota to another member, which responds with its own {@link Result.Quota}. */
+    @Internal
+    record ExchangeQuotas(NodeId sender, long bytes) implements Administration {
+        public ExchangeQuotas {
+            checkArgument(bytes > 0, "the quota must be positive, not %s", bytes);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package dev.ariadne.kvstore.command;
 
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
+import dev.ariadne.kvstore.command.Administration.ExchangeQuotas;
 import dev.ariadne.kvstore.command.Administration.Promote;
 import dev.ariadne.kvstore.command.Administration.TransferLeadership;
 import dev.ariadne.kvstore.command.Command.InSession;
@@ -134,6 +135,10 @@ public final class KvCodec {
         } else if (body instanceof Promote promote) {
             out.int8(5);
             out.int64(promote.learner().value());
+        } else if (body instanceof ExchangeQuotas exchange) {
+            out.int8(6);
+            out.int64(exchange.sender().value());
+            out.int64(exchange.bytes());
         } else {
             throw new AssertionError(body);
         }
@@ -148,6 +153,7 @@ public final class KvCodec {
             case 3 -> readChangeMembers(in);
             case 4 -> new TransferLeadership(NodeId.of(in.int64("node")));
             case 5 -> new Promote(NodeId.of(in.int64("node")));
+            case 6 -> new ExchangeQuotas(NodeId.of(in.int64("node")), in.int64("quota"));
             default -> throw new CodecException("no request has tag " + tag);
         };
     }
@@ -303,6 +309,9 @@ public final class KvCodec {
             out.int8(15);
             out.int32(none.missing().size());
             none.missing().forEach(node -> RecordCodec.write(out, node));
+        } else if (result instanceof Result.Quota quota) {
+            out.int8(16);
+            out.int64(quota.bytes());
         } else {
             throw new AssertionError(result);
         }
@@ -327,6 +336,7 @@ public final class KvCodec {
             case 13 -> new Result.Forgotten(in.natural("revision"));
             case 14 -> new Result.NotCaughtUp(in.natural("match"), in.natural("commit"));
             case 15 -> readNoMajority(in);
+            case 16 -> new Result.Quota(in.int64("quota"));
             default -> throw new CodecException("no result has tag " + tag);
         };
     }

@@ -33,13 +33,22 @@ public sealed interface KvReply {
         /** The membership change or leadership transfer is invalid, or another change is in progress. */
         CHANGE_REFUSED(4),
         /** The leader's disk is full. */
-        DISK_FULL(5);
+        DISK_FULL(5),
+        /** The write would make the data exceed the store's quota. Delete keys, or raise the quota. */
+        STORE_FULL(6),
+        /** A compare-and-set does not match the current value, and the sessions have no space to retain that value as a {@link Result.NotSwapped}. */
+        VALUE_DIFFERS(7);
 
         /** The code that represents this reason on the wire. */
         final int code;
 
         Reason(int code) {
             this.code = code;
+        }
+
+        /** Returns whether the refusal depends on the store's data, so that a client should not retry automatically. */
+        public boolean isFinal() {
+            return this == STORE_FULL || this == VALUE_DIFFERS;
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.ariadne.kvstore.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
@@ -153,4 +154,12 @@ public sealed interface Result {
 
     /** The leader has started the leadership transfer. */
     record TransferBegun() implements Result {}
+
+    /** The quota of the node that received an {@link Administration.ExchangeQuotas}. */
+    @Internal
+    record Quota(long bytes) implements Result {
+        public Quota {
+            checkArgument(bytes > 0, "the quota must be positive, not %s", bytes);
+        }
+    }
 }

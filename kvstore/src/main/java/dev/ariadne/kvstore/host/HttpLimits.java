@@ -16,7 +16,7 @@ import java.time.Duration;
  *     value of moderate size.
  * @param headersBytesMax the maximum total size of a request's headers
  * @param bodyBytesMax the maximum size of one request body
- * @param bodiesBytesMax the maximum total size of the bodies of all pending requests, including partially received ones
+ * @param bodiesBytesMax the maximum total size of the bodies of all pending requests, including partially received ones. Large responses that clients have not read yet may take four times this size.
  * @param pipelinedMax the maximum number of requests to read ahead on a connection while one request is executing
  * @param operationsMax the maximum number of concurrent client operations. The same limit applies separately to
  *     concurrent requests from other nodes. Further requests are rejected immediately, which keeps the latency of the
@@ -44,7 +44,7 @@ public record HttpLimits(
             64 << 10,
             16 << 10,
             2 * KvOperation.VALUE_BYTES_MAX + KvOperation.KEY_BYTES_MAX + 1024,
-            64 << 20,
+            HeapBudget.ofThisJvm().bodiesBytes(),
             16,
             1024,
             256,

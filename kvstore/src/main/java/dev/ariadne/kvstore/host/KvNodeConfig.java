@@ -45,9 +45,18 @@ public record KvNodeConfig(
         long pollNanos) {
     /**
      * Server settings for a few hundred clients. Watches end after 55 seconds, because most proxies time out after a
-     * minute.
+     * minute. The quota is about a sixth of this JVM's heap.
      */
-    public static final ServerConfig SERVER = new ServerConfig(10_000, 10_000, 10_000, 55_000_000_000L, 1_000_000_000);
+    public static final ServerConfig SERVER = new ServerConfig(
+            10_000,
+            10_000,
+            10_000,
+            55_000_000_000L,
+            1_000_000_000,
+            HeapBudget.ofThisJvm().quotaBytes());
+
+    /** The default Raft settings, with limits that make the log fit into this JVM's heap. */
+    public static final RaftNodeConfig RAFT = HeapBudget.ofThisJvm().raft();
 
     public KvNodeConfig {
         cluster = List.copyOf(cluster);

@@ -4,6 +4,7 @@ import dev.ariadne.kvstore.internal.http.JsonObject;
 import dev.ariadne.kvstore.internal.http.Membership;
 import dev.ariadne.kvstore.internal.metrics.NodeSample;
 import dev.ariadne.kvstore.server.KvServer;
+import dev.ariadne.kvstore.server.MemberQuotas;
 import dev.ariadne.raft.core.Status;
 import dev.ariadne.raft.host.NodeLoop;
 import dev.ariadne.raft.host.TcpTransport;
@@ -70,6 +71,7 @@ final class NodeView {
                 inspection.status(),
                 server.failure(),
                 node.isDiskFull(),
+                node.isDiskHung(),
                 node.snapshotIndex(),
                 dropped(),
                 inspection.state().map().size(),
@@ -77,7 +79,10 @@ final class NodeView {
                 inspection.waiting(),
                 server.waitingReads(),
                 server.waitingWatches(),
-                loop.queued());
+                loop.queued(),
+                server.storedBytes(),
+                server.quotas().smallest().bytes(),
+                server.rejectedWrites());
     }
 
     /** Returns the number of dropped messages between nodes, by kind. */
@@ -108,7 +113,18 @@ final class NodeView {
                 .with("applied", status.applied())
                 .with("diskFull", node.isDiskFull())
                 .with("dropped", dropped)
-                .with("log", log(node, status));
+                .with("log", log(node, status))
+                .with("diskHung", node.isDiskHung())
+                .with("store", store());
+    }
+
+    private JsonObject store() {
+        MemberQuotas.Quota quota = server.quotas().smallest();
+        return new JsonObject()
+                .with("bytes", server.storedBytes())
+                .with("quota", quota.bytes())
+                .with("quotaNode", quota.member().value())
+                .with("rejected", server.rejectedWrites());
     }
 
     private static JsonObject log(RaftNode node, Status status) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentChanges {
     /** The maximum total size of the retained keys and values. */
-    private static final long BYTES_MAX = 16 << 20;
+    private final long bytesMax;
 
     private final int max;
 
@@ -33,7 +33,7 @@ final class RecentChanges {
 
     /**
      * The number of retained changes. Invariant: it is at most {@link #max}. If there is more than one change, their
-     * total size is at most {@link #BYTES_MAX}. Their revisions are strictly increasing.
+     * total size is at most {@link #bytesMax}. Their revisions are strictly increasing.
      */
     private int count;
 
@@ -42,9 +42,10 @@ final class RecentChanges {
     /** All changes after this revision are retained. */
     private long since;
 
-    RecentChanges(int max) {
+    RecentChanges(int max, long bytesMax) {
         checkArgument(max > 0, "the maximum number of changes must be positive, not %s", max);
         this.max = max;
+        this.bytesMax = bytesMax;
     }
 
     void add(Change change) {
@@ -58,7 +59,7 @@ final class RecentChanges {
         ring[place(count)] = change;
         count++;
         bytes += size(change);
-        while (count > max || (bytes > BYTES_MAX && count > 1)) {
+        while (count > max || (bytes > bytesMax && count > 1)) {
             forgetOldest();
         }
     }

@@ -278,6 +278,19 @@ class KvClientTest {
     }
 
     @Test
+    void full_store_ends_the_operation_at_once_and_keeps_an_earlier_attempt_indeterminate() {
+        openSession(42);
+        assertThat(storeFull(sent(client.start(now, PUT)))).isEqualTo(new Outcome.Refused(KvReply.Reason.STORE_FULL));
+        sent(client.start(now, PUT));
+        assertThat(storeFull(sentAfterPause())).isEqualTo(new Outcome.Unknown());
+    }
+
+    private Outcome storeFull(Send send) {
+        return outcome(client.onReply(
+                now, send.to(), new KvReply.Refused(send.request().id(), KvReply.Reason.STORE_FULL, send.to())));
+    }
+
+    @Test
     void late_refusal_still_marks_its_attempt_as_refused() {
         openSession(42);
         Send first = sent(client.start(now, PUT));

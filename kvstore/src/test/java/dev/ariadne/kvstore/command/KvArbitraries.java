@@ -62,6 +62,7 @@ final class KvArbitraries {
                 Combinators.combine(Arbitraries.of(Transition.values()), changes, addressBooks())
                         .as(Administration.ChangeMembers::new),
                 nodes().map(Administration.Promote::new),
+                nodes().map(node -> new Administration.ExchangeQuotas(node, 1L << 40)),
                 nodes().map(Administration.TransferLeadership::new));
     }
 
@@ -92,6 +93,7 @@ final class KvArbitraries {
                         new Result.SessionExpired(),
                         new Result.Superseded(),
                         new Result.MembersChanged(),
+                        new Result.Quota(1L << 40),
                         new Result.TransferBegun()),
                 Arbitraries.of(true, false).map(Result.Deleted::new),
                 bytes().injectNull(0.3).map(Result.NotSwapped::new),

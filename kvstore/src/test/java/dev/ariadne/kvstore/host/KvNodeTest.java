@@ -2,9 +2,12 @@ package dev.ariadne.kvstore.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.client.Outcome.Done;
+import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.KvOperation.Get;
 import dev.ariadne.kvstore.command.KvOperation.Put;
+import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.log.Bytes;
@@ -39,8 +42,46 @@ class KvNodeTest extends KvNodeFixture {
                     .matches(
                             "200 \\{\"id\":" + id
                                     + ",\"role\":\"[A-Z]+\",\"term\":\\d+,\"leader\":\\d,\"commit\":\\d+,\"applied\":\\d+,\"diskFull\":false,\"dropped\":\\{\"damaged\":0,\"stale\":\\d+,\"foreign\":0,\"strangers\":0,\"unwritable\":0,\"overflow\":0}"
-                                    + ",\"log\":\\{\"first\":\\d+,\"last\":\\d+,\"snapshot\":\\d+,\"terms\":\\[[1-9]\\d*(,[1-9]\\d*){0,31}]}}\n");
+                                    + ",\"log\":\\{\"first\":\\d+,\"last\":\\d+,\"snapshot\":\\d+,\"terms\":\\[[1-9]\\d*(,[1-9]\\d*){0,31}]}"
+                                    + ",\"diskHung\":false,\"store\":\\{\"bytes\":\\d+,\"quota\":\\d+,\"quotaNode\":\\d,\"rejected\":0}}\n");
         }
+    }
+
+    @Test
+    void smallest_quota_applies_on_every_node_until_its_member_restarts_with_a_larger_one() throws Exception {
+        start(1);
+        start(2);
+        assertThat(ask(1, "PUT", "/old", "x".repeat(2_000))).isEqualTo("204 ");
+        start(new KvNodeConfig(
+                3,
+                cluster.get(2),
+                cluster,
+                false,
+                new Address("127.0.0.1", 0),
+                data(3),
+                raft,
+                KvNodeConfig.SERVER.withQuotaBytes(1_000)));
+        for (int id : nodes.keySet()) {
+            eventually(
+                    "the quota is known", () -> ask(id, "GET", "/v1/status", "").contains("\"quota\":1000,"));
+        }
+        for (int id : nodes.keySet()) {
+            eventually("a write is rejected", () -> ask(id, "PUT", "/new", "x").startsWith("507 "));
+        }
+        Map<NodeId, Address> servers = new TreeMap<>();
+        nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
+        try (AsyncKvClient client = new AsyncKvClient(
+                BlockingKvClient.patient(List.copyOf(servers.keySet())), new BatchingCalls(HttpCalls.to(servers)))) {
+            eventually(
+                    "a batched write is rejected",
+                    () -> client.execute(new KvOperation.Put(Bytes.utf8("/new"), Bytes.EMPTY))
+                            .join()
+                            .equals(new Outcome.Refused(KvReply.Reason.STORE_FULL)));
+        }
+        assertThat(ask(3, "GET", "/new", "")).startsWith("404 ");
+        nodes.remove(3).close();
+        start(3);
+        eventually("writes resume", () -> ask(1, "PUT", "/new", "x").equals("204 "));
     }
 
     @Test

@@ -14,7 +14,7 @@ class RecentChangesTest {
     @Test
     void retained_changes_are_found_from_any_revision() {
         for (int max : new int[] {1, 3, 16, 20}) {
-            RecentChanges recent = new RecentChanges(max);
+            RecentChanges recent = new RecentChanges(max, KvMachine.CHANGES_BYTES_MAX);
             List<Change> all = new ArrayList<>();
             for (long revision = 2; revision <= 120; revision += 2) { // every other entry changes nothing
                 Change change = new Change(Bytes.utf8("key"), Bytes.utf8("value " + revision), revision);
@@ -41,7 +41,7 @@ class RecentChangesTest {
 
     @Test
     void ring_grows_correctly_after_large_changes_were_discarded() {
-        RecentChanges recent = new RecentChanges(100);
+        RecentChanges recent = new RecentChanges(100, KvMachine.CHANGES_BYTES_MAX);
         Bytes large = Bytes.wrap(new byte[10 << 20]);
         List<Change> all = new ArrayList<>();
         for (long revision = 1; revision <= 50; revision++) {
@@ -54,7 +54,7 @@ class RecentChangesTest {
 
     @Test
     void snapshot_discards_all_changes() {
-        RecentChanges recent = new RecentChanges(3);
+        RecentChanges recent = new RecentChanges(3, KvMachine.CHANGES_BYTES_MAX);
         recent.add(new Change(Bytes.utf8("key"), null, 7));
         recent.restart(20);
         assertThat(recent.after(new Watch(Bytes.EMPTY, 19, 10, 0), 20)).isEqualTo(new Result.Forgotten(20));

@@ -48,6 +48,9 @@ final class Cluster {
         KvServer server;
         RaftNode node;
         boolean isolated;
+
+        /** The quota for the next start. */
+        long quotaBytes = ServerConfig.NO_QUOTA;
         /** Whether disk work is blocked. */
         boolean stuck;
 
@@ -145,7 +148,7 @@ final class Cluster {
     void start(Member member) throws IOException {
         member.work.clear();
         member.inbox.clear();
-        member.server = new KvServer(SERVER, machine -> {
+        member.server = new KvServer(SERVER.withQuotaBytes(member.quotaBytes), machine -> {
             member.node = new RaftNode(
                     config,
                     now,

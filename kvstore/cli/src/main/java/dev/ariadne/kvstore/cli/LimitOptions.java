@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.cli;
 
+import dev.ariadne.kvstore.host.HeapBudget;
 import dev.ariadne.kvstore.host.HttpLimits;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +38,9 @@ final class LimitOptions {
 
     @Option(
             names = "--bodies-mib",
-            defaultValue = "64",
-            description = "Maximum total size in MiB of the bodies of all pending requests. Default: ${DEFAULT-VALUE}.")
-    private int bodiesMib;
+            description = "Maximum total size in MiB of the bodies of all pending requests. Default: 64, or 1/16 of the"
+                    + " heap if that is less.")
+    private @Nullable Integer bodiesMib;
 
     @Option(
             names = "--pipelined",
@@ -86,7 +87,9 @@ final class LimitOptions {
                 bytes("--line-kib", lineKib),
                 bytes("--headers-kib", headersKib),
                 bytes("--body-kib", bodyKib),
-                (long) bodiesMib << 20,
+                bodiesMib == null
+                        ? Math.max(HeapBudget.ofThisJvm().bodiesBytes(), (long) bodyKib << 10)
+                        : (long) bodiesMib << 20,
                 pipelined,
                 operations,
                 watches,

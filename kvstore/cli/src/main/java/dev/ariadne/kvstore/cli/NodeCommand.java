@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.cli;
 
+import dev.ariadne.kvstore.host.HeapBudget;
 import dev.ariadne.kvstore.host.KvNode;
 import dev.ariadne.kvstore.host.KvNodeConfig;
 import dev.ariadne.kvstore.host.NodeListener;
@@ -10,6 +11,7 @@ import dev.ariadne.raft.storage.FileErrors;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -114,10 +116,23 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
 
     @Option(
             names = "--snapshot-mib",
-            defaultValue = "64",
             description = "Log growth in MiB that triggers a snapshot before --snapshot-entries is reached. Default: "
-                    + "${DEFAULT-VALUE}.")
-    private int snapshotMib;
+                    + "64, or 1/32 of the heap if that is less.")
+    private @Nullable Integer snapshotMib;
+
+    @Option(
+            names = "--quota-mib",
+            description = "Maximum size in MiB of the keys and values, including their overhead in the heap. Fractions"
+                    + " such as 0.5 are allowed. A full store rejects writes that add data. The smallest quota of all"
+                    + " members applies. Default: about 1/6 of the heap.")
+    private @Nullable Double quotaMib;
+
+    @Option(
+            names = "--disk-timeout-millis",
+            defaultValue = "5000",
+            description = "Time that one disk operation may take before the disk counts as hung. The node then reports"
+                    + " itself as unhealthy, and yields leadership. Default: ${DEFAULT-VALUE}.")
+    private int diskTimeoutMillis;
 
     @Option(
             names = "--tick-millis",
@@ -217,17 +232,39 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
                         waiting,
                         changes,
                         KvNodeConfig.SERVER.watchNanosMax(),
-                        KvNodeConfig.SERVER.readNanosMax()),
+                        KvNodeConfig.SERVER.readNanosMax(),
+                        quotaBytes()),
                 security.read(),
                 limits.read(),
                 poll.nanos());
     }
 
+    private long quotaBytes() {
+        long safe = HeapBudget.ofThisJvm().quotaBytes();
+        if (quotaMib == null) {
+            return safe;
+        }
+        long bytes = (long) (quotaMib * (1 << 20));
+        if (bytes <= 0) {
+            throw new UsageException("--quota-mib must be positive, not " + quotaMib);
+        } else if (bytes > safe) {
+            warn("--quota-mib exceeds the " + (safe >> 20)
+                    + " MiB that are safe with this heap, so the node may run out"
+                    + " of memory; lower the quota, or raise the heap with JAVA_TOOL_OPTIONS=-Xmx<size>");
+        }
+        return bytes;
+    }
+
     private RaftNodeConfig raft() {
+        if (diskTimeoutMillis <= 0) {
+            throw new UsageException("--disk-timeout-millis must be positive, not " + diskTimeoutMillis);
+        }
+        RaftNodeConfig defaults = HeapBudget.ofThisJvm().raft();
+        long snapshotBytes = snapshotMib == null ? defaults.snapshotEveryBytes() : (long) snapshotMib << 20;
         long staggered = snapshotEntries + (long) snapshotEntries * (id % 3) / 10;
-        return RaftNodeConfig.DEFAULT
+        return defaults.withDiskTimeout(Duration.ofMillis(diskTimeoutMillis))
                 .withTickNanos(tickMillis * 1_000_000L)
-                .withSnapshots(staggered, (long) snapshotMib << 20, snapshotEntries / 2);
+                .withSnapshots(staggered, snapshotBytes, snapshotEntries / 2);
     }
 
     private void announce(KvNodeConfig config, KvNode node) {

@@ -136,6 +136,8 @@ class NodeCommandTest {
         says("FILE:1: 'port 1' is not 'setting = value'", "port 1", Map.of());
         says("FILE:2: 'port' is set twice", "port = 1\nport = 1", Map.of());
         says("FILE:1: unknown setting 'config'", "config = x", Map.of());
+        says("--quota-mib must be positive, not 0.0", "quota-mib = 0", Map.of());
+        says("--disk-timeout-millis must be positive, not 0", "disk-timeout-millis = 0", Map.of());
         says("waitingMax must be positive, not 0", "waiting = 0", Map.of());
         says("snapshotEveryBytes is 0, but must be positive", "snapshot-mib = 0", Map.of());
         says("the connection limit must be positive, not 0", "connections = 0", Map.of());

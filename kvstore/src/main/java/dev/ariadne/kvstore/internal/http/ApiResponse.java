@@ -100,6 +100,7 @@ record ApiResponse(
             case 413, 414, 431 -> "too-large";
             case 503 -> "not-done";
             case 504 -> "unknown-outcome";
+            case 507 -> "store-full";
             default -> "internal";
         };
     }

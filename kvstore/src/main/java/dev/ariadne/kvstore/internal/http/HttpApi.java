@@ -30,8 +30,8 @@ import java.util.regex.Pattern;
  * </pre>
  *
  * <p>An error is a JSON object under {@code /v1/} and one line of text elsewhere. Status 400 means a malformed request,
- * 409 a conflict with the cluster's state, 503 that the request definitely had no effect, and 504 that its outcome is
- * unknown.
+ * 409 a conflict with the cluster's state, 503 that the request definitely had no effect, 504 that its outcome is
+ * unknown, and 507 that the store is full.
  */
 public final class HttpApi {
     private static final Pattern NODE_ID = Pattern.compile("/(0[xX][0-9a-fA-F]+|[0-9]+)");

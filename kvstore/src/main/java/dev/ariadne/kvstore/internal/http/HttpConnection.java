@@ -42,6 +42,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final int SMALL_RESPONSE_BYTES = 16 << 10;
+
+    /** The ratio of the size limits for unread responses and for request bodies. Responses wait outside the heap. */
+    private static final int RESPONSES_PER_BODIES = 4;
+
     /** The state that all connections of one {@link ApiServer} share. */
     static final class Shared {
         private final HttpApi api;
@@ -51,6 +56,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
         /** The total size of the bodies of all pending requests. */
         private final AtomicLong bodyBytes = new AtomicLong();
+
+        /** The total size of the large responses that are being written. */
+        private final AtomicLong responseBytes = new AtomicLong();
 
         Shared(HttpApi api, AccessControl access, ConnectionLimits limits) {
             this.api = api;
@@ -206,8 +214,23 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
         turn(Phase.WORKING);
         gone = new CompletableFuture<>();
-        var unused = ask(request)
-                .whenComplete((answer, bug) -> context.executor().execute(() -> answer(context, request, answer, bug)));
+        reader.detach(request);
+        int bodyBytes = request.body().length();
+        Request head = request.withoutBody();
+        var unused = ask(request).whenComplete((answer, bug) -> {
+            shared.bodyBytes.addAndGet(-bodyBytes);
+            if (answer != null && isLarge(answer) && context.executor().inEventLoop()) {
+                answer(
+                        context, head, answer,
+                        bug); // otherwise the responses of a whole round would pile up in the heap
+            } else {
+                context.executor().execute(() -> answer(context, head, answer, bug));
+            }
+        });
+    }
+
+    private static boolean isLarge(ApiResponse response) {
+        return response.body().length() > SMALL_RESPONSE_BYTES;
     }
 
     private CompletableFuture<ApiResponse> ask(Request request) {
@@ -231,7 +254,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             }
             return;
         }
-        reader.release(request);
         ApiResponse given = HttpApi.inFormOf(
                 request.target(), answer == null ? ApiResponse.line(500, "internal error: " + bug) : answer);
         boolean keepAlive = request.keepAlive() && !lastAnswer;
@@ -243,13 +265,30 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             context.writeAndFlush(HttpResponses.head(context.alloc(), given, keepAlive, false))
                     .addListener((ChannelFuture written) -> written(context, written, keepAlive));
         } else if (given.rest() == null) {
-            context.writeAndFlush(HttpResponses.whole(context.alloc(), given, keepAlive))
-                    .addListener((ChannelFuture written) -> written(context, written, keepAlive));
+            writeWhole(context, request, given, keepAlive);
         } else {
             parts = given.rest();
             var unused = context.write(HttpResponses.head(context.alloc(), given, keepAlive, request.takesChunks()));
             writePart(context, given.rest(), keepAlive, request.takesChunks());
         }
+    }
+
+    /** Writes a response, or an error if the response is large and clients have left too many large responses unread. */
+    private void writeWhole(ChannelHandlerContext context, Request request, ApiResponse response, boolean keepAlive) {
+        int bytes = isLarge(response) ? response.body().length() : 0;
+        if (bytes > 0 && shared.responseBytes.get() / RESPONSES_PER_BODIES > limits.bodiesBytesMax()) {
+            String reason = "the total size of unread responses is at its limit; retry later";
+            ApiResponse error =
+                    request.method().equals("GET") ? ApiResponse.unavailable(reason) : ApiResponse.line(504, reason);
+            writeWhole(context, request, HttpApi.inFormOf(request.target(), error), keepAlive);
+            return;
+        }
+        ChannelFuture write = context.writeAndFlush(HttpResponses.whole(context.alloc(), response, keepAlive));
+        shared.responseBytes.addAndGet(bytes);
+        write.addListener((ChannelFuture written) -> {
+            shared.responseBytes.addAndGet(-bytes);
+            written(context, written, keepAlive);
+        });
     }
 
     private void written(ChannelHandlerContext context, ChannelFuture written, boolean keepAlive) {

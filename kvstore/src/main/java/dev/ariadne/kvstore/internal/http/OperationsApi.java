@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
  * Serves the routes for monitoring and orchestration.
  *
  * <pre>
- * GET /health    200 if the node responds and neither its disk nor its state machine has failed; otherwise 503
- * GET /ready     200 if the node knows a leader, trusts the leader's certificate, and has applied nearly all
- *                entries known to be committed; otherwise 503
+ * GET /health    200 if the node responds, has not failed, and its disk is not hung; otherwise 503
+ * GET /ready     200 if the node is healthy, has free disk space, knows a leader, trusts the leader's certificate,
+ *                and has applied nearly all entries known to be committed; otherwise 503
  * GET /metrics   Prometheus metrics
  * </pre>
  */
@@ -58,15 +58,22 @@ final class OperationsApi {
             return ApiResponse.unavailable("this node is not responding");
         }
         String failure = sample.get().failure();
+        if (failure == null && sample.get().diskHung()) {
+            return ApiResponse.unavailable(
+                    "this node's disk is hung: an operation has exceeded --disk-timeout-millis; check the device");
+        }
         return failure == null ? ApiResponse.line(200, "ok") : ApiResponse.unavailable(failure);
     }
 
     private CompletableFuture<ApiResponse> ready(Optional<NodeSample> sample) {
-        if (sample.isEmpty() || sample.get().failure() != null) {
+        if (sample.isEmpty() || sample.get().failure() != null || sample.get().diskHung()) {
             return health(sample).atOnce();
         }
         NodeId leader = sample.get().status().leader();
-        if (leader == null) {
+        if (sample.get().diskFull()) {
+            return ApiResponse.unavailable("this node's disk is full; free some space")
+                    .atOnce();
+        } else if (leader == null) {
             return ApiResponse.unavailable("this node has no leader").atOnce();
         } else if (sample.get().behind() > BEHIND_MAX) {
             return ApiResponse.unavailable(

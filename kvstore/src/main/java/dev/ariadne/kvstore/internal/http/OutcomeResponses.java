@@ -1,6 +1,7 @@
 package dev.ariadne.kvstore.internal.http;
 
 import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.Command;
 import dev.ariadne.kvstore.command.KvOperation.Read;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Operation;
@@ -10,7 +11,6 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Converts the outcome of an operation to an HTTP response. */
 final class OutcomeResponses {
@@ -26,9 +26,7 @@ final class OutcomeResponses {
         if (outcome instanceof Outcome.Done done) {
             return of(done.result());
         } else if (outcome instanceof Outcome.Refused refused) {
-            return refused.last() == KvReply.Reason.CHANGE_REFUSED
-                    ? ApiResponse.line(409, reason(refused.last()))
-                    : ApiResponse.unavailable("nothing was done: " + reason(refused.last()));
+            return ofRefusal(operation, refused);
         } else if (outcome instanceof Outcome.Unknown) {
             return ApiResponse.line(
                     504,
@@ -39,19 +37,18 @@ final class OutcomeResponses {
         throw new AssertionError(outcome);
     }
 
-    private static String reason(KvReply.@Nullable Reason last) {
-        if (last == null) {
-            return "no node responded in time";
+    private static ApiResponse ofRefusal(Operation operation, Outcome.Refused refused) {
+        // If the client manages the session, an earlier attempt at the same update may still be in the network.
+        boolean mayBeRetry = operation instanceof Command.InSession;
+        if (refused.last() == KvReply.Reason.CHANGE_REFUSED) {
+            return ApiResponse.line(409, refused.message());
+        } else if (refused.last() == KvReply.Reason.STORE_FULL) {
+            return ApiResponse.line(
+                    507, (mayBeRetry ? "this attempt had no effect: " : "nothing was done: ") + refused.message());
+        } else if (refused.last() == KvReply.Reason.VALUE_DIFFERS && !mayBeRetry) {
+            return ApiResponse.line(412, "nothing was changed: the key has another value");
         }
-        return switch (last) {
-            case NOT_LEADER -> "no leader was found in time";
-            case BUSY -> "too many requests are pending";
-            case STOPPED -> "no reachable node is accepting requests";
-            case DISK_FULL -> "the leader's disk is full";
-            case CHANGE_REFUSED ->
-                "the membership change was rejected: another change is in progress, or this change is invalid for"
-                        + " the current members; check /v1/members and retry";
-        };
+        return ApiResponse.unavailable("nothing was done: " + refused.message());
     }
 
     private static ApiResponse of(Result result) {

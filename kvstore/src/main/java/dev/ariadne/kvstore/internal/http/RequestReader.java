@@ -39,7 +39,11 @@ final class RequestReader {
      * @param takesChunks whether the client supports chunked responses. If not, its connection is not kept alive.
      */
     record Request(
-            String method, String target, Bytes body, AccessLevel right, boolean keepAlive, boolean takesChunks) {}
+            String method, String target, Bytes body, AccessLevel right, boolean keepAlive, boolean takesChunks) {
+        Request withoutBody() {
+            return new Request(method, target, Bytes.EMPTY, right, keepAlive, takesChunks);
+        }
+    }
 
     /** The result of reading one piece: a complete request, an error response, or neither if more input is needed. */
     record Step(@Nullable Request request, @Nullable ApiResponse objection) {
@@ -70,7 +74,8 @@ final class RequestReader {
     /** The access level of the client that sent {@link #head}. */
     private AccessLevel right = AccessLevel.NOTHING;
 
-    private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+    /** The received part of the current body. It is replaced afterwards, so that an idle connection has no buffer. */
+    private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
 
     /** This connection's share of {@link #allBodyBytes}. */
     private long bodyBytes;
@@ -114,10 +119,9 @@ final class RequestReader {
         } else if (length > limits.bodyBytesMax()) {
             return refused(begun, tooLong());
         } else if (!hold(part.readableBytes())) {
-            return refused(
-                    begun,
-                    ApiResponse.unavailable(
-                            "nothing was done: the total size of pending request bodies is at its limit"));
+            release(body.size());
+            body = new ByteArrayOutputStream(0);
+            return refused(begun, overloaded());
         } else if (content instanceof LastHttpContent) {
             return complete(begun, part);
         }
@@ -125,12 +129,12 @@ final class RequestReader {
         return Step.FURTHER;
     }
 
-    /** Stops counting the body of a request that has been served. */
-    void release(Request answered) {
-        release(answered.body.length());
+    /** Makes the caller responsible for subtracting a request's body from the total, even if the connection closes. */
+    void detach(Request started) {
+        bodyBytes -= started.body.length();
     }
 
-    /** Stops counting all bodies of this connection, which has closed. */
+    /** Stops counting the remaining bodies of this connection, which has closed. */
     void close() {
         release(bodyBytes);
     }
@@ -159,12 +163,15 @@ final class RequestReader {
             return ApiResponse.line(400, "HTTP/1.0 does not support Transfer-Encoding"); // RFC 9112, §6.1
         }
         ApiResponse denial = denial(begun);
+        long length = HttpUtil.getContentLength(begun, 0L);
         if (denial != null) {
             return denial;
-        } else if (HttpUtil.getContentLength(begun, 0L) > limits.bodyBytesMax()) {
+        } else if (length > limits.bodyBytesMax()) {
             return tooLong();
         } else if (begun.headers().contains(HttpHeaderNames.EXPECT) && !HttpUtil.is100ContinueExpected(begun)) {
             return ApiResponse.line(417, "the only supported Expect value is 100-continue");
+        } else if (length > 0 && allBodyBytes.get() + length > limits.bodiesBytesMax()) {
+            return overloaded();
         }
         return null;
     }
@@ -215,9 +222,17 @@ final class RequestReader {
         return ApiResponse.line(413, "the body exceeds " + limits.bodyBytesMax() + " bytes");
     }
 
+    private static ApiResponse overloaded() {
+        return ApiResponse.unavailable("nothing was done: the total size of pending request bodies is at its limit");
+    }
+
     private boolean hold(long bytes) {
         bodyBytes += bytes;
-        return allBodyBytes.addAndGet(bytes) <= limits.bodiesBytesMax();
+        if (bytes > 0 && allBodyBytes.addAndGet(bytes) > limits.bodiesBytesMax()) {
+            release(bytes);
+            return false;
+        }
+        return true;
     }
 
     private void release(long bytes) {
@@ -237,7 +252,7 @@ final class RequestReader {
         } else {
             append(last);
             whole = body.toByteArray();
-            body.reset();
+            body = new ByteArrayOutputStream(0);
         }
         head = null;
         boolean keepAlive = !isOld(begun) && HttpUtil.isKeepAlive(begun);

@@ -141,6 +141,19 @@ public final class NodeMetrics {
 
     private void registerStore() {
         gauge("ariadne_disk_full", "1 if the node's disk is full.", node -> node.diskFull() ? 1 : 0);
+        gauge("ariadne_disk_hung", "1 if the node's disk is hung.", node -> node.diskHung() ? 1 : 0);
+        gauge("ariadne_store_bytes", "Size of the data, as it counts against the quota.", NodeSample::storedBytes);
+        gauge("ariadne_store_quota_bytes", "Smallest known quota of the members.", NodeSample::quotaBytes);
+        CounterWithCallback.builder()
+                .name("ariadne_store_rejected_writes")
+                .help("Writes that this node has rejected as leader because the store was full.")
+                .callback(out -> {
+                    NodeSample node = sample;
+                    if (node != null) {
+                        out.call((double) node.rejectedWrites());
+                    }
+                })
+                .register(registry);
         gauge("ariadne_keys", "Keys in the store.", NodeSample::keys);
         gauge("ariadne_sessions", "Open client sessions.", NodeSample::sessions);
         gauges("ariadne_waiting", "Requests and inputs queued at the node, by kind.", "kind", (node, out) -> {

@@ -16,11 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param reads the number of reads that are waiting for the leader's confirmation
  * @param watches the number of watches that are waiting for a change
  * @param inputs the number of inputs queued for the node loop
+ * @param storedBytes the size of the data, as it counts against the quota
+ * @param quotaBytes the smallest known quota of the members
+ * @param rejectedWrites the number of writes that this node has rejected because the store was full
  */
 public record NodeSample(
         Status status,
         @Nullable String failure,
         boolean diskFull,
+        boolean diskHung,
         long snapshotIndex,
         Map<String, Long> dropped,
         int keys,
@@ -28,7 +32,10 @@ public record NodeSample(
         int updates,
         int reads,
         int watches,
-        int inputs) {
+        int inputs,
+        long storedBytes,
+        long quotaBytes,
+        long rejectedWrites) {
     /** Returns the number of entries that are known to be committed but are not applied yet. */
     public long behind() {
         return status.hardState().commit() - status.applied();

@@ -16,6 +16,8 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.sim.junit.OnMachine;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -314,18 +316,17 @@ class ApiServerTest implements EmptyBackend {
     @Test
     void disconnecting_releases_the_connection_and_its_body() throws Exception {
         prompt = false;
-        List<Asked> orphans = new ArrayList<>();
         String put = "PUT /a HTTP/1.1\r\nContent-Length: 1000\r\n\r\n" + "x".repeat(1000);
         for (int i = 0; i < 10; i++) {
             KvNodeFixture.eventually("the previous connection is released", () -> {
                 try (Client client = new Client()) {
                     client.send(put);
                     Asked here = asked.poll(1, TimeUnit.SECONDS);
-                    return here != null && orphans.add(here);
+                    client.close();
+                    return here != null && here.outcome().complete(new Outcome.Done(new Result.Written(1)));
                 }
             });
         }
-        orphans.forEach(each -> each.outcome().complete(new Outcome.Done(new Result.Written(1))));
         prompt = true;
         KvNodeFixture.eventually("the last connection is released", () -> {
             try (Client client = new Client()) {
@@ -333,6 +334,70 @@ class ApiServerTest implements EmptyBackend {
                 return client.answer().startsWith("HTTP/1.1 204 ");
             }
         });
+    }
+
+    @Test
+    void body_of_a_disconnected_client_counts_until_its_operation_ends() {
+        prompt = false;
+        HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN.access(), LIMITS);
+        String partial = "PUT /a HTTP/1.1\r\nHost: a\r\nContent-Length: 1000\r\n\r\n" + "x".repeat(999);
+        for (int i = 0; i < 4; i++) {
+            receive(shared, partial).finishAndReleaseAll();
+            receive(shared, partial + "x").finishAndReleaseAll();
+        }
+        assertThat(asked).hasSize(3);
+        asked.element().outcome().complete(new Outcome.Unknown());
+        receive(shared, partial + "x").finishAndReleaseAll();
+        assertThat(asked).hasSize(4);
+    }
+
+    @Test
+    void rejected_body_does_not_block_other_requests() {
+        prompt = false;
+        HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN.access(), LIMITS);
+        String put = "PUT /a HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n";
+        String large = put + ("c8\r\n" + "x".repeat(200) + "\r\n").repeat(4) + "0\r\n\r\n";
+        for (int i = 0; i < 3; i++) {
+            receive(shared, large).finishAndReleaseAll();
+        }
+        EmbeddedChannel rejected = receive(shared, "");
+        rejected.pipeline().addFirst(new UnreadOutput());
+        rejected.writeInbound(Unpooled.copiedBuffer(large, ISO_8859_1));
+        assertThat(asked).hasSize(3);
+        receive(shared, put + "1\r\nx\r\n0\r\n\r\n").finishAndReleaseAll();
+        assertThat(asked).hasSize(4);
+        rejected.finishAndReleaseAll();
+    }
+
+    @Test
+    void total_size_of_unread_responses_is_limited() {
+        value = Bytes.utf8("x".repeat(20_000));
+        HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN.access(), LIMITS);
+        String get = "GET /a HTTP/1.1\r\nHost: a\r\n\r\n";
+        EmbeddedChannel slow = receive(shared, "");
+        slow.pipeline().addFirst(new UnreadOutput());
+        slow.writeInbound(Unpooled.copiedBuffer(get, ISO_8859_1));
+        assertThat(response(receive(shared, get))).startsWith("HTTP/1.1 503 ").contains("unread responses");
+        slow.finishAndReleaseAll();
+        assertThat(response(receive(shared, get))).startsWith("HTTP/1.1 200 ");
+    }
+
+    /** Keeps writes pending, like a client that does not read. */
+    private static final class UnreadOutput extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void flush(ChannelHandlerContext context) {}
+    }
+
+    private static EmbeddedChannel receive(HttpConnection.Shared shared, String input) {
+        EmbeddedChannel channel = ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
+        channel.writeInbound(Unpooled.copiedBuffer(input, ISO_8859_1));
+        return channel;
+    }
+
+    private static String response(EmbeddedChannel channel) {
+        String text = ((ByteBuf) channel.outboundMessages().element()).toString(ISO_8859_1);
+        channel.finishAndReleaseAll();
+        return text;
     }
 
     @Test

@@ -136,7 +136,14 @@ class HttpApiTest implements EmptyBackend {
         answers(new Outcome.Refused(null), 503, "nothing was done: no node responded in time\n");
         for (KvReply.Reason reason : KvReply.Reason.values()) {
             next = new Outcome.Refused(reason);
-            assertThat(ask("PUT", "/a").status()).isEqualTo(reason == KvReply.Reason.CHANGE_REFUSED ? 409 : 503);
+            assertThat(ask("PUT", "/a").status())
+                    .isEqualTo(
+                            switch (reason) {
+                                case CHANGE_REFUSED -> 409;
+                                case VALUE_DIFFERS -> 412;
+                                case STORE_FULL -> 507;
+                                default -> 503;
+                            });
         }
         next = new Outcome.Unknown();
         assertThat(text(ask("GET", "/a"))).isEqualTo("504 the request timed out\n");
@@ -354,6 +361,29 @@ class HttpApiTest implements EmptyBackend {
         operations("503 this node is not responding\n", "503 this node is not responding\n");
     }
 
+    @Test
+    void hung_disk_fails_both_checks_and_full_disk_fails_readiness() {
+        Status status = sample(NodeId.of(2), null, 5_000, 5_000).status();
+        sample = new NodeSample(status, null, false, true, 0, Map.of(), 0, 0, 0, 0, 0, 0, 0, 1, 0);
+        String hung =
+                "503 this node's disk is hung: an operation has exceeded --disk-timeout-millis; check the device\n";
+        operations(hung, hung);
+        assertThat(text(ask("GET", "/metrics"))).contains("ariadne_disk_hung 1.0\n");
+        sample = new NodeSample(status, null, true, false, 0, Map.of(), 0, 0, 0, 0, 0, 0, 0, 1, 0);
+        operations("200 ok\n", "503 this node's disk is full; free some space\n");
+    }
+
+    @Test
+    void full_store_error_names_the_remedy_and_makes_no_claim_about_earlier_attempts() {
+        next = new Outcome.Refused(KvReply.Reason.STORE_FULL);
+        assertThat(text(ask("PUT", "/v1/kv/a")))
+                .startsWith("507 {\"error\":\"store-full\"")
+                .contains("delete keys");
+        assertThat(text(ask("PUT", "/v1/kv/a?session=1&sequence=1"))).contains("this attempt had no effect");
+        next = new Outcome.Refused(KvReply.Reason.VALUE_DIFFERS);
+        assertThat(ask("PUT", "/v1/kv/a?absent&session=1&sequence=1").status()).isEqualTo(503);
+    }
+
     private void operations(String health, String ready) {
         assertThat(text(ask("GET", "/health"))).isEqualTo(health);
         assertThat(text(ask("GET", "/ready"))).isEqualTo(ready);
@@ -372,6 +402,8 @@ class HttpApiTest implements EmptyBackend {
                 .contains("ariadne_http_request_seconds_count{kind=\"other\",status=\"404\"} 1\n")
                 .contains("ariadne_raft_commit_index 5000.0\n")
                 .contains("ariadne_raft_applied_index 4990.0\n")
+                .contains("ariadne_store_bytes 11.0\n", "ariadne_store_quota_bytes 12.0\n")
+                .contains("ariadne_store_rejected_writes_total 13.0\n")
                 .contains("ariadne_raft_leader 2.0\n")
                 .contains("ariadne_raft_role{role=\"leader\"} 1.0\n")
                 .contains("ariadne_raft_role{role=\"follower\"} 0.0\n")
@@ -399,7 +431,8 @@ class HttpApiTest implements EmptyBackend {
                 Configuration.of(1, 2, 3),
                 null,
                 new TreeMap<>(Map.of(NodeId.of(3), lags)));
-        return new NodeSample(status, failure, false, 0, new TreeMap<>(Map.of("stale", 4L)), 5, 6, 7, 8, 9, 10);
+        return new NodeSample(
+                status, failure, false, false, 0, new TreeMap<>(Map.of("stale", 4L)), 5, 6, 7, 8, 9, 10, 11, 12, 13);
     }
 
     @Test
