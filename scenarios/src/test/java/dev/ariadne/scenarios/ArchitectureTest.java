@@ -45,7 +45,15 @@ import java.util.concurrent.ThreadLocalRandom;
 class ArchitectureTest {
     /** The packages of each module. A package may depend only on those listed before it. */
     private static final List<List<String>> LAYERS = List.of(
-            List.of("raft.membership", "raft.log", "raft.core", "raft.codec", "raft.storage", "raft.node", "raft.host"),
+            List.of(
+                    "raft.membership",
+                    "raft.log",
+                    "raft.core",
+                    "raft.codec",
+                    "raft.storage",
+                    "raft.node",
+                    "raft.host",
+                    "raft.wiring"),
             List.of(
                     "kvstore.command",
                     "kvstore.machine",
@@ -132,6 +140,7 @@ class ArchitectureTest {
     /** The packages that use real threads, sockets, disks or a terminal. */
     private static final String[] REAL_WORLD = {
         "dev.ariadne.raft.host..",
+        "dev.ariadne.raft.wiring..",
         "dev.ariadne.kvstore.host..",
         "dev.ariadne.kvstore.internal..",
         "dev.ariadne.kvstore.cli..",

@@ -1,8 +1,7 @@
 package dev.ariadne.kvstore.host;
 
-import dev.ariadne.kvstore.command.Administration;
-import dev.ariadne.kvstore.command.KvRequest;
-import dev.ariadne.kvstore.host.MembershipMonitor.ClusterView;
+import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.kvstore.internal.http.ApiServer;
 import dev.ariadne.kvstore.internal.http.HttpApi;
 import dev.ariadne.kvstore.internal.metrics.NodeMetrics;
@@ -10,41 +9,29 @@ import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.host.Address;
-import dev.ariadne.raft.host.CommittedMark;
-import dev.ariadne.raft.host.KnownPeers;
-import dev.ariadne.raft.host.MeasuredDisk;
 import dev.ariadne.raft.host.NodeLoop;
-import dev.ariadne.raft.host.PromiseNote;
-import dev.ariadne.raft.host.Receiver;
 import dev.ariadne.raft.host.TcpTransport;
-import dev.ariadne.raft.host.ThreadWorkers;
-import dev.ariadne.raft.host.Wire;
-import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.AddressBook;
+import dev.ariadne.raft.membership.ConfChange.Kind;
+import dev.ariadne.raft.membership.ConfChange.Single;
+import dev.ariadne.raft.membership.ConfChange.Transition;
+import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
-import dev.ariadne.raft.node.Promised;
-import dev.ariadne.raft.node.RaftNode;
-import dev.ariadne.raft.node.StateMachine;
-import dev.ariadne.raft.storage.FileDisk;
-import dev.ariadne.raft.storage.FileErrors;
-import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.raft.wiring.Discovery;
+import dev.ariadne.raft.wiring.HostConfig;
+import dev.ariadne.raft.wiring.HostedService;
+import dev.ariadne.raft.wiring.NodeHost;
 import java.io.Closeable;
 import java.io.IOException;
-import java.security.SecureRandom;
-import java.util.ArrayDeque;
-import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running node of the store: a {@link KvServer} with its data directory, node loop, peer transport and HTTP server.
+ * A running node of the store: a {@link KvServer} and its HTTP server, on a {@link NodeHost}.
  */
 public final class KvNode implements Closeable {
     /**
@@ -53,13 +40,12 @@ public final class KvNode implements Closeable {
      */
     private static final long DRAIN_MILLIS = 3_000;
 
-    private static final long TRANSFER_PAUSE_NANOS = 10_000_000;
+    private static final long REGISTER_SECONDS_MAX = 2;
 
     private final KvNodeConfig config;
-    private final NodeLoop loop;
-    private final TcpTransport transport;
+    private final NodeHost host;
 
-    /** Passes messages on to {@link #transport}. Used only on the node loop. */
+    /** Passes messages on to the transport. Used only on the node loop. */
     private final CoalescingOutbox outbox;
 
     /** Passes messages on to {@link #outbox}. Used only on the node loop. */
@@ -68,20 +54,9 @@ public final class KvNode implements Closeable {
     private final ApiServer http;
     private final NodeMetrics metrics = new NodeMetrics();
     private final NodeLog log;
-    private final LoopQueries queries;
 
     /** Used only on the node loop. */
     private final OutageDetector outages;
-
-    private final CommittedMark committed;
-
-    private final PromiseNote promises;
-
-    /** Reports problems to the operator, once for each reason. */
-    private final Consumer<String> refusals;
-
-    /** The members that this leader ignores because their logs contradict its own. Used only on the node loop. */
-    private Map<NodeId, String> contradicting = Map.of();
 
     /** Used only on the node loop. */
     private final KvServer server;
@@ -89,19 +64,8 @@ public final class KvNode implements Closeable {
     /** Used only on the node loop. */
     private final NodeView view;
 
-    /** The members known to this node; initially empty. Written only on the node loop. */
-    private volatile AddressBook members = AddressBook.EMPTY;
-
-    /**
-     * The nodes that may be the leader. These are all members, or only this node if it does not know any members yet.
-     */
-    private volatile List<NodeId> candidates;
-
     /** The index of the newest snapshot that has been logged and counted. Used only on the node loop. */
     private long snapshotIndex;
-
-    /** The resources to close, in reverse order of opening. Guarded by {@code this}. */
-    private final Deque<Closeable> open;
 
     /**
      * Starts a node and returns when it is accepting requests.
@@ -125,145 +89,60 @@ public final class KvNode implements Closeable {
      * @param clock returns monotonic nanoseconds
      */
     public static KvNode start(KvNodeConfig config, NodeListener listener, LongSupplier clock) throws IOException {
-        Deque<Closeable> open = new ArrayDeque<>();
+        config.security().requireFor(config.listen(), config.clients());
+        NodeLog log = new NodeLog(config.id());
+        Consumer<String> refusals = line -> {
+            log.refused(line);
+            listener.refused(line);
+        };
+        NodeHost host = new NodeHost(hostConfig(config), clock, listener, refusals);
         try {
-            return new KvNode(config, listener, clock, open);
+            return new KvNode(config, host, log, listener, refusals);
         } catch (IOException | RuntimeException e) {
-            closeAll(open);
+            host.closeAfter(e);
             throw e;
         }
     }
 
-    private KvNode(KvNodeConfig config, NodeListener listener, LongSupplier clock, Deque<Closeable> open)
+    static HostConfig hostConfig(KvNodeConfig config) {
+        return new HostConfig(
+                config.id(),
+                config.listen(),
+                config.cluster(),
+                config.joins(),
+                config.data(),
+                config.raft(),
+                config.security().wire(),
+                config.pollNanos(),
+                new StoreRemedies(config));
+    }
+
+    private KvNode(KvNodeConfig config, NodeHost host, NodeLog log, NodeListener listener, Consumer<String> refusals)
             throws IOException {
-        this.open = open;
         this.config = config;
-        config.security().requireFor(config.listen(), config.clients());
-        NodeDisk.requirePlace(config);
-        Wire wire = config.security().wire();
-        log = new NodeLog(config.id());
-        refusals = line -> {
-            log.refused(line);
-            listener.refused(line);
-        };
-        loop = new NodeLoop("node-" + config.id(), listener, clock);
-        ThreadWorkers workers = new ThreadWorkers(loop, config.pollNanos());
-        transport = new TcpTransport(config.listen(), wire, Map.of(), refusals, loop::fail);
+        this.host = host;
+        this.log = log;
+        NodeLoop loop = host.loop();
+        TcpTransport transport = host.transport();
         outbox = new CoalescingOutbox(transport);
         pacing = new PacingOutbox(outbox, loop::now);
-        open.push(transport);
-        http = new ApiServer(
+        http = host.own(new ApiServer(
                 config.clients(),
                 config.http().forConnections(),
                 config.security().forServerAt(config.clients()),
                 config.pollNanos(),
-                refusals);
-        open.push(http);
-        NodeDisk disk = NodeDisk.open(config);
-        open.push(disk);
-        KnownPeers known = KnownPeers.open(config.data());
-        disk.formatIfNew(known);
-        open.push(workers);
-        server = new KvServer(config.server(), machine -> disk.recover(files -> replica(files, workers, machine)));
+                refusals));
+        server = new KvServer(config.server(), machine -> host.recover(machine, pacing, this::happened, this::synced));
         view = new NodeView(server, transport, loop);
-        queries = new LoopQueries(loop);
         outages = new OutageDetector(log, config.raft(), transport::trouble);
-        Identity self = server.node().identity();
         snapshotIndex = server.node().snapshotIndex();
-        server.flush(); // applies the entries known to be committed, which restores the membership
-        AddressBook found = server.node().status().last().index() == 0
-                ? new ClusterJoin(config).introduce(self)
-                : server.node().addresses();
-        disk.requireOurs(found);
-        disk.requireWhole(server.node());
-        disk.requireLiving(server.node(), found);
-        promises = new PromiseNote(config.data());
-        server.node().recall(promises.read(self.clusterId()));
-        committed = CommittedMark.open(config.data(), self);
-        open.push(this::closeMark);
-        disk.unexpected(found).forEach(refusals);
-        candidates = List.of(config.nodeId());
-        follow(found);
-        NodeBackend backend = new NodeBackend(
-                config.nodeId(),
-                loop,
-                server,
-                view,
-                config.http(),
-                http.loops(),
-                () -> candidates,
-                new PeerCalls(
-                        http.loops(),
-                        transport::clientAddress,
-                        config.security().accessTo(transport::clientAddress),
-                        refusals));
-        open.push(backend);
-        open.push(loop);
-        loop.start(new LoopAdapter(backend));
-        transport.start(self, http.port(), known, new PeerReceiver());
+        PeerCalls peers = new PeerCalls(
+                http.loops(), transport::clientAddress, config.security().accessTo(transport::clientAddress), refusals);
+        NodeBackend backend = host.own(new NodeBackend(
+                config.nodeId(), loop, server, view, config.http(), http.loops(), host::members, peers));
+        host.start(new Service(backend, listener), http.port());
         http.start(new HttpApi(backend, metrics));
-        MembershipMonitor monitor = new MembershipMonitor(
-                self,
-                wire,
-                this::standing,
-                operation -> LoopQueries.await(backend.execute(operation)),
-                listener::removed,
-                loop::fail);
-        open.push(monitor);
-        monitor.start();
-        log.started(self, clients(), config.listen(), config.data());
-    }
-
-    /**
-     * Persists the commit mark and the peers' acknowledgements, and returns the node's view of the cluster. The
-     * {@link MembershipMonitor} thread calls this periodically.
-     */
-    private @Nullable ClusterView standing() {
-        Long durable = queries.await(now -> server.node().durableCommit());
-        if (durable != null) {
-            mark(durable);
-        }
-        Map<Identity, Promised> heard = queries.await(now -> server.node().promises());
-        if (heard != null) {
-            note(heard);
-        }
-        return queries.await(now -> new ClusterView(view.leader(), view.membership()));
-    }
-
-    /** Persists the commit index. A failure loses no data; it only weakens the detection of a truncated log. */
-    private void mark(long durable) {
-        try {
-            committed.write(durable);
-        } catch (IOException e) {
-            log.refused("cannot record the commit index: " + FileErrors.line(e));
-        }
-    }
-
-    /**
-     * Persists the peers' acknowledgements. A failure loses no data; it only weakens the detection of rolled-back
-     * disks.
-     */
-    private void note(Map<Identity, Promised> heard) {
-        try {
-            promises.write(heard);
-        } catch (IOException e) {
-            log.refused("cannot record the state that peers have acknowledged: " + FileErrors.line(e));
-        }
-    }
-
-    /** Persists the commit index and the peers' acknowledgements one last time. The node loop must have stopped. */
-    private void closeMark() throws IOException {
-        mark(server.node().durableCommit());
-        committed.close();
-        note(server.node().promises());
-    }
-
-    private void follow(AddressBook found) {
-        members = found;
-        if (!found.contacts().isEmpty()) {
-            candidates = List.copyOf(found.contacts().keySet());
-        }
-        transport.members(found);
+        log.started(server.node().identity(), clients(), config.listen(), config.data());
     }
 
     /** Returns the address at which the node serves clients. */
@@ -283,60 +162,18 @@ public final class KvNode implements Closeable {
     public void shutdown() throws IOException {
         log.stopping();
         http.stopAccepting();
-        transferLeadership();
+        NodeHost.Transfer transfer = host.transferLeadership();
+        if (transfer != NodeHost.Transfer.NOT_ATTEMPTED) {
+            log.handedOver(transfer == NodeHost.Transfer.DONE);
+        }
         http.drain(DRAIN_MILLIS);
         close();
     }
 
-    /** Tries to transfer leadership, for at most two election timeouts. */
-    private void transferLeadership() {
-        long start = System.nanoTime();
-        long timeout = 2L * config.raft().electionTicks() * config.raft().tickNanos();
-        boolean asked = false;
-        while (System.nanoTime() - start < timeout) {
-            Boolean leads = queries.await(now -> startLeadershipTransfer(now));
-            if (leads == null || !leads) {
-                if (asked) {
-                    log.handedOver(true);
-                }
-                return;
-            }
-            asked = true;
-            LockSupport.parkNanos(TRANSFER_PAUSE_NANOS);
-        }
-        log.handedOver(false);
-    }
-
-    /** If this node is the leader, starts a transfer to the most up-to-date active voter. Returns whether it did. */
-    private boolean startLeadershipTransfer(long now) {
-        RaftNode node = server.node();
-        Optional<NodeId> successor = node.status().progress().entrySet().stream()
-                .filter(peer -> !peer.getKey().equals(config.nodeId())
-                        && peer.getValue().active()
-                        && node.configuration().isVoter(peer.getKey()))
-                .max(Comparator.comparingLong(peer -> peer.getValue().match()))
-                .map(Map.Entry::getKey);
-        successor.ifPresent(to -> server.request(
-                now, new KvRequest(NodeBackend.NOBODY, new Administration.TransferLeadership(to)), reply -> {}));
-        return node.isLeader() && successor.isPresent();
-    }
-
     /** Stops the node immediately, without transferring leadership. */
     @Override
-    public synchronized void close() throws IOException {
-        closeAll(open);
-    }
-
-    private static void closeAll(Deque<Closeable> open) throws IOException {
-        while (!open.isEmpty()) {
-            open.pop().close();
-        }
-    }
-
-    private RaftNode replica(FileDisk disk, ThreadWorkers workers, StateMachine machine) throws IOException {
-        SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
-        MeasuredDisk measured = new MeasuredDisk(disk, this::synced);
-        return new RaftNode(config.raft(), loop.now(), measured, workers, pacing, machine, random, this::happened);
+    public void close() throws IOException {
+        host.close();
     }
 
     /** Called on the node loop. */
@@ -354,12 +191,14 @@ public final class KvNode implements Closeable {
         log.synced(nanos);
     }
 
-    /** Adapts the server to the node loop. */
-    private final class LoopAdapter implements NodeLoop.Node {
+    /** Adapts the server to the host. */
+    private final class Service implements HostedService {
         private final NodeBackend backend;
+        private final NodeListener listener;
 
-        LoopAdapter(NodeBackend backend) {
+        Service(NodeBackend backend, NodeListener listener) {
             this.backend = backend;
+            this.listener = listener;
         }
 
         @Override
@@ -369,11 +208,7 @@ public final class KvNode implements Closeable {
 
         @Override
         public void wake(long now) {
-            long tick = server.nextWake();
             server.wake(now);
-            if (server.nextWake() != tick) {
-                server.node().promise();
-            }
             outbox.wake(now);
             if (outages.isDue(now)) {
                 outages.look(now, server.node().status());
@@ -391,29 +226,15 @@ public final class KvNode implements Closeable {
             pacing.follow(
                     server.node().id(), server.node().term(), server.node().configuration());
             pacing.flush();
-            outbox.flush(loop.now());
+            outbox.flush(host.loop().now());
             backend.deliver();
-            AddressBook found = server.node().addresses();
-            if (!found.equals(members) && !found.contacts().isEmpty()) {
-                follow(found);
-            }
-            transport.leads(server.node().isLeader());
             log.diskIsFull(server.node().isDiskFull());
-            reportContradicting(server.node().contradicting());
+            log.diskIsHung(server.node().isDiskHung());
             if (server.node().snapshotIndex() > snapshotIndex) {
                 snapshotIndex = server.node().snapshotIndex();
                 metrics.snapshotTaken();
                 log.snapshotTaken(snapshotIndex);
             }
-        }
-
-        private void reportContradicting(Map<NodeId, String> now) {
-            now.forEach((member, line) -> {
-                if (!contradicting.containsKey(member)) {
-                    refusals.accept(line);
-                }
-            });
-            contradicting = now;
         }
 
         @Override
@@ -426,35 +247,56 @@ public final class KvNode implements Closeable {
             server.stop(reason);
             backend.deliver();
         }
-    }
 
-    /** Receives input from other nodes. Called on many threads. */
-    private final class PeerReceiver implements Receiver {
         @Override
-        public void receive(Identity from, Message message) {
-            loop.bring(now -> {
-                if (server.node().mayReceive(from, message)) {
-                    pacing.heard(message);
-                    server.receive(now, message);
-                } else {
-                    view.droppedMessageFromNonMember();
-                }
-            });
+        public void receive(long now, Message message) {
+            pacing.heard(message);
+            outages.heard(now, message);
+            server.receive(now, message);
         }
 
         @Override
-        public void disconnected(NodeId peer) {
-            loop.offer(now -> server.disconnected(now, peer));
+        public void droppedMessage() {
+            view.droppedMessageFromNonMember();
         }
 
         @Override
-        public @Nullable Snapshot membership() {
-            return queries.await(now -> view.membership());
+        public void disconnected(long now, NodeId peer) {
+            server.disconnected(now, peer);
+        }
+
+        /** Uses the HTTP API, so that a joining node needs permission to change the membership. */
+        @Override
+        public String registerBeforeStart(Contact own, Discovery cluster) throws IOException {
+            Map<NodeId, Address> servers = cluster.servers();
+            BlockingKvClient client = new BlockingKvClient(
+                    BlockingKvClient.patient(List.copyOf(servers.keySet())),
+                    HttpCalls.to(servers, config.security().accessTo(servers::get)));
+            try {
+                return client.execute(update(own)).toString();
+            } catch (DeniedException e) {
+                throw new IOException("node " + config.id() + " cannot join: " + e.getMessage(), e);
+            }
         }
 
         @Override
-        public @Nullable Promised promisedBy(Identity other) {
-            return queries.await(now -> server.node().promisedBy(other));
+        public void register(Contact own, Contact leader) {
+            // The timeout applies to a copy, because the backend releases a permit when the original completes.
+            backend.execute(update(own))
+                    .copy()
+                    .completeOnTimeout(new Outcome.Unknown(), REGISTER_SECONDS_MAX, TimeUnit.SECONDS)
+                    .join();
+        }
+
+        private ChangeMembers update(Contact own) {
+            NodeId self = config.nodeId();
+            return new ChangeMembers(
+                    Transition.AUTO, List.of(new Single(Kind.UPDATE, self)), AddressBook.of(self, own));
+        }
+
+        @Override
+        public void removed() {
+            listener.removed();
         }
     }
 }

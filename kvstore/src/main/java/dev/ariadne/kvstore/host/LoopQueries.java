@@ -4,9 +4,7 @@ import dev.ariadne.raft.host.NodeLoop;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -27,31 +25,5 @@ final class LoopQueries {
         return taken
                 ? answer.completeOnTimeout(Optional.empty(), NANOS_MAX, TimeUnit.NANOSECONDS)
                 : CompletableFuture.completedFuture(Optional.empty());
-    }
-
-    /**
-     * Submits a query and blocks for the result. Do not call this on a thread that must not block, such as an event
-     * loop.
-     */
-    <T> @Nullable T await(LongFunction<@Nullable T> question) {
-        Optional<T> answer = await(ask(question));
-        return answer == null ? null : answer.orElse(null);
-    }
-
-    /**
-     * Waits for a future that never completes exceptionally. Returns null if it does not complete within twice the
-     * query timeout.
-     */
-    static <T> @Nullable T await(CompletableFuture<T> future) {
-        try {
-            return future.get(2 * NANOS_MAX, TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            return null;
-        } catch (ExecutionException e) {
-            throw new AssertionError("the future must not complete exceptionally", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return null;
-        }
     }
 }

@@ -25,6 +25,11 @@ final class NodeLog implements OutageDetector.Listener {
     private @Nullable NodeId leader;
     private boolean leads;
     private boolean diskFull;
+    private boolean diskHung;
+
+    /** Whether this node was the leader at the previous call of {@link #diskIsHung}. */
+    private boolean led;
+
     private Configuration members = Configuration.EMPTY;
 
     /** False during recovery. Membership changes that are replayed from the Raft log are not logged again. */
@@ -138,6 +143,19 @@ final class NodeLog implements OutageDetector.Listener {
                 info().log("disk has free space again");
             }
         }
+    }
+
+    void diskIsHung(boolean now) {
+        if (now && !diskHung) {
+            warn().log("disk hung: a disk operation has exceeded the disk timeout");
+        } else if (!now && diskHung) {
+            info().log("disk responds again");
+        }
+        if (now && led && !leads) {
+            warn().log("gave up leadership: the disk is hung");
+        }
+        diskHung = now;
+        led = leads;
     }
 
     /** Logs a problem that an operator should investigate. */

@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.host;
 
+import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.ProgressView;
 import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.core.Status;
@@ -52,6 +53,9 @@ final class OutageDetector {
 
     private long leaderlessTold = -1;
 
+    /** The time of each peer's last response. It is updated only while there is no leader. */
+    private final Map<NodeId, Long> responded = new TreeMap<>();
+
     /**
      * @param troubles returns why a member is unreachable, or null if it is connected or no connection was attempted
      */
@@ -65,6 +69,12 @@ final class OutageDetector {
     /** Returns whether it is time to call {@link #look} again. */
     boolean isDue(long now) {
         return now - looked >= pauseNanos;
+    }
+
+    void heard(long now, Message message) {
+        if (leaderlessSince >= 0 && message.isResponse()) {
+            responded.put(message.from(), now);
+        }
     }
 
     void look(long now, Status status) {
@@ -119,13 +129,21 @@ final class OutageDetector {
             leaderlessTold = now;
             List<String> reasons = new ArrayList<>();
             for (NodeId voter : status.configuration().quorum().voters()) {
-                String trouble = voter.equals(status.id()) ? null : troubles.apply(voter);
+                String trouble = voter.equals(status.id()) ? null : trouble(voter, now);
                 if (trouble != null) {
                     reasons.add(trouble);
                 }
             }
             log.hasNoLeader(seconds(now - leaderlessSince), reasons);
         }
+    }
+
+    /** Returns why a voter is unreachable, or null if it has responded recently. An open connection proves nothing. */
+    private @Nullable String trouble(NodeId voter, long now) {
+        String trouble = troubles.apply(voter);
+        Long last = responded.get(voter);
+        boolean isSilent = last == null || now - last > patienceNanos;
+        return trouble == null && isSilent ? "no response from node " + voter : trouble;
     }
 
     private static long seconds(long nanos) {

@@ -19,6 +19,7 @@ import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.storage.Bootstrap;
 import dev.ariadne.raft.storage.FileDisk;
 import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.raft.wiring.HostConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,19 +47,20 @@ class EarlierClusterTest {
                 temporary.resolve("earlier"),
                 RaftNodeConfig.DEFAULT,
                 KvNodeConfig.SERVER);
+        HostConfig host = KvNode.hostConfig(config);
         AddressBook earlier = AddressBook.of(
                         NodeId.of(1), new Contact(cluster.get(0).toString(), 11))
                 .with(NodeId.of(2), new Contact(cluster.get(1).toString(), 12));
         try (FileDisk disk = FileDisk.open(config.data())) {
-            Bootstrap.format(disk, new Identity(config.firstClusterId(), NodeId.of(2), 12), earlier);
+            Bootstrap.format(disk, new Identity(host.firstClusterId(), NodeId.of(2), 12), earlier);
         }
 
         Path later = Files.createDirectory(temporary.resolve("later"));
-        Snapshot known = new Snapshot(
-                new EntryId(HardState.INITIAL.term() + 1, 2), Configuration.of(1, 2), config.firstMembers());
+        Snapshot known =
+                new Snapshot(new EntryId(HardState.INITIAL.term() + 1, 2), Configuration.of(1, 2), host.firstMembers());
         try (TcpTransport present =
                 new TcpTransport(cluster.get(0), Wire.PLAIN, Map.of(), refusal -> {}, (reason, bug) -> {})) {
-            Identity one = new Identity(config.firstClusterId(), NodeId.of(1), 21);
+            Identity one = new Identity(host.firstClusterId(), NodeId.of(1), 21);
             present.start(one, 0, KnownPeers.open(later), new Receiver() {
                 @Override
                 public void receive(Identity from, Message message) {}

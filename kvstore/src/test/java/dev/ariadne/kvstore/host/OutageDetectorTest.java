@@ -3,6 +3,7 @@ package dev.ariadne.kvstore.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.core.HardState;
+import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.ProgressState;
 import dev.ariadne.raft.core.ProgressView;
 import dev.ariadne.raft.core.Role;
@@ -23,7 +24,7 @@ class OutageDetectorTest implements OutageDetector.Listener {
     private static final RaftNodeConfig RAFT = RaftNodeConfig.DEFAULT;
 
     private final List<String> told = new ArrayList<>();
-    private final OutageDetector outages = new OutageDetector(this, RAFT, member -> "node " + member + " is refused");
+    private OutageDetector outages = new OutageDetector(this, RAFT, member -> "node " + member + " is refused");
     private long now;
 
     @Test
@@ -55,6 +56,15 @@ class OutageDetectorTest implements OutageDetector.Listener {
         look(1, follows(ONE));
         look(45, follows(null));
         assertThat(told).hasSize(3).last().isEqualTo("no leader for 4: [node 2 is refused]");
+    }
+
+    @Test
+    void connected_voter_is_reachable_only_while_it_responds() {
+        outages = new OutageDetector(this, RAFT, member -> null);
+        look(30, follows(null));
+        outages.heard(now, new Message.AppendEntriesResponse(TWO, ONE, 1, true, 0, EntryId.ZERO));
+        look(700, follows(null));
+        assertThat(told).containsExactly("no leader for 4: []", "no leader for 64: [no response from node 2]");
     }
 
     @Test

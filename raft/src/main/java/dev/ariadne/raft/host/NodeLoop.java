@@ -189,7 +189,7 @@ public final class NodeLoop implements Closeable {
         try {
             turn(node);
             return !taken.isEmpty() || node.nextWake() < sleepsUntil;
-        } catch (RuntimeException | Error bug) {
+        } catch (Throwable bug) {
             fail(name + ": " + bug, bug);
             return false;
         }
@@ -244,7 +244,7 @@ public final class NodeLoop implements Closeable {
                 }
                 turn(node);
             }
-        } catch (RuntimeException | Error | InterruptedException bug) {
+        } catch (Throwable bug) { // a state machine in another JVM language can throw checked exceptions
             fail(name + ": " + bug, bug);
         }
         End why = end.get();

@@ -42,13 +42,16 @@ final class PromiseQuery {
         }
     }
 
-    /** Responds to the query, if the peer sends one. */
+    /** Responds to the query, if the peer sends one. The peer may send a {@link Registration} instead. */
     static void answer(DataInputStream in, OutputStream out, Receiver receiver) throws IOException {
         int opening;
         try {
             opening = in.readInt();
         } catch (EOFException none) {
             return;
+        }
+        if (opening == Registration.OPENING) {
+            Registration.receive(in, receiver);
         }
         if (opening != QUESTION) {
             return;

@@ -1,5 +1,6 @@
 package dev.ariadne.raft.host;
 
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.NodeId;
@@ -32,4 +33,8 @@ public interface Receiver {
     default @Nullable Promised promisedBy(Identity other) {
         return null;
     }
+
+    /** Called when a member asks this node to commit the member's incarnation. */
+    @Internal
+    default void registrationRequested(Identity member) {}
 }

@@ -72,6 +72,14 @@ public record Roster(Identity from, int clientPort, Snapshot membership) {
         return ask(address, wire, millisMax, (roster, talk) -> new Memory(roster, PromiseQuery.ask(talk, self)));
     }
 
+    /** Asks the node at an address to commit the incarnation of {@code self}. Only a leader acts on the request. */
+    public static void register(Address address, Wire wire, int millisMax, Identity self) throws IOException {
+        ask(address, wire, millisMax, (roster, talk) -> {
+            talk.getOutputStream().write(Registration.encode(self));
+            return roster;
+        });
+    }
+
     /** A further exchange on the same connection. */
     private interface FollowUp<T> {
         T from(Roster roster, Socket talk) throws IOException;

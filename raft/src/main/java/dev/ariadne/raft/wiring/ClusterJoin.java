@@ -1,24 +1,16 @@
-package dev.ariadne.kvstore.host;
+package dev.ariadne.raft.wiring;
 
-import dev.ariadne.kvstore.client.Outcome;
-import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.Roster;
 import dev.ariadne.raft.membership.AddressBook;
-import dev.ariadne.raft.membership.ConfChange.Kind;
-import dev.ariadne.raft.membership.ConfChange.Single;
-import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.Contact;
-import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a node with an empty disk a member of a cluster.
@@ -42,9 +34,9 @@ final class ClusterJoin {
 
     private static final long PAUSE_NANOS = Duration.ofMillis(50).toNanos();
 
-    private final KvNodeConfig config;
+    private final HostConfig config;
 
-    ClusterJoin(KvNodeConfig config) {
+    ClusterJoin(HostConfig config) {
         this.config = config;
     }
 
@@ -52,7 +44,7 @@ final class ClusterJoin {
     Identity identity() throws IOException {
         long incarnation = new SecureRandom().nextLong() & Long.MAX_VALUE;
         if (!config.joins()) {
-            requireFirst(Discovery.at(config.others(), config.security().wire()));
+            requireFirst(Discovery.at(config.others(), config.wire()));
             return new Identity(config.firstClusterId(), config.nodeId(), incarnation);
         }
         return welcome(newest -> new Identity(newest.from().clusterId(), config.nodeId(), incarnation))
@@ -67,9 +59,9 @@ final class ClusterJoin {
         for (Map.Entry<Address, Roster> answer : discovery.answers().entrySet()) {
             Identity there = answer.getValue().from();
             if (there.clusterId() != config.firstClusterId()) {
-                throw new IOException(
-                        "node " + there.nodeId() + " at " + answer.getKey()
-                                + " belongs to a cluster that was created with different addresses; use --join to join that cluster");
+                throw new IOException("node " + there.nodeId() + " at " + answer.getKey()
+                        + " belongs to a cluster that was created with different addresses; use "
+                        + config.remedies().joinOption() + " to join that cluster");
             }
             Contact known = answer.getValue().membership().addresses().get(config.nodeId());
             if (known == null || known.incarnation() != 0) {
@@ -85,34 +77,20 @@ final class ClusterJoin {
      * Registers this node's incarnation with the cluster, waits until a member has applied it, and returns the members'
      * addresses.
      */
-    AddressBook introduce(Identity self) throws IOException {
+    AddressBook introduce(Identity self, HostedService service) throws IOException {
         long start = System.nanoTime();
-        @Nullable Outcome last = null;
+        String last = null;
         while (System.nanoTime() - start < PATIENCE_NANOS) {
             JoinState welcome = welcome(newest -> self);
             if (welcome.contact().incarnation() == self.incarnation()) {
                 return welcome.newest().membership().addresses();
             }
-            Map<NodeId, Address> servers = welcome.discovery().servers();
-            BlockingKvClient client = new BlockingKvClient(
-                    BlockingKvClient.patient(List.copyOf(servers.keySet())),
-                    HttpCalls.to(servers, config.security().accessTo(servers::get)));
-            try {
-                last = client.execute(introduction(self, welcome.contact()));
-            } catch (DeniedException e) {
-                throw new IOException("node " + config.id() + " cannot join: " + e.getMessage(), e);
-            }
+            last = service.registerBeforeStart(
+                    welcome.contact().withIncarnation(self.incarnation()), welcome.discovery());
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
         throw new IOException(
                 "node " + config.id() + " cannot join: no leader responded in time; last outcome: " + last);
-    }
-
-    /** Returns a membership change that only records the node's incarnation. */
-    static ChangeMembers introduction(Identity self, Contact contact) {
-        return new ChangeMembers(
-                Transition.AUTO,
-                List.of(new Single(Kind.UPDATE, self.nodeId())),
-                AddressBook.of(self.nodeId(), contact.withIncarnation(self.incarnation())));
     }
 
     private Roster newest(Discovery discovery) throws IOException {
@@ -139,8 +117,7 @@ final class ClusterJoin {
         long start = System.nanoTime();
         while (true) {
             try {
-                Discovery discovery =
-                        Discovery.at(config.others(), config.security().wire());
+                Discovery discovery = Discovery.at(config.others(), config.wire());
                 Roster newest = newest(discovery);
                 Identity self = who.apply(newest);
                 return new JoinState(self, discovery, newest, contact(self, discovery, newest));
@@ -163,8 +140,8 @@ final class ClusterJoin {
         }
         Contact contact = newest.membership().addresses().get(config.nodeId());
         if (contact == null) {
-            throw new IOException("node " + config.id() + " is not a member yet; add it first: curl -L "
-                    + url(discovery) + " -XPOST -d http://" + config.listen());
+            throw new IOException("node " + config.id() + " is not a member yet; add it first: "
+                    + config.remedies().add(discovery));
         }
         if (!config.isAt(contact.address())) {
             throw new IOException("node " + config.id() + " was added with the address " + contact.address() + ", not "
@@ -177,15 +154,8 @@ final class ClusterJoin {
         return contact;
     }
 
-    private String url(Discovery discovery) {
-        return config.security().access().scheme() + "://"
-                + discovery.servers().values().iterator().next() + "/" + config.id();
-    }
-
     private String again() {
-        return "The votes and entries that it acknowledged were lost with its disk. Remove the node (DELETE /"
-                + config.id()
-                + " on another node), add it again (POST /" + config.id()
-                + "), and start it with --join and an empty directory";
+        return "The votes and entries that it acknowledged were lost with its disk. "
+                + config.remedies().lostDisk();
     }
 }

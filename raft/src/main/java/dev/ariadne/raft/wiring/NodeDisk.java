@@ -1,4 +1,4 @@
-package dev.ariadne.kvstore.host;
+package dev.ariadne.raft.wiring;
 
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.CommittedMark;
@@ -36,15 +36,15 @@ final class NodeDisk implements Closeable {
     /** How long to wait for a peer's response. The wait is short, because the peer may be starting at the same time. */
     private static final int ANSWER_MILLIS_MAX = 250;
 
-    private final KvNodeConfig config;
+    private final HostConfig config;
     private final FileDisk disk;
 
-    private NodeDisk(KvNodeConfig config, FileDisk disk) {
+    private NodeDisk(HostConfig config, FileDisk disk) {
         this.config = config;
         this.disk = disk;
     }
 
-    static NodeDisk open(KvNodeConfig config) throws IOException {
+    static NodeDisk open(HostConfig config) throws IOException {
         return new NodeDisk(config, FileDisk.open(config.data()));
     }
 
@@ -52,7 +52,7 @@ final class NodeDisk implements Closeable {
      * @throws IllegalArgumentException if the directory has no log yet, and the node is neither an initial member nor
      *     configured to join
      */
-    static void requirePlace(KvNodeConfig config) throws IOException {
+    static void requirePlace(HostConfig config) throws IOException {
         String objection = config.objectionToNew();
         if (objection != null && isEmpty(config.data())) {
             throw new IllegalArgumentException(objection);
@@ -107,15 +107,10 @@ final class NodeDisk implements Closeable {
     void requireOurs(AddressBook found) throws IOException {
         List<Address> known = Discovery.addresses(found);
         if (!known.isEmpty() && known.stream().noneMatch(config.cluster()::contains)) {
-            String launcher = System.getProperty("ariadne.command", "./ariadne");
             throw new IOException(
                     disk + " belongs to node " + config.id() + " of a cluster with different addresses than "
                             + config.cluster() + ": " + known
-                            + ". If this is the wrong directory, select another with --data. If all addresses have changed,"
-                            + " create a single-node cluster from the directory with the highest last entry (see "
-                            + launcher + " wal verify " + config.data() + ") and let the other nodes join it: "
-                            + launcher + " restore " + config.data()
-                            + " --id 1 --cluster ADDRESS --data NEW_DIRECTORY");
+                            + ". " + config.remedies().foreignDisk());
         }
     }
 
@@ -125,14 +120,8 @@ final class NodeDisk implements Closeable {
         long last = node.status().last().index();
         if (last < committed) {
             throw new IOException(disk + " lacks the last records of its log: it ends at entry " + last + ", but entry "
-                    + committed + " was already committed. " + replace());
+                    + committed + " was already committed. " + config.remedies().outdatedDisk());
         }
-    }
-
-    /** Returns the instructions for replacing a disk that must not be used again. */
-    private String replace() {
-        return "Move the directory away, remove node " + config.id() + " from the cluster (DELETE /v1/members/"
-                + config.id() + "), add it again, and start it with an empty directory and --join";
     }
 
     /**
@@ -183,13 +172,14 @@ final class NodeDisk implements Closeable {
             throw new IOException("the disk of node " + config.id() + " went back in time: " + disk + " ends at entry "
                     + node.status().last().index() + " of term " + node.term() + ", but node " + other
                     + " recorded that it had acknowledged entry " + promised.index() + " in term " + promised.term()
-                    + ". Either an old copy was restored or the last records were lost. " + replace());
+                    + ". Either an old copy was restored or the last records were lost. "
+                    + config.remedies().outdatedDisk());
         }
     }
 
     private Roster.@Nullable Memory ask(Address address, Identity self) {
         try {
-            return Roster.ask(address, config.security().wire(), ANSWER_MILLIS_MAX, self);
+            return Roster.ask(address, config.wire(), ANSWER_MILLIS_MAX, self);
         } catch (IOException silent) {
             return null;
         }
@@ -202,13 +192,13 @@ final class NodeDisk implements Closeable {
         Contact own = found.get(config.nodeId());
         if (own != null && !config.isAt(own.address())) {
             lines.add("the other nodes expect node " + config.id() + " at " + own.address() + ", but it listens at "
-                    + config.listen() + "; register the new address (POST /" + config.id() + ")");
+                    + config.listen() + "; " + config.remedies().changedAddress());
         }
         config.others().stream()
                 .filter(address -> !known.contains(address))
-                .forEach(address ->
-                        lines.add("--cluster contains " + address + ", which is not a member's address according to "
-                                + config.data() + "; the members are at " + known));
+                .forEach(address -> lines.add(config.remedies().membersOption() + " contains " + address
+                        + ", which is not a member's address according to " + config.data() + "; the members are at "
+                        + known));
         return lines;
     }
 

@@ -1,6 +1,5 @@
-package dev.ariadne.kvstore.host;
+package dev.ariadne.raft.wiring;
 
-import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.raft.host.FailureListener;
 import dev.ariadne.raft.host.Roster;
 import dev.ariadne.raft.host.Wire;
@@ -11,7 +10,7 @@ import dev.ariadne.raft.storage.Identity;
 import java.io.Closeable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +42,7 @@ final class MembershipMonitor implements Closeable {
     private final Identity self;
     private final Wire wire;
     private final Supplier<@Nullable ClusterView> standing;
-    private final Consumer<Operation> client;
+    private final BiConsumer<Contact, Contact> register;
     private final Runnable removed;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "membership-watch");
@@ -57,7 +56,7 @@ final class MembershipMonitor implements Closeable {
     /**
      * @param wire the connection settings for querying other nodes
      * @param standing queries this node; returns null if it does not respond
-     * @param client executes an operation on the cluster
+     * @param register see {@link HostedService#register}
      * @param removed runs once if the node has been removed
      * @param failures notified if this thread fails; the node must then stop
      */
@@ -65,13 +64,13 @@ final class MembershipMonitor implements Closeable {
             Identity self,
             Wire wire,
             Supplier<@Nullable ClusterView> standing,
-            Consumer<Operation> client,
+            BiConsumer<Contact, Contact> register,
             Runnable removed,
             FailureListener failures) {
         this.self = self;
         this.wire = wire;
         this.standing = standing;
-        this.client = client;
+        this.register = register;
         this.removed = removed;
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((t, bug) -> failures.failed("membership-watch: " + bug, bug));
@@ -108,8 +107,9 @@ final class MembershipMonitor implements Closeable {
             return denials > 1; // a single check may see a membership that is about to change
         }
         denials = 0;
-        if (leader != null && contact.incarnation() == 0) {
-            client.accept(ClusterJoin.introduction(self, contact)); // retried at the next check if it fails
+        Contact leaderContact = leader == null ? null : membership.addresses().get(leader);
+        if (leaderContact != null && contact.incarnation() == 0) {
+            register.accept(contact.withIncarnation(self.incarnation()), leaderContact);
         }
         return false;
     }

@@ -1,4 +1,4 @@
-package dev.ariadne.kvstore.host;
+package dev.ariadne.raft.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,7 +19,7 @@ class MembershipMonitorTest {
                 () -> {
                     throw new NoClassDefFoundError("simulated class loading failure");
                 },
-                operation -> {},
+                (own, leader) -> {},
                 () -> {},
                 (reason, bug) -> failure.complete(reason));
         try (watch) {

@@ -1,4 +1,4 @@
-package dev.ariadne.kvstore.host;
+package dev.ariadne.raft.wiring;
 
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.Roster;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * @param answers the responses, by the address of the responding node
  * @param silences an error message for each address that did not respond
  */
-record Discovery(Map<Address, Roster> answers, List<String> silences) {
+public record Discovery(Map<Address, Roster> answers, List<String> silences) {
     private static final int MILLIS_MAX = 500;
 
     /** Queries the given addresses, and every member address that appears in a response. */
@@ -85,7 +85,7 @@ record Discovery(Map<Address, Roster> answers, List<String> silences) {
     }
 
     /** Returns the client addresses of the nodes that responded. */
-    Map<NodeId, Address> servers() {
+    public Map<NodeId, Address> servers() {
         Map<NodeId, Address> servers = new TreeMap<>();
         answers.forEach((address, roster) ->
                 servers.put(roster.from().nodeId(), new Address(address.host(), roster.clientPort())));

@@ -1,0 +1,43 @@
+package dev.ariadne.raft.wiring;
+
+import dev.ariadne.raft.core.Message;
+import dev.ariadne.raft.host.NodeLoop;
+import dev.ariadne.raft.host.Roster;
+import dev.ariadne.raft.membership.Contact;
+import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.raft.storage.Identity;
+import java.io.IOException;
+
+/**
+ * The part of a node that serves requests. It passes the inputs of a {@link NodeHost} to its {@link RaftNode}. The
+ * methods run on the node loop unless stated otherwise.
+ */
+public interface HostedService extends NodeLoop.Node {
+    /** Handles a message that {@link RaftNode#mayReceive} permits. */
+    void receive(long now, Message message);
+
+    /** Reports that the host has dropped a message because its sender is not a recognized member. */
+    default void droppedMessage() {}
+
+    /** Handles a lost connection to a peer. */
+    void disconnected(long now, NodeId peer);
+
+    /**
+     * Asks the cluster to commit the contact of this joining node, which includes its incarnation. The starting thread
+     * repeats the call until a member has applied the contact.
+     *
+     * @return the outcome, for an error message
+     * @throws IOException if another attempt cannot succeed
+     */
+    String registerBeforeStart(Contact own, Discovery cluster) throws IOException;
+
+    /** Like {@link #registerBeforeStart}, for a running member. A background thread repeats this call, which may block. */
+    void register(Contact own, Contact leader);
+
+    /** Handles the {@link Roster#register} request of a node. */
+    default void registrationRequested(long now, Identity member) {}
+
+    /** Reports that the cluster has removed this node. A background thread calls this once. */
+    void removed();
+}

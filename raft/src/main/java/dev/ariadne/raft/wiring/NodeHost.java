@@ -1,0 +1,394 @@
+package dev.ariadne.raft.wiring;
+
+import com.google.common.io.Closer;
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ariadne.raft.core.Message;
+import dev.ariadne.raft.core.RaftEvent;
+import dev.ariadne.raft.host.FailureListener;
+import dev.ariadne.raft.host.KnownPeers;
+import dev.ariadne.raft.host.MeasuredDisk;
+import dev.ariadne.raft.host.NodeLoop;
+import dev.ariadne.raft.host.Receiver;
+import dev.ariadne.raft.host.TcpTransport;
+import dev.ariadne.raft.host.ThreadWorkers;
+import dev.ariadne.raft.log.EntryId;
+import dev.ariadne.raft.log.Snapshot;
+import dev.ariadne.raft.membership.AddressBook;
+import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.Outbox;
+import dev.ariadne.raft.node.Promised;
+import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.raft.node.StateMachine;
+import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.raft.wiring.MembershipMonitor.ClusterView;
+import java.io.Closeable;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a {@link RaftNode} with a data directory, a node loop, worker threads and a TCP transport.
+ *
+ * <p>The owner calls {@link #recover}, builds a {@link HostedService} around the recovered node, and calls
+ * {@link #start}. It must close the host even if one of these steps fails.
+ */
+public final class NodeHost implements Closeable {
+    /** The result of {@link #transferLeadership}. */
+    public enum Transfer {
+        NOT_ATTEMPTED,
+        DONE,
+        TIMED_OUT
+    }
+
+    private static final long TRANSFER_PAUSE_NANOS = 10_000_000;
+    private static final long QUERY_SECONDS_MAX = 1;
+
+    /** How long {@link #close} waits for a step that uses the disk. */
+    private static final long CLOSE_SECONDS_MAX = 10;
+
+    private record Storage(NodeDisk disk, KnownPeers peers, RaftNode node) {}
+
+    private final HostConfig config;
+    private final Consumer<String> warnings;
+    private final NodeLoop loop;
+    private final ThreadWorkers workers;
+    private final TcpTransport transport;
+
+    /** All resources, which are closed in reverse order of registration. */
+    private final Closer resources = Closer.create();
+
+    /** The resources that use the data directory. */
+    private final Closer files = Closer.create();
+
+    private @Nullable Storage storage;
+
+    /** The IDs of the members, or only this node's ID while the members are unknown. */
+    private volatile List<NodeId> members;
+
+    /**
+     * Binds the address for other nodes.
+     *
+     * @param clock returns monotonic nanoseconds
+     * @param warnings receives one line for each problem that an operator should investigate, on any thread
+     * @throws IllegalArgumentException if the directory is empty, and the node is neither an initial member nor
+     *     configured to join
+     */
+    public NodeHost(HostConfig config, LongSupplier clock, FailureListener failures, Consumer<String> warnings)
+            throws IOException {
+        NodeDisk.requirePlace(config);
+        this.config = config;
+        this.warnings = warnings;
+        members = List.of(config.nodeId());
+        loop = new NodeLoop("node-" + config.id(), failures, clock);
+        workers = new ThreadWorkers(loop, config.pollNanos());
+        transport = new TcpTransport(config.listen(), config.wire(), Map.of(), warnings, loop::fail);
+        resources.register(() -> closeInTime(files));
+        resources.register(() -> closeInTime(transport)); // it may be recording a peer on the disk
+    }
+
+    public NodeLoop loop() {
+        return loop;
+    }
+
+    public TcpTransport transport() {
+        return transport;
+    }
+
+    /** Returns the IDs of the members, or only this node's ID while the members are unknown. Thread-safe. */
+    public List<NodeId> members() {
+        return members;
+    }
+
+    /** Makes the host close a resource of the service after the loop has stopped. Call this before {@link #start}. */
+    public <C extends Closeable> C own(C resource) {
+        return resources.register(resource);
+    }
+
+    /**
+     * Locks the data directory, formats it if it is empty or missing, and recovers the node.
+     *
+     * @param outbox the transport, or an outbox that passes messages on to it
+     * @param syncNanos receives the duration of each sync, on the storage worker's thread
+     */
+    public RaftNode recover(StateMachine machine, Outbox outbox, Consumer<RaftEvent> events, LongConsumer syncNanos)
+            throws IOException {
+        NodeDisk disk = files.register(NodeDisk.open(config));
+        KnownPeers peers = KnownPeers.open(config.data());
+        disk.formatIfNew(peers);
+        files.register(workers);
+        SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
+        RaftNode node = disk.recover(directory -> new RaftNode(
+                config.raft(),
+                loop.now(),
+                new MeasuredDisk(directory, syncNanos),
+                workers,
+                outbox,
+                machine,
+                random,
+                events));
+        storage = new Storage(disk, peers, node);
+        return node;
+    }
+
+    private Storage storage() {
+        return Objects.requireNonNull(storage, "the node has not been recovered");
+    }
+
+    /**
+     * Joins the cluster if necessary, checks that the directory is current and belongs to this cluster, and starts the
+     * threads.
+     *
+     * @param clientPort the port to announce to peers, or 0
+     */
+    public void start(HostedService service, int clientPort) throws IOException {
+        NodeDisk disk = storage().disk();
+        RaftNode node = storage().node();
+        Identity self = node.identity();
+        node.flush(); // applies the entries known to be committed, which restores the membership
+        AddressBook found =
+                node.status().last().index() == 0 ? new ClusterJoin(config).introduce(self, service) : node.addresses();
+        disk.requireOurs(found);
+        disk.requireWhole(node);
+        disk.requireLiving(node, found);
+        RollbackRecords records = files.register(new RollbackRecords(config.data(), node, warnings));
+        disk.unexpected(found).forEach(warnings);
+        transport.members(found);
+        resources.register(loop).start(new LoopAdapter(node, service, found));
+        transport.start(self, clientPort, storage().peers(), new PeerReceiver(node, service));
+        MembershipMonitor monitor = new MembershipMonitor(
+                self, config.wire(), () -> saveAndView(node, records), service::register, service::removed, loop::fail);
+        resources.register(monitor).start();
+    }
+
+    /** Updates the records, and returns the node's view of the cluster. The monitor calls this periodically. */
+    private @Nullable ClusterView saveAndView(RaftNode node, RollbackRecords records) {
+        RollbackRecords.Values values = query(now -> RollbackRecords.Values.of(node));
+        if (values != null) {
+            records.write(values);
+        }
+        return query(now -> new ClusterView(node.leader(), membershipOf(node)));
+    }
+
+    /** Returns the membership at the last applied entry, or null if there are no members yet. */
+    public static @Nullable Snapshot membershipOf(RaftNode node) {
+        EntryId applied = new EntryId(node.termAt(node.applied()), node.applied());
+        return node.configuration().members().isEmpty()
+                ? null
+                : new Snapshot(applied, node.configuration(), node.addresses());
+    }
+
+    /** Runs a query on the loop and waits for it. Returns null if the loop does not run the query in time. */
+    private <T> @Nullable T query(LongFunction<@Nullable T> query) {
+        CompletableFuture<Optional<T>> result = new CompletableFuture<>();
+        if (!loop.offer(now -> result.complete(Optional.ofNullable(query.apply(now))))) {
+            return null;
+        }
+        return result.completeOnTimeout(Optional.empty(), QUERY_SECONDS_MAX, TimeUnit.SECONDS)
+                .join()
+                .orElse(null);
+    }
+
+    /** If this node is the leader, tries to transfer leadership for at most two election timeouts. */
+    public Transfer transferLeadership() {
+        long start = System.nanoTime();
+        long timeout = 2L * config.raft().electionTicks() * config.raft().tickNanos();
+        for (boolean attempted = false; System.nanoTime() - start < timeout; attempted = true) {
+            Boolean leads = query(this::startTransfer);
+            if (leads == null || !leads) {
+                return attempted ? Transfer.DONE : Transfer.NOT_ATTEMPTED;
+            }
+            LockSupport.parkNanos(TRANSFER_PAUSE_NANOS);
+        }
+        return Transfer.TIMED_OUT;
+    }
+
+    /** If this node is the leader, starts a transfer to the most up-to-date active voter. Returns whether it did. */
+    private boolean startTransfer(long now) {
+        RaftNode node = storage().node();
+        Optional<NodeId> successor = node.status().progress().entrySet().stream()
+                .filter(peer -> !peer.getKey().equals(node.id())
+                        && peer.getValue().active()
+                        && node.configuration().isVoter(peer.getKey()))
+                .max(Comparator.comparingLong(peer -> peer.getValue().match()))
+                .map(Map.Entry::getKey);
+        successor.ifPresent(to -> node.transferLeadership(now, to));
+        return node.isLeader() && successor.isPresent();
+    }
+
+    /**
+     * Stops the node immediately, without transferring leadership.
+     *
+     * @throws IOException if the disk fails or hangs; the node has stopped nevertheless
+     */
+    @Override
+    public synchronized void close() throws IOException {
+        resources.close();
+    }
+
+    /** Closes the host after a failed start, without hiding the reason for the failure. */
+    public void closeAfter(Throwable failure) {
+        try {
+            close();
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    /** Closes a resource on another thread, so that a hung disk cannot block the caller permanently. */
+    private void closeInTime(Closeable resource) throws IOException {
+        FutureTask<Boolean> closing = new FutureTask<>(() -> {
+            resource.close();
+            return true;
+        });
+        Thread thread = new Thread(closing, "close-" + config.id());
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            Uninterruptibles.getUninterruptibly(closing, CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            throw new IOException(
+                    "the disk of " + config.data() + " has not responded for " + CLOSE_SECONDS_MAX
+                            + " s; the directory stays locked until the disk responds or the process ends",
+                    e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failed ? failed : new IOException(e.getCause());
+        }
+    }
+
+    /** Runs the service on the loop, and keeps the transport and the peers informed of the node's state. */
+    private final class LoopAdapter implements NodeLoop.Node {
+        private final RaftNode node;
+        private final HostedService service;
+
+        /** Updates the transport on a worker thread, because the update may wait for the disk. */
+        private final Consumer<AddressBook> transportUpdates = workers.start(
+                "peers-" + config.id(), (books, results) -> books.forEach(transport::members), result -> {});
+
+        private AddressBook addresses = AddressBook.EMPTY;
+
+        /** The members that this leader ignores because their logs contradict its own. */
+        private Map<NodeId, String> contradicting = Map.of();
+
+        LoopAdapter(RaftNode node, HostedService service, AddressBook found) {
+            this.node = node;
+            this.service = service;
+            follow(found);
+        }
+
+        @Override
+        public boolean mayChangeThreads() {
+            return service.mayChangeThreads();
+        }
+
+        @Override
+        public void wake(long now) {
+            long tick = node.nextWake();
+            service.wake(now);
+            if (node.nextWake() != tick) {
+                node.promise();
+            }
+        }
+
+        @Override
+        public long nextWake() {
+            return service.nextWake();
+        }
+
+        @Override
+        public void flush() {
+            service.flush();
+            follow(node.addresses());
+            transport.leads(node.isLeader());
+            reportContradicting(node.contradicting());
+            String failure = node.failure();
+            if (failure != null) {
+                loop.fail(failure, node.failureCause());
+            }
+        }
+
+        private void follow(AddressBook found) {
+            if (!found.equals(addresses) && !found.contacts().isEmpty()) {
+                addresses = found;
+                members = List.copyOf(found.contacts().keySet());
+                transportUpdates.accept(found);
+            }
+        }
+
+        private void reportContradicting(Map<NodeId, String> now) {
+            now.forEach((member, line) -> {
+                if (!contradicting.containsKey(member)) {
+                    warnings.accept(line);
+                }
+            });
+            contradicting = now;
+        }
+
+        @Override
+        public @Nullable String failure() {
+            return service.failure();
+        }
+
+        @Override
+        public void stop(String reason) {
+            service.stop(reason);
+        }
+    }
+
+    /** Receives input from other nodes. Called on many threads. */
+    private final class PeerReceiver implements Receiver {
+        private final RaftNode node;
+        private final HostedService service;
+
+        PeerReceiver(RaftNode node, HostedService service) {
+            this.node = node;
+            this.service = service;
+        }
+
+        @Override
+        public void receive(Identity from, Message message) {
+            loop.bring(now -> {
+                if (node.mayReceive(from, message)) {
+                    service.receive(now, message);
+                } else {
+                    service.droppedMessage();
+                }
+            });
+        }
+
+        @Override
+        public void disconnected(NodeId peer) {
+            loop.offer(now -> service.disconnected(now, peer));
+        }
+
+        @Override
+        public @Nullable Snapshot membership() {
+            return query(now -> membershipOf(node));
+        }
+
+        @Override
+        public @Nullable Promised promisedBy(Identity other) {
+            return query(now -> node.promisedBy(other));
+        }
+
+        @Override
+        public void registrationRequested(Identity member) {
+            loop.offer(now -> service.registrationRequested(now, member));
+        }
+    }
+}
