@@ -143,7 +143,7 @@ public final class EdnParser {
         while (true) {
             int c = text.peek();
             if (c == ';') {
-                skipLine();
+                text.skipToLineEnd();
             } else if (c == '#' && text.ahead(1) == '_') {
                 text.skip();
                 text.skip();
@@ -153,12 +153,6 @@ public final class EdnParser {
             } else {
                 return;
             }
-        }
-    }
-
-    private void skipLine() {
-        for (int c = text.peek(); c != '\n' && c != TextSource.END; c = text.peek()) {
-            text.skip();
         }
     }
 

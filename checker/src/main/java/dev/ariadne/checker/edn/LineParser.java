@@ -21,19 +21,17 @@ public final class LineParser {
     /** Skips blanks, and returns whether the current line has more text. */
     public boolean hasNext() {
         int c = text.peek();
-        while (c == ' ' || c == '\t' || c == '\r') {
+        while (c == ' ' || c == '\t') {
             text.skip();
             c = text.peek();
         }
-        return c != '\n' && c != TextSource.END;
+        return !TextSource.endsLine(c);
     }
 
     /** Returns up to {@code max} characters of the current line without consuming them. */
     public String rest(int max) {
         StringBuilder rest = new StringBuilder();
-        for (int c = text.ahead(0);
-                rest.length() < max && c != '\n' && c != TextSource.END;
-                c = text.ahead(rest.length())) {
+        for (int c = text.ahead(0); rest.length() < max && !TextSource.endsLine(c); c = text.ahead(rest.length())) {
             rest.append((char) c);
         }
         return rest.toString();
@@ -50,7 +48,7 @@ public final class LineParser {
      */
     public boolean find(String word) {
         int found = 0;
-        for (int c = text.peek(); c != '\n' && c != TextSource.END; c = text.peek()) {
+        for (int c = text.peek(); !TextSource.endsLine(c); c = text.peek()) {
             text.skip();
             found = c == word.charAt(found) ? found + 1 : c == word.charAt(0) ? 1 : 0;
             if (found == word.length()) {
@@ -71,9 +69,8 @@ public final class LineParser {
 
     /** Advances to the next line. */
     public void skipLine() {
-        for (int c = text.peek(); c != '\n' && c != TextSource.END; c = text.peek()) {
-            text.skip();
-        }
+        text.skipToLineEnd();
+        skip('\r');
         skip('\n');
     }
 

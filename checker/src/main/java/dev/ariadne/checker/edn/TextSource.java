@@ -53,6 +53,8 @@ public final class TextSource {
     /** The input offset of the current line's first character. */
     private long lineStart;
 
+    private char lastLineEnd;
+
     private TextSource(String name, @Nullable InputStream in, Charset charset, char[] buffer, int limit) {
         this.name = name;
         this.in = in;
@@ -136,14 +138,28 @@ public final class TextSource {
     /** Consumes the next character, which must exist. */
     char take() {
         char c = buffer[at++];
-        if (c == '\n') {
-            line++;
+        if (c == '\n' || c == '\r') {
+            boolean completesCrLf = c == '\n' && lastLineEnd == '\r' && lineStart == base + at - 1;
+            line += completesCrLf ? 0 : 1;
+            lastLineEnd = c;
             lineStart = base + at;
         }
         return c;
     }
 
-    /** Consumes the next character, which must not be a line feed. */
+    /** Returns whether a result of {@link #peek} ends a line. Lines end with LF, CRLF or CR. */
+    static boolean endsLine(int c) {
+        return c == '\n' || c == '\r' || c == END;
+    }
+
+    /** Consumes the rest of the line, except for its terminator. */
+    void skipToLineEnd() {
+        while (!endsLine(peek())) {
+            skip();
+        }
+    }
+
+    /** Consumes the next character, which must not end a line. */
     void skip() {
         at++;
     }

@@ -4,6 +4,7 @@ import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.LineParser;
 import dev.ariadne.checker.edn.TextSource;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,15 @@ final class LineEvents implements EventSource {
     private static final String TYPE = ":(?:invoke|ok|fail|info)\\b";
     private static final Pattern EVENT = Pattern.compile("\\s*[\\w:.-]+\\s+" + TYPE);
     private static final Pattern LOGGED = Pattern.compile(Pattern.quote(LOGGER) + "\\W+[\\w:.-]+\\s+" + TYPE);
+
+    /** Matches the beginning of a line that is meant as an event, even if its type is misspelled. */
+    private static final Pattern EVENT_LIKE = Pattern.compile("\\d+\\s+:\\w+\\s+:|[\\w:.-]+\\t:?\\w+\\t");
+
+    /** Finds an event that does not begin its line. An operation map inside an error message does not match. */
+    private static final Pattern EMBEDDED = Pattern.compile("\\d\\s+" + TYPE + "\\s+:|\\t" + TYPE + "\\t");
+
+    /** The number of characters of an error message that are searched for events. */
+    private static final int ERROR_CHARS_MAX = 1 << 15;
 
     private final LineParser parser;
 
@@ -70,8 +80,10 @@ final class LineEvents implements EventSource {
     private boolean readLine(RawEvent event) {
         event.clear(parser.position());
         String line = parser.rest(LOOK);
-        if (!EVENT.matcher(line).lookingAt()) {
-            if (log || erred) {
+        Matcher start = EVENT.matcher(line);
+        if (!start.lookingAt()) {
+            if ((log || erred) && !EVENT_LIKE.matcher(line).lookingAt()) {
+                rejectEmbeddedEvent();
                 return false;
             }
             throw error(
@@ -82,8 +94,34 @@ final class LineEvents implements EventSource {
         event.set("type", parser.next());
         event.set("f", parser.hasNext() ? parser.next() : null);
         event.set("value", parser.hasNext() ? parser.next() : null);
-        erred = parser.hasNext();
+        erred = hasError(start.group());
         return true;
+    }
+
+    /**
+     * Returns whether an error message follows the value. The message is ignored, so this method rejects text that may be part of the
+     * value instead. An invocation has no error, and the error of a successful operation must be in its own column.
+     */
+    private boolean hasError(String processAndType) {
+        String separator = parser.rest(2);
+        if (!parser.hasNext()) {
+            return false;
+        }
+        rejectEmbeddedEvent();
+        boolean isColumn = separator.startsWith("\t") || separator.isBlank();
+        if (processAndType.endsWith(":invoke") || (processAndType.endsWith(":ok") && !isColumn)) {
+            throw error(
+                    parser.position(),
+                    "unexpected " + EdnWriter.excerpt(parser.rest(LOOK))
+                            + " after the value; put a value with several parts in brackets or quotes");
+        }
+        return true;
+    }
+
+    private void rejectEmbeddedEvent() {
+        if (EMBEDDED.matcher(parser.rest(ERROR_CHARS_MAX)).find()) {
+            throw error(parser.position(), "the rest of this line contains an event; put each event on its own line");
+        }
     }
 
     @Override

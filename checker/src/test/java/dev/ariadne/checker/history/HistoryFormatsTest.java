@@ -152,4 +152,37 @@ class HistoryFormatsTest {
         }
         return packed.toByteArray();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\r"})
+    void every_line_end_ends_events_and_comments_and_counts_as_one_line(String end) {
+        String lines = "@0\t:invoke\t:write\t\"é\"\n@0\t:ok\t:write\t\"é\"\n@1\t:invoke\t:read\tnil\n";
+        for (String text : List.of(
+                lines.replace("@", ""), lines.replace("@", "INFO jepsen.util - "), EVENTS.replace("\n", " ; note\n"))) {
+            assertThat(JepsenReader.parse("in", text.replace("\n", end), false)).isEqualTo(HISTORY);
+        }
+        assertThatThrownBy(() -> JepsenReader.parse("in", "0 :invoke :read nil" + end + end + "what", false))
+                .hasMessageStartingWith("in:3:1:");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0 :ok :write 1 2",
+                "1\t:invoke\t:write\tx\t2",
+                "0\t:ok\t:write\t1\t1\t:invoke\t:read\tnil",
+                "0 :info :write 1 :timeout\u20281 :invoke :read nil",
+                "0 :info :write 1 :timeout\nand more 1 :invoke :read nil",
+                "0 :info :write 1 :timeout\n1 :invok :read nil"
+            })
+    void text_that_may_be_a_value_or_an_event_is_never_skipped(String rest) {
+        assertThatThrownBy(() -> JepsenReader.parse("in", "0 :invoke :write 1\n" + rest, false))
+                .hasMessageStartingWith("in:" + (1 + rest.lines().count()) + ":");
+    }
+
+    @Test
+    void error_message_may_quote_an_operation() {
+        String lines = "0 :invoke :write 1\n0 :info :write 1 timeout in {:process 0 :type :invoke :f :write}\n";
+        assertThat(JepsenReader.parse("in", lines, false).operations()).hasSize(1);
+    }
 }

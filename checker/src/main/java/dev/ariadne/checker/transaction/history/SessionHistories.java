@@ -1,5 +1,6 @@
 package dev.ariadne.checker.transaction.history;
 
+import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.JsonParser;
 import dev.ariadne.checker.edn.TextSource;
 import dev.ariadne.checker.history.Outcome;
@@ -120,6 +121,9 @@ final class SessionHistories {
             int comment = each.indexOf("//");
             String line = (comment < 0 ? each : each.substring(0, comment)).strip();
             if (line.startsWith("-")) {
+                if (line.contains("[")) {
+                    throw error(number, line, "a session separator on its own line");
+                }
                 session++;
                 continue;
             }
@@ -149,6 +153,9 @@ final class SessionHistories {
     private void json(String text) {
         JsonParser parser = new JsonParser(TextSource.of(source, text));
         Object value = parser.next();
+        if (parser.hasNext()) {
+            throw parser.unexpected("the end");
+        }
         Object data = value instanceof Map<?, ?> whole ? whole.get("data") : value;
         long session = 0;
         for (Object each : list(data)) {
@@ -157,7 +164,7 @@ final class SessionHistories {
                 Map<?, ?> members = map(transaction);
                 List<Step> steps = new ArrayList<>();
                 for (Object event : list(members.get("events"))) {
-                    Map.Entry<?, ?> step = map(event).entrySet().iterator().next();
+                    Map.Entry<?, ?> step = step(event);
                     Map<?, ?> parts = map(step.getValue());
                     Object key = parts.get("variable");
                     steps.add(new Step("Read".equals(step.getKey()), key == null ? "" : key, parts.get("version")));
@@ -166,6 +173,15 @@ final class SessionHistories {
             }
             sessions.put(session++, transactions);
         }
+    }
+
+    private Map.Entry<?, ?> step(@Nullable Object event) {
+        Set<?> names = map(event).keySet();
+        if (!names.equals(Set.of("Read")) && !names.equals(Set.of("Write"))) {
+            throw new IllegalArgumentException(
+                    "a step must have one member, \"Read\" or \"Write\", but has " + EdnWriter.excerpt(names));
+        }
+        return map(event).entrySet().iterator().next();
     }
 
     private List<?> list(@Nullable Object value) {
