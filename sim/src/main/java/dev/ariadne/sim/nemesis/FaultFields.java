@@ -18,7 +18,30 @@ final class FaultFields {
     /** The last field of a line. Its value is the rest of the line, and may contain spaces. */
     private static final String LAST = "inject";
 
+    /** Faults and latencies are parsed recursively, so their depth needs a limit. */
+    private static final int DEPTH_MAX = 32;
+
     private final Map<String, String> values = new LinkedHashMap<>();
+
+    static void checkNesting(String fault) {
+        int faults = 0;
+        int parentheses = 0;
+        for (int i = 0; i < fault.length(); i++) {
+            faults += fault.startsWith(" " + LAST + "=", i) ? 1 : 0;
+            parentheses = switch (fault.charAt(i)) {
+                case '(' -> parentheses + 1;
+                case ')' -> parentheses - 1;
+                case ' ' -> 0;
+                default -> parentheses;
+            };
+            checkArgument(
+                    faults <= DEPTH_MAX, "inject= is nested more than %s levels deep; remove some levels", DEPTH_MAX);
+            checkArgument(
+                    parentheses <= DEPTH_MAX,
+                    "a latency is nested more than %s levels deep; remove some levels",
+                    DEPTH_MAX);
+        }
+    }
 
     static FaultFields parse(List<String> words) {
         FaultFields fields = new FaultFields();

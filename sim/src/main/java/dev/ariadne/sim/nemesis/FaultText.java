@@ -78,6 +78,7 @@ final class FaultText {
 
     /** @throws IllegalArgumentException with the reason, if the text is invalid */
     static Fault read(String text) {
+        FaultFields.checkNesting(text);
         String[] words = text.split(" ", -1);
         for (Form form : FORMS) {
             if (form.name.equals(words[0])) {

@@ -31,7 +31,7 @@ final class PlanDecoder {
                 charset.newDecoder().decode(ByteBuffer.wrap(bytes), text, true).isError();
         text.flip();
         if (isMalformed) {
-            int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
+            int line = (int) (text + "?").lines().count(); // the question mark stands for the malformed character
             throw new PlanFormatException(line, "the text is not valid " + charset + "; save the plan as UTF-8");
         }
         return text.toString();

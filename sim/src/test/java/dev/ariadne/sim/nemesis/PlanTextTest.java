@@ -176,4 +176,28 @@ class PlanTextTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Plan("s", 0, new TreeMap<>(), List.of(late, early), List.of()));
     }
+
+    private static List<String> nestedPlans(int depth) {
+        String plan = "ariadne-plan 1\nscenario calm\nseed 3\nfault 3 %s\nend\n";
+        return List.of(
+                plan.formatted("at-site node=1 site=a.B.c:1 nth=1 inject=".repeat(depth) + "pause node=1 for=9"),
+                plan.formatted(
+                        "network latency=" + "bimodal(".repeat(depth - 1) + "constant(1)"
+                                + ",constant(1),0.5)".repeat(depth - 1)
+                                + " loss=0.0 duplicate=0.0 duplicate-after=9 corrupt=0.0 bandwidth=0 queue=0 in-order=false for=9"));
+    }
+
+    @Test
+    void nesting_is_limited_to_32_levels() throws PlanFormatException {
+        for (String text : nestedPlans(32)) {
+            assertThat(PlanText.write(PlanText.read(text))).isEqualTo(text);
+        }
+        for (int depth : List.of(33, 20_000)) {
+            for (String text : nestedPlans(depth)) {
+                assertThatThrownBy(() -> PlanText.read(text))
+                        .isInstanceOf(PlanFormatException.class)
+                        .hasMessageEndingWith("is nested more than 32 levels deep; remove some levels");
+            }
+        }
+    }
 }
