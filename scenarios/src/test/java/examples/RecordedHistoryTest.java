@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Records a history on several simulated machines and checks it on the test's thread. */
@@ -135,5 +136,30 @@ class RecordedHistoryTest {
 
         assertThatThrownBy(() -> Linearizability.assertHolds(Models.register(), history))
                 .hasMessageStartingWith("The history is not linearizable: lost write.\n");
+    }
+
+    @SimTest(seeds = 2)
+    void summary_counts_recorded_operations_separately_from_attempts(Sim sim) {
+        Recorder history = new Recorder().treatAsFailed(NumberFormatException.class);
+        sim.clients(2, client -> {
+            client.attempt(() -> history.read(client.id(), () -> 1));
+            history.read(client.id(), () -> 1);
+            history.read(client.id(), () -> Integer.valueOf(client.name()));
+            history.read(client.id(), () -> {
+                throw new IOException("no response");
+            });
+        });
+        sim.run();
+
+        assertThat(sim.operationCounts())
+                .isEqualTo(Map.of(
+                        "recorded operations",
+                        8L,
+                        "recorded successes",
+                        4L,
+                        "recorded failures",
+                        2L,
+                        "completed operations",
+                        2L));
     }
 }

@@ -244,6 +244,7 @@ public final class Recorder {
             long process, @Nullable Object key, String function, @Nullable Object input, long nanos) {
         Moment now = new Moment(events++, nanos);
         operations.add(new Operation(process, key, function, input, Outcome.UNKNOWN, null, now, null));
+        RecorderListener.report("INVOKE");
         return operations.size() - 1;
     }
 
@@ -262,6 +263,7 @@ public final class Recorder {
         Operation open = open(id);
         operations.set(id, open.like(open.key(), input, outcome, output, new Moment(events, nanos)));
         events++;
+        RecorderListener.report(outcome.name());
     }
 
     private Operation open(int id) {

@@ -57,12 +57,36 @@ final class Coverage {
         List<String> lines = new ArrayList<>();
         lines.add("Injected faults: " + counts(faults));
         if (!operations.isEmpty()) {
-            lines.add("Operations: " + counts(operations));
+            lines.add("Operations: " + describeOperations());
         }
         if (!missingFaults().isEmpty()) {
             lines.add("Requested but never happened: " + String.join(", ", missingFaults()));
         }
         return lines;
+    }
+
+    /** An attempt may contain recorded operations, or be part of one, so the two kinds are never added up. */
+    private String describeOperations() {
+        long recorded = operations.getOrDefault("recorded operations", 0L);
+        if (recorded == 0) {
+            return counts(operations);
+        }
+        long succeeded = operations.getOrDefault("recorded successes", 0L);
+        long failed = operations.getOrDefault("recorded failures", 0L);
+        Map<String, Long> others = new TreeMap<>();
+        operations.forEach((name, count) -> {
+            if (!name.startsWith("recorded ")) {
+                others.put(name.replace("operations", "attempts"), count);
+            }
+        });
+        return String.format(
+                Locale.ROOT,
+                "%,d recorded operations (%,d succeeded, %,d failed, %,d indeterminate)%s",
+                recorded,
+                succeeded,
+                failed,
+                recorded - succeeded - failed,
+                others.isEmpty() ? "" : ", " + counts(others));
     }
 
     private static String counts(Map<String, Long> counts) {

@@ -17,6 +17,7 @@ import dev.ariadne.sim.thread.Relay;
 import dev.ariadne.sim.world.World;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -40,6 +41,7 @@ public final class Machines {
 
     private final Relay relay;
     final ScriptedFaults scriptedFaults;
+    final RecordedOperations recorded = new RecordedOperations();
 
     private final Set<String> warnings = new LinkedHashSet<>();
     private Checks checks;
@@ -70,6 +72,11 @@ public final class Machines {
     /** Sets the checks that receive the assertions inside the programs. */
     public void reportTo(Checks ofRun) {
         checks = ofRun;
+    }
+
+    /** Adds the numbers of operations that the machines have passed to the checker's {@code Recorder}. */
+    public void countRecordedOperations(Map<String, Long> counts) {
+        recorded.addTo(counts);
     }
 
     Checks checks() {
