@@ -32,9 +32,10 @@ import picocli.CommandLine.Option;
             "",
             "Each node is a separate process with its own sockets and data directory. Clients read and "
                     + "write continuously, and their history is checked for linearizability as it grows. Use the "
-                    + "page to kill, pause, isolate, add and remove nodes. With --no-page, type commands instead: "
-                    + "kill N|all, restart N|all, pause N, resume N, cut N,M, heal, add, remove N, tour. Ctrl-C "
-                    + "stops the cluster.",
+                    + "page to put and get keys, to watch the logs, and "
+                    + "to kill, pause, isolate, add and remove nodes. With --no-page, type commands instead: "
+                    + "kill N|all, restart N|all, pause N, resume N, cut N,M, heal, add, remove N, "
+                    + "put N KEY VALUE, get N KEY, load on|off, tour. Ctrl-C stops the cluster.",
             ""
         },
         footerHeading = "%nExit codes:%n",

@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.live;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Ascii;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.search.Answer;
 import dev.ariadne.sim.nemesis.Plan;
@@ -32,7 +33,7 @@ import java.util.function.Consumer;
 
 /**
  * An interactive demo on a real cluster. Clients write and read continuously, and their history is checked as it grows.
- * The user can kill, pause, partition, add and remove nodes. Thread-safe.
+ * The user can put and get keys, and can kill, pause, partition, add and remove nodes. Thread-safe.
  */
 public final class Demo implements Closeable {
     private static final int CLIENTS = 8;
@@ -47,6 +48,7 @@ public final class Demo implements Closeable {
     private static final long SAMPLE_MILLIS = 500;
     private static final long REPLY_MILLIS_MAX = 3_000;
     private static final int EVENTS_MAX = 40;
+    private static final int EVENT_CHARS_MAX = 400;
     private static final int PAST_MAX = 240;
     private static final long START_NANOS_MAX = Duration.ofSeconds(60).toNanos();
 
@@ -57,6 +59,7 @@ public final class Demo implements Closeable {
     private final Meter meter = new Meter();
     private final Recovery recovery = new Recovery();
     private final LiveClients clients;
+    private final VisitorClient visitor;
     private final long seed = new SplittableRandom().nextLong() >>> 33;
     private final long origin = System.nanoTime();
     private final List<Consumer<DemoSample>> watchers = new CopyOnWriteArrayList<>();
@@ -79,6 +82,9 @@ public final class Demo implements Closeable {
      */
     private long leaderTerm;
 
+    /** Accessed only by the sampler thread. */
+    private boolean hadQuorum = true;
+
     /** Oldest first. */
     private final Deque<DemoSample> past = new ConcurrentLinkedDeque<>();
 
@@ -89,6 +95,7 @@ public final class Demo implements Closeable {
     /** Creates a demo for a cluster whose nodes are not yet running. */
     public Demo(LiveCluster cluster) {
         this.cluster = cluster;
+        visitor = new VisitorClient(cluster);
         nemesis = new LiveNemesis(cluster, log);
         LiveClients.Listener both = (isUpdate, begun, end) -> {
             meter.answered(isUpdate, begun, end);
@@ -135,28 +142,54 @@ public final class Demo implements Closeable {
 
     /**
      * Executes a command: {@code kill N|all}, {@code restart N|all}, {@code pause N}, {@code resume N}, {@code cut
-     * N,…}, {@code heal}, {@code add}, {@code remove N} or {@code tour}.
+     * N,…}, {@code heal}, {@code add}, {@code remove N}, {@code put N KEY VALUE}, {@code get N KEY},
+     * {@code load on|off} or {@code tour}.
      *
-     * @return a one-line result
+     * @return a description of the result
      * @throws IllegalArgumentException if the command is invalid or impossible in the current state
      */
     public String act(String line) throws InterruptedException {
-        String[] words = line.strip().split(" +", -1);
+        String[] words = line.strip().split(" +", 4);
+        if (words[0].equals("put") || words[0].equals("get")) {
+            return request(words);
+        }
         String argument = words.length > 1 ? words[1] : "";
-        checkArgument(words.length <= 2, "'%s' has too many words; a command takes at most one argument", line);
+        checkArgument(words.length <= 2, "'%s' has too many words; this command takes at most one argument", line);
         return switch (words[0]) {
             case "add" ->
                 await(
                         membershipExecutor.submit(() -> "node " + nemesis.add() + " was added and is a voter"),
                         "adding a node");
             case "remove" -> remove(node(argument));
+            case "load" -> load(argument);
             case "tour" -> tour();
             case "kill", "restart", "pause", "resume", "cut", "heal" ->
                 await(faultExecutor.submit(() -> fault(words[0], argument)), line);
             default ->
-                throw new IllegalArgumentException("'" + line
-                        + "' is not a command; use kill, restart, pause, resume, cut, heal, add, remove or tour");
+                throw new IllegalArgumentException(
+                        "'" + line
+                                + "' is not a command; use kill, restart, pause, resume, cut, heal, add, remove, put, get, load or tour");
         };
+    }
+
+    private String request(String[] words) throws InterruptedException {
+        boolean isPut = words[0].equals("put");
+        checkArgument(
+                isPut ? words.length >= 3 : words.length == 3,
+                "a request must be 'put NODE KEY VALUE' or 'get NODE KEY'");
+        int node = node(words[1]);
+        String exchange =
+                isPut ? visitor.put(node, words[2], words.length > 3 ? words[3] : "") : visitor.get(node, words[2]);
+        tell(Ascii.truncate(exchange.replace("\n", "  "), EVENT_CHARS_MAX, "…"));
+        return exchange;
+    }
+
+    private String load(String state) {
+        checkArgument(state.equals("on") || state.equals("off"), "the load must be 'on' or 'off', not '%s'", state);
+        checkArgument(!touring.get(), "the tour needs the load; wait until the tour ends");
+        clients.setPaused(state.equals("off"));
+        tell("load " + state);
+        return "load " + state;
     }
 
     private String remove(int id) throws InterruptedException {
@@ -169,6 +202,7 @@ public final class Demo implements Closeable {
 
     private String tour() {
         checkArgument(touring.compareAndSet(false, true), "the tour is already running");
+        clients.setPaused(false);
         Thread guide = thread(() -> {
             new Tour(this).run();
             touring.set(false);
@@ -194,12 +228,16 @@ public final class Demo implements Closeable {
         switch (verb) {
             case "kill" -> {
                 for (int id : nodes(argument)) {
-                    nemesis.kill(id);
+                    if (!argument.equals("all") || cluster.isAlive(id)) {
+                        nemesis.kill(id);
+                    }
                 }
             }
             case "restart" -> {
                 for (int id : nodes(argument)) {
-                    nemesis.restart(id);
+                    if (!argument.equals("all") || !cluster.isAlive(id)) {
+                        nemesis.restart(id);
+                    }
                 }
             }
             case "pause" -> nemesis.pause(node(argument));
@@ -217,7 +255,7 @@ public final class Demo implements Closeable {
                 : (argument.contains(",") ? "nodes " : "node ") + argument.replace(",", ", ");
         return switch (verb) {
             case "kill" -> "kill -9 of " + targets;
-            case "restart" -> targets + " restarted";
+            case "restart" -> targets.replace("all", "all stopped") + " restarted";
             case "pause" -> targets + " paused (SIGSTOP)";
             case "resume" -> targets + " resumed";
             case "cut" -> targets + " cut off";
@@ -324,6 +362,11 @@ public final class Demo implements Closeable {
 
     private DemoSample look() throws InterruptedException {
         Map<Integer, NodeStatus> statuses = cluster.statuses();
+        String quorumLoss = nemesis.quorumLoss();
+        if (quorumLoss.isEmpty() != hadQuorum) {
+            hadQuorum = !hadQuorum;
+            tell(hadQuorum ? "quorum restored" : quorumLoss);
+        }
         tellElection(statuses);
         Map<Integer, DemoSample.Node> nodes = new TreeMap<>();
         for (int id : cluster.members()) {
@@ -354,7 +397,9 @@ public final class Demo implements Closeable {
                 meter.read(),
                 history.tally(),
                 told,
-                caption);
+                caption,
+                quorumLoss,
+                clients.isPaused());
     }
 
     private void tellElection(Map<Integer, NodeStatus> statuses) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param meter the throughput and latency since the previous sample
  * @param events the recent events, oldest first
  * @param caption the tour's current caption, or empty if there is none
+ * @param quorumLoss why there is no quorum, or empty if there is one
  */
 record DemoSample(
         double seconds,
@@ -27,7 +28,9 @@ record DemoSample(
         Meter.Reading meter,
         LiveHistory.Tally tally,
         List<Event> events,
-        String caption) {
+        String caption,
+        String quorumLoss,
+        boolean isLoadPaused) {
     /**
      * A member.
      *
@@ -72,6 +75,8 @@ record DemoSample(
         json.put("linearizable", tally.answer() != Answer.NOT_LINEARIZABLE);
         json.put("verdict", verdict());
         json.put("caption", caption);
+        json.put("quorumLoss", quorumLoss);
+        json.put("isLoadPaused", isLoadPaused);
         json.put(
                 "events",
                 events.stream()
@@ -91,6 +96,10 @@ record DemoSample(
             json.put("term", status.term());
             json.put("commit", status.commit());
             json.put("applied", status.applied());
+            json.put("diskHung", status.diskHung());
+            json.put("last", status.log().last());
+            json.put("snapshot", status.log().snapshot());
+            json.put("terms", status.log().terms());
         }
         return json;
     }
@@ -109,7 +118,7 @@ record DemoSample(
         return String.format(
                 Locale.ROOT,
                 "%s | %,.0f/s, p50 %.1f ms, p99 %.1f ms | %s",
-                all,
+                quorumLoss.isEmpty() ? all : all + " | NO QUORUM",
                 meter.perSecond(),
                 meter.p50Millis(),
                 meter.p99Millis(),

@@ -13,6 +13,7 @@ import dev.ariadne.checker.report.Report;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.story.Page;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,7 +35,7 @@ public final class DemoServer implements Closeable {
     /** Limits the open pages and other concurrent requests, each of which occupies a thread. */
     private static final int THREADS_MAX = 64;
 
-    private static final int LINE_BYTES_MAX = 200;
+    private static final int LINE_BYTES_MAX = 2_000;
     private static final int SAMPLES_MAX = 16;
     private static final long CHECKER_STEPS_MAX = 5_000_000;
 
@@ -108,8 +109,15 @@ public final class DemoServer implements Closeable {
         return isHere && (origin == null || origin.equals("http://" + host));
     }
 
+    /** The page shares the code that renders logs with the page of a simulated run. */
     private static String page() throws IOException {
-        return Resources.toString(Resources.getResource(DemoServer.class, "demo.html"), UTF_8);
+        return resource(DemoServer.class, "demo.html")
+                .replace("/* logs.css */", resource(Page.class, "logs.css"))
+                .replace("/* logs.js */", resource(Page.class, "logs.js"));
+    }
+
+    private static String resource(Class<?> owner, String name) throws IOException {
+        return Resources.toString(Resources.getResource(owner, name), UTF_8);
     }
 
     private static String report(History history) {
@@ -125,6 +133,10 @@ public final class DemoServer implements Closeable {
 
     private void act(HttpExchange exchange) throws IOException {
         String line = new String(exchange.getRequestBody().readNBytes(LINE_BYTES_MAX), UTF_8);
+        if (exchange.getRequestBody().read() >= 0) {
+            send(exchange, 413, "text/plain", "the command is longer than " + LINE_BYTES_MAX + " bytes; shorten it");
+            return;
+        }
         try {
             send(exchange, 200, "text/plain", demo.act(line));
         } catch (IllegalArgumentException e) {

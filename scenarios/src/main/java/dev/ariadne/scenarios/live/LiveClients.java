@@ -69,6 +69,7 @@ final class LiveClients implements Closeable {
 
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
+    private volatile boolean isPaused;
 
     /**
      * Creates the clients without starting them.
@@ -96,6 +97,15 @@ final class LiveClients implements Closeable {
             threads.add(thread);
             thread.start();
         }
+    }
+
+    /** Pauses the clients after their current operation, or resumes them. */
+    void setPaused(boolean paused) {
+        isPaused = paused;
+    }
+
+    boolean isPaused() {
+        return isPaused;
     }
 
     /** Signals the clients to stop after their current operation, and returns without waiting. */
@@ -146,8 +156,10 @@ final class LiveClients implements Closeable {
 
         void run() {
             while (!awaitUninterruptibly(stopped, restMillis, TimeUnit.MILLISECONDS)) {
-                String key = history.key(random.nextInt(slots));
-                execute(key, next(key));
+                if (!isPaused) {
+                    String key = history.key(random.nextInt(slots));
+                    execute(key, next(key));
+                }
             }
         }
 

@@ -91,6 +91,11 @@ final class LiveHistory {
         return key;
     }
 
+    /** Returns whether a slot may use a key with this name, now or later. */
+    static boolean mayUse(String key) {
+        return key.matches("k\\d+\\.\\d+");
+    }
+
     /** Returns the current key of a slot. Slots are numbered from 0. */
     synchronized String key(int slot) {
         Key key = current[slot % slots];

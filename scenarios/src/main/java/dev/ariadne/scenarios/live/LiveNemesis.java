@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Sets;
 import dev.ariadne.scenarios.live.ProxyLink.Quality;
+import dev.ariadne.scenarios.oracle.QuorumLoss;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Fault.Direction;
@@ -179,6 +180,11 @@ final class LiveNemesis {
             proxy.heal();
         }
         log.end(LINKS);
+    }
+
+    /** Returns why the current faults leave no quorum, or an empty string if they leave one. */
+    String quorumLoss() {
+        return QuorumLoss.describe(operator.voters(), id -> cluster.isAlive(id) && !cluster.isPaused(id), this::isCut);
     }
 
     boolean isCut(int from, int to) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds and removes members of a real cluster. A new member joins as a learner, and is promoted when it has caught up.
@@ -32,15 +33,32 @@ final class LiveOperator {
     private final FaultLog log;
     private final HttpCalls calls;
 
+    /** The members from before the addition in progress, or null if no node is being added. */
+    private volatile @Nullable List<Integer> earlierMembers;
+
     LiveOperator(LiveCluster cluster, FaultLog log) {
         this.cluster = cluster;
         this.log = log;
         calls = new HttpCalls(id -> cluster.servers().get(id), Access.OPEN);
     }
 
+    /** Returns the members, except for one that is still being added. */
+    List<Integer> voters() {
+        List<Integer> earlier = earlierMembers;
+        return earlier == null ? cluster.members() : earlier;
+    }
+
     /** Adds a node with an empty disk under the lowest free ID, and returns the ID once the node is a voter. */
     int add() throws IOException, InterruptedException {
-        int id = cluster.join();
+        earlierMembers = cluster.members();
+        try {
+            return admit(cluster.join());
+        } finally {
+            earlierMembers = null;
+        }
+    }
+
+    private int admit(int id) throws IOException, InterruptedException {
         try {
             log.change("change auto l" + id);
             addAndPromote(id);

@@ -5,6 +5,7 @@ import dev.ariadne.checker.edn.JsonParser;
 import dev.ariadne.checker.edn.TextSource;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.sim.story.Replication;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,7 +30,16 @@ import org.jspecify.annotations.Nullable;
  * @param leader the ID of the leader that the node knows, or 0 if it knows none
  */
 public record NodeStatus(
-        long at, int id, String role, long term, int leader, long commit, long applied, boolean diskFull) {
+        long at,
+        int id,
+        String role,
+        long term,
+        int leader,
+        long commit,
+        long applied,
+        boolean diskFull,
+        boolean diskHung,
+        Replication.Log log) {
     public boolean isLeader() {
         return role.equals("LEADER");
     }
@@ -90,12 +101,25 @@ public record NodeStatus(
                         (int) number(map, "leader"),
                         number(map, "commit"),
                         number(map, "applied"),
-                        Boolean.TRUE.equals(map.get("diskFull")));
+                        Boolean.TRUE.equals(map.get("diskFull")),
+                        Boolean.TRUE.equals(map.get("diskHung")),
+                        log(map));
             }
             return null;
         } catch (EdnException e) {
             return null;
         }
+    }
+
+    /** Nodes of earlier releases do not describe their logs, and yield an empty one. */
+    private static Replication.Log log(Map<?, ?> status) {
+        Map<?, ?> log = status.get("log") instanceof Map<?, ?> map ? map : Map.of();
+        List<?> terms = log.get("terms") instanceof List<?> list ? list : List.of();
+        return new Replication.Log(
+                number(status, "commit"),
+                number(log, "last"),
+                number(log, "snapshot"),
+                terms.stream().map(Long.class::cast).toList());
     }
 
     private static long number(Map<?, ?> map, String name) {

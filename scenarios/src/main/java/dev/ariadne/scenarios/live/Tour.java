@@ -20,7 +20,7 @@ final class Tour {
             show("Clients write and read all the time. Every response is checked as it arrives.");
             leaderKilled();
             leaderCutOff();
-            powerLoss();
+            allKilled();
             show(
                     demo.isLinearizable()
                             ? "The tour is over, and no acknowledged write was lost. Now try to break the cluster yourself."
@@ -89,7 +89,7 @@ final class Tour {
         return former;
     }
 
-    private void powerLoss() throws InterruptedException {
+    private void allKilled() throws InterruptedException {
         demo.caption("All nodes are killed at once, in the middle of their writes.");
         demo.act("kill all");
         demo.rest(LOOK_MILLIS / 2);

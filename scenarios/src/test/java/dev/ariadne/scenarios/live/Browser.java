@@ -53,6 +53,8 @@ final class Browser implements AutoCloseable {
                                 "--headless=new",
                                 "--no-sandbox",
                                 "--disable-gpu",
+                                "--disable-background-networking",
+                                "--disable-component-update",
                                 "--disable-dev-shm-usage",
                                 "--window-size=1280,1000",
                                 "--remote-debugging-port=0",

@@ -64,10 +64,23 @@ class DemoPageTest {
             browser.click("kill-" + leader); // the button is now labelled Restart
             eventually(browser, state(leader, "up"));
 
+            browser.click("load");
+            eventually(browser, text("#load", "Resume the load"));
             browser.click("pause-" + follower);
             eventually(browser, state(follower, "paused"));
+            send(browser, "put", leader, "HTTP 204");
+            eventually(browser, "document.querySelectorAll('.marked.committed').length === 2");
+            browser.click("kill-" + leader);
+            eventually(browser, text("#quorum", "needs 2 of 3 voters, but 1 is running"));
+            send(browser, "get", leader, "connection refused");
+            browser.click("restart-all"); // only one node is down
+            eventually(browser, state(leader, "up"));
             browser.click("pause-" + follower);
             eventually(browser, state(follower, "up"));
+            eventually(browser, "document.getElementById('quorum').textContent === ''");
+            send(browser, "get", follower, "blue");
+            eventually(browser, "document.querySelectorAll('.marked.committed').length === 3");
+            browser.click("load");
 
             browser.click("cut-" + follower);
             eventually(browser, text("tr[data-node=\"" + follower + "\"] .role", "cut off"));
@@ -80,7 +93,9 @@ class DemoPageTest {
             browser.click("remove-" + leader);
             eventually(browser, "document.querySelector('tr[data-node=\"" + leader + "\"]') === null");
 
-            browser.click("power");
+            browser.click("kill-" + follower);
+            eventually(browser, state(follower, "down"));
+            browser.click("kill-all");
             eventually(browser, "document.querySelectorAll('tr[data-state=down]').length === 3");
             browser.click("restart-all");
             eventually(browser, "document.querySelectorAll('tr[data-state=up]').length === 3");
@@ -92,11 +107,27 @@ class DemoPageTest {
             eventually(browser, text("#words", "linearizable so far"));
             browser.showOn(390, 844, false);
             eventually(browser, "document.documentElement.scrollWidth <= 390");
+            eventually(browser, "document.querySelector('td.term').offsetWidth > 0");
+            eventually(
+                    browser,
+                    "$('caption').getBoundingClientRect().bottom <= $('rate-now').getBoundingClientRect().top");
             long shown = number(browser);
             eventually(browser, "Number(document.getElementById('count').textContent.replaceAll(',', '')) > " + shown);
         }
         assertThat(demo.isLinearizable()).isTrue();
         assertThat(demo.plan().faults()).hasSizeGreaterThanOrEqualTo(3);
+    }
+
+    /** Sends the form's request through a node. The request is repeated, because it can time out during an election. */
+    private static void send(Browser browser, String button, int node, String expected) throws Exception {
+        browser.evaluate("$('through').value = " + node);
+        String response = "";
+        for (int tries = 0; tries < 5 && !response.contains(expected); tries++) {
+            browser.click(button);
+            eventually(browser, text("#response", "/v1/kv/colour"));
+            response = (String) browser.evaluate("$('response').textContent");
+        }
+        assertThat(response).contains(expected);
     }
 
     private static long number(Browser browser) throws Exception {
@@ -132,6 +163,9 @@ class DemoPageTest {
                 .doesNotContain("//cdn")
                 .doesNotContain("src=");
         assertThat(request("POST", "act", "pause 99").body()).contains("node 99 is not a member");
+        assertThat(request("POST", "act", "put 1 k0.0 x").body()).contains("reserved for the background load");
+        assertThat(request("POST", "act", "put 1 k " + "x".repeat(2_000)).statusCode())
+                .isEqualTo(413);
         assertThat(request("POST", "act", "explode").body()).contains("'explode' is not a command");
         assertThat(request("POST", "act", "kill 1", "Origin", "http://example.org")
                         .statusCode())

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
 import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.oracle.ReplicaTrace;
 import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.story.SourceFile;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Origin;
 import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,6 +87,8 @@ class FailurePageTest {
             assertThat(text(browser, ".broken")).contains("said to be <broken>");
             assertThat(text(browser, "#what")).contains("BROKEN Test");
             assertThat(text(browser, "#states")).contains("LEADER in term", "FOLLOWER in term");
+            browser.evaluate("showLogs()");
+            assertThat(text(browser, "#logs")).containsPattern("node 2 .* commit [1-9]");
             long steps = (Long) browser.evaluate("document.querySelectorAll('#steps button').length");
             assertThat(steps).isBetween(3L, 30L);
 
@@ -103,6 +108,37 @@ class FailurePageTest {
             assertThat(view(browser)).isLessThan(wide);
             browser.click("even");
             assertThat(browser.evaluate("charts[0].scale.even")).isEqualTo(false);
+        }
+    }
+
+    @Test
+    void slider_shows_the_logs_and_the_quorum_at_the_selected_time() throws Exception {
+        Chronicle chronicle = new Chronicle();
+        Trace trace = new Trace(chronicle);
+        ReplicaTrace replicas = new ReplicaTrace(trace, new SimNetwork(new World(1, trace)));
+        replicas.voters(List.of(List.of(1, 2)));
+        trace.add(0, 1, Origin.NONE, Activity.Kind.LOG, "out", 0, 0, 0, 0, "a run with machines");
+        replicas.role(0, 1, "LEADER", 2);
+        replicas.log(0, 1, 2, 2, 1, List.of(2L));
+        trace.tell(100_000, "crash", 2, 2, "");
+        replicas.log(200_000, 1, 2, 4, 1, List.of(2L, 2L, 2L));
+        trace.tell(800_000, "start", 2, 2, "#2 ");
+        replicas.log(900_000, 1, 4, 4, 1, List.of(2L, 2L, 2L));
+        trace.tell(1_000_000, "heal", 0, 0, "");
+        try (Browser browser = open(new Page("logs", "", chronicle))) {
+            browser.evaluate("showLogs()");
+            assertThat(text(browser, ".replica")).contains("LEADER in term 2 commit 4 · last 4");
+            assertThat(text(browser, "#quorum")).isEmpty();
+
+            browser.click("time");
+            browser.evaluate("showLogs()");
+            assertThat(text(browser, "#quorum")).contains("needs 2 of 2 voters, but 1 is running");
+            assertThat(browser.evaluate("[...document.querySelectorAll('.entry[title]')].map(cell => cell.title)"))
+                    .isEqualTo(List.of(
+                            "index 1: snapshot",
+                            "index 2, term 2: committed",
+                            "index 3, term 2: uncommitted",
+                            "index 4, term 2: uncommitted"));
         }
     }
 
@@ -158,6 +194,7 @@ class FailurePageTest {
                     (Number) browser.evaluate("(() => { const begun = performance.now(); charts[0].draw(); return"
                             + " Math.ceil(performance.now() - begun) + 0.5; })()");
             assertThat(millis.doubleValue()).as("milliseconds to draw it").isLessThan(2_000);
+            assertThat(text(browser, ".run .at")).matches("\\d{2,3} of [\\d,]{6} messages are drawn.*");
         }
     }
 

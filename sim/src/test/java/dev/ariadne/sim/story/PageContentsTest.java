@@ -10,11 +10,14 @@ import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Origin;
 import dev.ariadne.sim.world.Trace;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the data of a page and of a Perfetto trace, with runs that are written by hand. */
@@ -35,8 +38,22 @@ class PageContentsTest {
 
     private static JsonNode element(Page page, String id) throws IOException {
         String html = page.html();
-        int start = html.indexOf('>', html.indexOf("json\" id=\"" + id + "\"")) + 1;
-        return MAPPER.readTree(html.substring(start, html.indexOf("</script>", start)));
+        int start = html.indexOf('>', html.indexOf("\" id=\"" + id + "\"")) + 1;
+        String text = html.substring(start, html.indexOf("</script>", start));
+        return text.startsWith("{")
+                ? MAPPER.readTree(text)
+                : MAPPER.readTree(new GZIPInputStream(
+                        new ByteArrayInputStream(Base64.getDecoder().decode(text))));
+    }
+
+    @Test
+    void data_of_a_long_run_is_compressed() throws IOException {
+        for (int i = 0; i < 5_000; i++) {
+            trace.tell(i, "note", 1, 1, "é".repeat(200) + i);
+        }
+        Page page = new Page("", "", chronicle);
+        assertThat(page.html().length()).isLessThan(200_000);
+        assertThat(element(page, "data").at("/run/texts/4999").asText()).endsWith("é4999");
     }
 
     private JsonNode excerpts(String text) throws IOException {
