@@ -30,6 +30,9 @@ final class MachineProgram implements Program {
     @Override
     public Booted boot(Host host) throws IOException {
         Agent.checkAllClassesRewritten();
+        if (last != null) {
+            last.ended(); // the supervisor does not notify a process that crashes before its boot completes
+        }
         ThreadedHost threaded = (ThreadedHost) host;
         if (clockOrigin == Long.MIN_VALUE) {
             clockOrigin = host.now() - threaded.worldNow();
