@@ -26,7 +26,7 @@ enum LongOutage {
 
     /** Returns a duration from 15 seconds to 4 minutes. Long outages are rarer, because they cost more CPU time. */
     long nanos(Draws draws) {
-        long shortest = Duration.ofSeconds(15).toNanos() << Math.min(draws.nextInt(4), draws.nextInt(4));
+        long shortest = Duration.ofSeconds(15).toNanos() << (draws.nextInt(4) == 0 ? draws.nextInt(4) : 0);
         return draws.nextLong(shortest, 2 * shortest);
     }
 

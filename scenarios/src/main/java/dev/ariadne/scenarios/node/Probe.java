@@ -13,9 +13,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a key about once a second for the whole run, and remembers the responses since the last success. */
+/** Writes a key every few seconds for the whole run, and remembers the responses since the last success. */
 abstract class Probe {
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(3);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
     final Sim sim;
     final ClientMachine.Caller caller;
@@ -25,7 +26,7 @@ abstract class Probe {
     private Probe(Sim sim, ClientMachine.Caller caller) {
         this.sim = sim;
         this.caller = caller;
-        sim.after(PAUSE, this::attempt);
+        sim.after(INTERVAL, this::attempt);
     }
 
     /** Starts an attempt, which must end with a call of {@link #finish}. */
@@ -39,7 +40,7 @@ abstract class Probe {
         } else {
             failures.add(failure);
         }
-        sim.after(PAUSE, this::attempt);
+        sim.after(failure == null ? INTERVAL : RETRY_PAUSE, this::attempt);
     }
 
     final long succeededAt() {
