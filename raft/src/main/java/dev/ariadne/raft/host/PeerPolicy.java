@@ -113,7 +113,12 @@ final class PeerPolicy {
             return "node " + id + " connected as incarnation " + incarnation + ", but the member is incarnation "
                     + contact.incarnation();
         }
-        known.remember(id, incarnation);
+        try {
+            known.remember(id, incarnation);
+        } catch (IOException e) {
+            // The log has this incarnation already, so a full disk is no reason to reject the member. The next
+            // connection writes the record.
+        }
         return null;
     }
 
