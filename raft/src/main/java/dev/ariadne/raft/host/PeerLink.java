@@ -11,6 +11,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * The outgoing connection to one peer, with a send queue and a thread that connects, performs the handshake and drains
  * the queue. Over plain TCP, the sending thread writes as much as it can without blocking and queues only the rest.
  * Messages are dropped if the queue is full or there is no connection, which Raft tolerates.
+ *
+ * <p>A second thread reads the acknowledgements of the peer's {@link PeerInput}, and closes the connection if they stop. TCP alone would keep the
+ * connection for many minutes, and would resume only after a pause about as long as the outage.
  */
 final class PeerLink {
     /**
@@ -40,15 +44,22 @@ final class PeerLink {
     static final int HELLO_MILLIS_MAX = 5_000;
 
     private static final int QUEUE_MESSAGES_MAX = 1024;
-    private static final int CONNECT_MILLIS_MAX = 2_000;
-    private static final long BACKOFF_MILLIS_MIN = 20;
-    private static final long BACKOFF_MILLIS_MAX = 1_000;
 
-    /**
-     * The interval at which an idle link checks that its peer is still connected. Without the check, the next message
-     * could be lost on a dead connection, and that message may be a vote request.
-     */
-    private static final long IDLE_MILLIS = 100;
+    /** The time without an acknowledgement after which the link sends a ping. */
+    static final int PING_MILLIS = 500;
+
+    /** The number of ping intervals without an acknowledgement after which the link closes its connection. */
+    private static final int SILENT_INTERVALS_MAX = 4;
+
+    /** The longest time between two connection attempts. It is shorter than TCP's own delay before it repeats an attempt. */
+    private static final int RETRY_MILLIS_MAX = 500;
+
+    private static final long RETRY_MILLIS_MIN = 20;
+
+    /** Some attempts wait longer, so that they can reach a peer with a long round-trip time. */
+    private static final int LONG_CONNECT_EVERY = 8;
+
+    private static final int LONG_CONNECT_MILLIS = 2_000;
 
     private final NodeId peer;
     private final Wire wire;
@@ -62,8 +73,9 @@ final class PeerLink {
 
     private final Consumer<String> refusals;
     private final Consumer<NodeId> disconnected;
+    private final FailureListener failures;
     private final Thread thread;
-    private final ArrayBlockingQueue<Outgoing> queue = new ArrayBlockingQueue<>(QUEUE_MESSAGES_MAX);
+    private final ArrayBlockingQueue<Supplier<ByteBuffer>> queue = new ArrayBlockingQueue<>(QUEUE_MESSAGES_MAX);
 
     /** The number of queued messages that are not completely written yet. Later messages must queue behind them. */
     private final AtomicInteger unwritten = new AtomicInteger();
@@ -79,6 +91,9 @@ final class PeerLink {
     /** The cluster ID of both ends of {@link #output}. */
     private long clusterId;
 
+    /** False while the peer runs an older version, whose silence this link cannot detect. */
+    private volatile boolean peerAcceptsPings;
+
     private volatile @Nullable Socket socket;
 
     /** The reason why the last connection attempt failed; null while connected and before the first attempt. */
@@ -86,13 +101,6 @@ final class PeerLink {
 
     /** The number of messages dropped because the queue was full. */
     private final AtomicLong dropped = new AtomicLong();
-
-    /**
-     * A message in the send queue.
-     *
-     * @param rest the rest of the frame if part of it has been written already, otherwise null
-     */
-    private record Outgoing(Message message, @Nullable ByteBuffer rest) {}
 
     PeerLink(
             NodeId peer,
@@ -110,9 +118,15 @@ final class PeerLink {
         this.admission = admission;
         this.refusals = refusals;
         this.disconnected = disconnected;
-        this.thread = new Thread(this::run, "to-" + peer);
-        thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((t, bug) -> failures.failed("link to node " + peer + ": " + bug, bug));
+        this.failures = failures;
+        this.thread = newThread("to-" + peer, this::run);
+    }
+
+    private Thread newThread(String name, Runnable body) {
+        Thread created = new Thread(body, name);
+        created.setDaemon(true);
+        created.setUncaughtExceptionHandler((t, bug) -> failures.failed("link to node " + peer + ": " + bug, bug));
+        return created;
     }
 
     void start() {
@@ -120,28 +134,40 @@ final class PeerLink {
     }
 
     /** Sends or queues a message without blocking on the peer. */
-    synchronized void send(Message message) {
-        PeerOutput open = output;
-        if (open == null) {
-            return;
-        }
-        ByteBuffer rest = null;
-        if (open.isDirect() && unwritten.get() == 0 && !(message instanceof SnapshotChunk)) {
-            rest = frame(message);
-            open.begin(rest);
-            if (!rest.hasRemaining()) {
-                return;
-            }
-        }
-        unwritten.incrementAndGet();
-        if (!queue.offer(new Outgoing(message, rest))) {
-            unwritten.decrementAndGet();
+    void send(Message message) {
+        if (!send(() -> ByteBuffer.wrap(MessageCodec.encode(clusterId, message)), message instanceof SnapshotChunk)) {
             dropped.incrementAndGet();
         }
     }
 
-    private ByteBuffer frame(Message message) {
-        return ByteBuffer.wrap(MessageCodec.encode(clusterId, message));
+    /**
+     * @param isLarge whether the link's thread should encode the frame, because that would delay the caller
+     * @return false if the queue is full
+     */
+    private synchronized boolean send(Supplier<ByteBuffer> frame, boolean isLarge) {
+        PeerOutput open = output;
+        if (open == null) {
+            return true;
+        }
+        Supplier<ByteBuffer> rest = frame;
+        if (open.isDirect() && unwritten.get() == 0 && !isLarge) {
+            ByteBuffer bytes = frame.get();
+            open.begin(bytes);
+            if (!bytes.hasRemaining()) {
+                return true;
+            }
+            rest = () -> bytes;
+        }
+        unwritten.incrementAndGet();
+        boolean isQueued = queue.offer(rest);
+        if (!isQueued) {
+            unwritten.decrementAndGet();
+        }
+        return isQueued;
+    }
+
+    private void ping() {
+        send(() -> ByteBuffer.wrap(new byte[] {PeerInput.PING}), false);
     }
 
     /** Switches to a new connection, or to none. Called on the link's thread while it is not writing. */
@@ -169,7 +195,12 @@ final class PeerLink {
     /** Closes the link without waiting for its thread. */
     void hangUp() {
         closed.countDown();
-        TcpTransport.close(socket);
+        disconnect(socket);
+    }
+
+    private void disconnect(@Nullable Socket connection) {
+        TcpTransport.close(connection);
+        ping(); // wakes the link's thread, whose write then fails
     }
 
     /** Waits for the link's thread to end. */
@@ -179,12 +210,16 @@ final class PeerLink {
 
     private void run() {
         try {
-            for (long backoff = BACKOFF_MILLIS_MIN; !isClosed(); backoff = Math.min(2 * backoff, BACKOFF_MILLIS_MAX)) {
-                if (connectAndPump()) {
-                    backoff = BACKOFF_MILLIS_MIN;
+            long backoff = RETRY_MILLIS_MIN;
+            for (int attempt = 1; !isClosed(); attempt++) {
+                long start = System.nanoTime();
+                if (connectAndPump(attempt % LONG_CONNECT_EVERY == 0 ? LONG_CONNECT_MILLIS : RETRY_MILLIS_MAX)) {
+                    backoff = RETRY_MILLIS_MIN;
                     disconnected.accept(peer);
                 }
-                closed.await(backoff, TimeUnit.MILLISECONDS);
+                closed.await(
+                        TimeUnit.MILLISECONDS.toNanos(backoff) - (System.nanoTime() - start), TimeUnit.NANOSECONDS);
+                backoff = Math.min(2 * backoff, RETRY_MILLIS_MAX);
             }
         } catch (InterruptedException e) {
             throw new AssertionError(e);
@@ -196,12 +231,12 @@ final class PeerLink {
     }
 
     /** Connects and sends until the connection ends. Returns whether the handshake succeeded. */
-    private boolean connectAndPump() throws InterruptedException {
+    private boolean connectAndPump(int connectMillis) throws InterruptedException {
         boolean welcome = false;
         try (Socket dialled = wire.newSocket()) {
             socket = dialled;
             dialled.setTcpNoDelay(true);
-            dialled.connect(address.resolve(), CONNECT_MILLIS_MAX);
+            dialled.connect(address.resolve(), connectMillis);
             dialled.setSoTimeout(HELLO_MILLIS_MAX);
             Socket talk = wire.dialled(dialled);
             Handshake introduction = hello.get();
@@ -211,7 +246,7 @@ final class PeerLink {
                 trouble = null;
                 PeerOutput begun = PeerOutput.on(talk);
                 connected(begun, introduction.from().clusterId());
-                pump(begun);
+                pump(begun, dialled);
             } else {
                 trouble = refusal;
                 refusals.accept(refusal);
@@ -223,13 +258,17 @@ final class PeerLink {
                 refusals.accept(reason);
             }
         } catch (IOException gone) {
-            trouble = "node " + peer + " at " + address + " cannot be reached: "
-                    + (gone.getMessage() == null ? "it closed the connection" : gone.getMessage());
-            return welcome;
+            if (!welcome) {
+                unreachable(gone.getMessage() == null ? "it closed the connection" : gone.getMessage());
+            }
         } finally {
             connected(null, 0);
         }
         return welcome;
+    }
+
+    private void unreachable(String reason) {
+        trouble = "node " + peer + " at " + address + " cannot be reached: " + reason;
     }
 
     private @Nullable String introduce(Socket talk, Handshake introduction) throws IOException {
@@ -246,6 +285,7 @@ final class PeerLink {
         }
         try {
             Handshake welcome = Handshake.decode(in.readNBytes(Handshake.BYTES));
+            peerAcceptsPings = welcome.acceptsPings();
             return welcome.from().nodeId().equals(peer)
                     ? admission.apply(welcome)
                     : "the peer at " + address + " is node " + welcome.from().nodeId() + ", not node " + peer;
@@ -255,18 +295,45 @@ final class PeerLink {
     }
 
     /** Writes queued messages, and flushes when the queue is empty so that consecutive messages share packets. */
-    private void pump(PeerOutput out) throws IOException, InterruptedException {
-        while (!isClosed()) {
-            Outgoing outgoing = queue.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS);
-            if (outgoing == null) {
-                out.checkAlive();
-                continue;
+    private void pump(PeerOutput out, Socket connection) throws IOException, InterruptedException {
+        Thread watcher = newThread("watch-" + peer, () -> watch(out, connection));
+        watcher.start();
+        try (out;
+                connection) {
+            while (!isClosed()) {
+                for (Supplier<ByteBuffer> frame = queue.take(); frame != null; frame = queue.poll()) {
+                    out.write(frame.get());
+                    unwritten.decrementAndGet();
+                }
+                out.flush();
             }
-            for (; outgoing != null; outgoing = queue.poll()) {
-                out.write(outgoing.rest == null ? frame(outgoing.message) : outgoing.rest);
-                unwritten.decrementAndGet();
+        } finally {
+            watcher.join(); // it must not ping the next connection
+        }
+    }
+
+    /**
+     * Reads acknowledgements until the connection ends or the peer falls silent, and then closes the connection. This method counts intervals
+     * instead of measuring time, so that it does not mistake a pause of this process for the peer's silence.
+     */
+    private void watch(PeerOutput out, Socket connection) {
+        try {
+            int acknowledgements = 0;
+            for (int silent = 0; silent < SILENT_INTERVALS_MAX && acknowledgements >= 0; ) {
+                if (acknowledgements == 0 && peerAcceptsPings) {
+                    ping();
+                }
+                acknowledgements = out.awaitAcknowledgements();
+                silent = acknowledgements == 0 && peerAcceptsPings ? silent + 1 : 0;
             }
-            out.flush();
+            unreachable(
+                    acknowledgements < 0
+                            ? "it closed the connection"
+                            : "it has not responded for " + SILENT_INTERVALS_MAX * PING_MILLIS + " ms");
+        } catch (IOException e) {
+            unreachable(Objects.requireNonNullElse(e.getMessage(), "the connection was closed"));
+        } finally {
+            disconnect(connection);
         }
     }
 }

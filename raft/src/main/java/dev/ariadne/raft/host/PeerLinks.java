@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,7 @@ final class PeerLinks {
     private boolean closed;
 
     /** The number of messages dropped by links that have been closed. */
-    private long dropped;
+    private final AtomicLong dropped = new AtomicLong();
 
     PeerLinks(
             PeerPolicy policy,
@@ -174,7 +175,7 @@ final class PeerLinks {
 
     private void hangUp(PeerLink link) {
         link.hangUp();
-        dropped += link.dropped();
+        dropped.addAndGet(link.dropped());
     }
 
     private void hangUp(UnrecognizedLeader leader) {
@@ -285,9 +286,10 @@ final class PeerLinks {
         return link == null ? null : link.trouble();
     }
 
-    /** Returns the number of messages dropped because a send queue was full. */
-    synchronized long dropped() {
-        return dropped + links.values().stream().mapToLong(PeerLink::dropped).sum();
+    /** Returns the number of messages dropped because a send queue was full. It avoids the lock, whose holder may be waiting for the disk. */
+    long dropped() {
+        return dropped.get()
+                + links.values().stream().mapToLong(PeerLink::dropped).sum();
     }
 
     void close() {

@@ -1,18 +1,20 @@
 package dev.ariadne.raft.host;
 
 import java.io.BufferedOutputStream;
-import java.io.EOFException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.channels.CancelledKeyException;
+import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
 /** The output to which a link writes its frames after the handshake. */
-interface PeerOutput {
+interface PeerOutput extends Closeable {
     /** Whether {@link #begin} can write without blocking. If not, it writes nothing. */
     boolean isDirect();
 
@@ -27,10 +29,15 @@ interface PeerOutput {
     void flush() throws IOException;
 
     /**
-     * Throws if the peer has disconnected. A peer sends nothing after the handshake, so if the socket becomes readable,
-     * the connection has ended.
+     * Waits up to {@link PeerLink#PING_MILLIS} for acknowledgements, and consumes them. One thread may call this method while another thread writes.
+     *
+     * @return the number of acknowledgements, or -1 if the peer has closed the connection
      */
-    void checkAlive() throws IOException;
+    int awaitAcknowledgements() throws IOException;
+
+    /** Releases the resources of this output, except for its socket. */
+    @Override
+    default void close() throws IOException {}
 
     /** Returns the output for a connection. The caller must not use the connection for anything else afterwards. */
     static PeerOutput on(Socket talk) throws IOException {
@@ -43,11 +50,13 @@ interface PeerOutput {
         private static final long ROOM_MILLIS_MAX = 100;
 
         private final SocketChannel channel;
-        private final ByteBuffer end = ByteBuffer.allocate(1);
+        private final Selector readable;
+        private final ByteBuffer acknowledgements = ByteBuffer.allocate(64);
 
         private Direct(SocketChannel channel) throws IOException {
             this.channel = channel;
             channel.configureBlocking(false);
+            readable = Selector.open();
         }
 
         @Override
@@ -78,6 +87,8 @@ interface PeerOutput {
             try (Selector selector = Selector.open()) {
                 channel.register(selector, SelectionKey.OP_WRITE);
                 selector.select(ROOM_MILLIS_MAX);
+            } catch (CancelledKeyException closed) {
+                throw new IOException("the connection was closed", closed);
             }
         }
 
@@ -85,10 +96,19 @@ interface PeerOutput {
         public void flush() {}
 
         @Override
-        public void checkAlive() throws IOException {
-            if (channel.read(end.clear()) != 0) {
-                throw new EOFException("the peer closed the connection or sent unexpected data");
+        public int awaitAcknowledgements() throws IOException {
+            try {
+                channel.register(readable, SelectionKey.OP_READ);
+                readable.select(key -> {}, PeerLink.PING_MILLIS);
+            } catch (ClosedSelectorException | CancelledKeyException closed) {
+                return -1;
             }
+            return channel.read(acknowledgements.clear());
+        }
+
+        @Override
+        public void close() throws IOException {
+            readable.close();
         }
     }
 
@@ -102,7 +122,7 @@ interface PeerOutput {
         private Blocking(Socket talk) throws IOException {
             this.talk = talk;
             this.out = new BufferedOutputStream(talk.getOutputStream(), BUFFER_BYTES);
-            talk.setSoTimeout(1);
+            talk.setSoTimeout(PeerLink.PING_MILLIS);
         }
 
         @Override
@@ -124,12 +144,11 @@ interface PeerOutput {
         }
 
         @Override
-        public void checkAlive() throws IOException {
+        public int awaitAcknowledgements() throws IOException {
             try {
-                int read = talk.getInputStream().read();
-                throw new EOFException("the peer closed the connection or sent unexpected data: read returned " + read);
-            } catch (SocketTimeoutException alive) {
-                talk.setSoTimeout(1);
+                return talk.getInputStream().read(new byte[64]);
+            } catch (SocketTimeoutException none) {
+                return 0;
             }
         }
     }

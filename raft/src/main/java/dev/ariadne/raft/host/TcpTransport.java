@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * each pair of nodes has two connections. A connection starts with a handshake in which each side checks the other's
  * identity. After that, {@link MessageCodec} frames flow in one direction. The connection is closed if a frame is
  * corrupt, or if its sender or receiver differs from the handshake. With a TLS {@link Wire}, certificates authenticate
- * both nodes.
+ * both nodes. Both ends close a connection on which the other end has fallen silent.
  *
  * <p>The membership determines which nodes the transport connects to, and which incarnation of each member it accepts;
  * see {@link #members}. A peer that is not a known member is still admitted as a <em>guest</em>, because the local
@@ -64,7 +64,7 @@ public final class TcpTransport implements Outbox, Closeable {
     private final Consumer<Thread> starter;
 
     /**
-     * The rejections already reported. Rejected connections are retried every second, but each reason is reported once.
+     * The rejections already reported. Rejected connections are retried often, but each reason is reported once.
      */
     private final Set<String> told = ConcurrentHashMap.newKeySet();
 
@@ -310,7 +310,8 @@ public final class TcpTransport implements Outbox, Closeable {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(PeerLink.HELLO_MILLIS_MAX);
             Socket talk = secure(socket);
-            DataInputStream in = new DataInputStream(new BufferedInputStream(talk.getInputStream(), BUFFER_BYTES));
+            PeerInput input = new PeerInput(socket, talk);
+            DataInputStream in = new DataInputStream(new BufferedInputStream(input, BUFFER_BYTES));
             if (isQuestion(in)) {
                 if (answer(talk.getOutputStream(), policy, receiver)) {
                     PromiseQuery.answer(in, talk.getOutputStream(), receiver);
@@ -322,7 +323,7 @@ public final class TcpTransport implements Outbox, Closeable {
                 pending.leave(socket);
                 welcome(talk.getOutputStream(), policy.hello(peer.nodeId(), 0));
                 socket.setSoTimeout(0);
-                read(in, peer, policy.self(), peers.isUnrecognizedLeader(socket), receiver);
+                read(input, in, peer, policy.self(), peers.isUnrecognizedLeader(socket), receiver);
             }
         } catch (CodecException e) {
             damagedFrames.incrementAndGet();
@@ -400,7 +401,7 @@ public final class TcpTransport implements Outbox, Closeable {
 
     private static void welcome(OutputStream out, Handshake hello) throws IOException {
         out.write(PeerLink.WELCOME);
-        out.write(hello.encode());
+        out.write(hello.asResponse().encode());
     }
 
     private void refuse(OutputStream out, String objection) throws IOException {
@@ -414,9 +415,16 @@ public final class TcpTransport implements Outbox, Closeable {
         out.write(reason, 0, Math.min(reason.length, PeerLink.REFUSAL_BYTES_MAX));
     }
 
-    private void read(DataInputStream in, Identity peer, Identity self, boolean isUnrecognizedLeader, Receiver receiver)
+    private void read(
+            PeerInput input,
+            DataInputStream in,
+            Identity peer,
+            Identity self,
+            boolean isUnrecognizedLeader,
+            Receiver receiver)
             throws IOException, CodecException {
         while (true) {
+            input.skipPings(in);
             Message message = MessageCodec.decode(self.clusterId(), readFrame(in));
             if (!message.from().equals(peer.nodeId()) || !message.to().equals(self.nodeId())) {
                 throw new CodecException("a message from " + message.from() + " to " + message.to()

@@ -370,7 +370,9 @@ class TcpTransportMembersTest {
         Socket socket = call(hello);
         assertThat(socket.getInputStream().read()).isEqualTo(PeerLink.WELCOME);
         assertThat(socket.getInputStream().readNBytes(Handshake.BYTES))
-                .isEqualTo(new Handshake(SELF, hello.from().nodeId(), 0, 8080).encode());
+                .isEqualTo(new Handshake(SELF, hello.from().nodeId(), 0, 8080)
+                        .asResponse()
+                        .encode());
         return socket;
     }
 

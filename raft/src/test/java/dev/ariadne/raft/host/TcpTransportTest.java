@@ -90,7 +90,8 @@ class TcpTransportTest {
         try (Socket socket = dial(new Handshake(PEER, ONE, 0, 9121))) {
             DataInputStream in = new DataInputStream(socket.getInputStream());
             assertThat(in.readUnsignedByte()).isEqualTo(PeerLink.WELCOME);
-            assertThat(in.readNBytes(Handshake.BYTES)).isEqualTo(new Handshake(SELF, TWO, 0, 8080).encode());
+            assertThat(in.readNBytes(Handshake.BYTES))
+                    .isEqualTo(new Handshake(SELF, TWO, 0, 8080).asResponse().encode());
             socket.getOutputStream().write(MessageCodec.encode(77, heartbeat));
             eventually("it arrives", () -> received.contains(heartbeat));
         }
