@@ -19,6 +19,7 @@ import java.time.Duration;
 /** Downloads a {@link Backup} from a node. */
 public final class BackupCall {
     private static final Duration CONNECTING_MAX = Duration.ofSeconds(5);
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
     private final Address node;
     private final Access access;
@@ -70,10 +71,11 @@ public final class BackupCall {
 
     private void fetch(Path to) throws IOException {
         HttpClient http = access.client().connectTimeout(CONNECTING_MAX).build();
-        HttpRequest request = access.request(node, V1Api.SNAPSHOT).build();
+        HttpRequest request =
+                access.request(node, V1Api.SNAPSHOT).timeout(SILENCE_MAX).build();
         HttpResponse<InputStream> response;
         try {
-            response = http.send(request, BodyHandlers.ofInputStream());
+            response = http.send(request, TimedBody.unlessSilentFor(SILENCE_MAX, BodyHandlers.ofInputStream()));
         } catch (IOException e) {
             throw new IOException(
                     "cannot reach a node at " + node + ": "
@@ -89,6 +91,14 @@ public final class BackupCall {
                         + new String(body.readNBytes(1000), StandardCharsets.UTF_8).strip());
             }
             Files.copy(body, to, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            // The JDK's stream reports every network error as "closed", with the error as its cause.
+            throw e.getCause() == null
+                    ? e
+                    : new IOException(
+                            "the download from " + node + " failed: "
+                                    + e.getCause().getMessage() + "; retry, or use another node",
+                            e);
         }
         try (FileChannel channel = FileChannel.open(to, StandardOpenOption.WRITE)) {
             channel.force(true);

@@ -14,11 +14,9 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +39,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
 
     private final Function<NodeId, @Nullable Address> addresses;
     private final Access access;
-    private final HttpClient http;
+    private final ConnectionPool http;
 
     /**
      * Creates a transport that uses plain HTTP without credentials.
@@ -61,7 +59,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
     public HttpCalls(Function<NodeId, @Nullable Address> addresses, Access access) {
         this.addresses = addresses;
         this.access = access;
-        this.http = access.client().connectTimeout(CONNECT_MAX).build();
+        this.http = new ConnectionPool(access.client().connectTimeout(CONNECT_MAX));
     }
 
     /** Creates a transport to servers with fixed addresses, using plain HTTP without credentials. */
@@ -81,8 +79,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
             return neverSent(request);
         }
         try {
-            return reply(
-                    address, request, http.send(post(address, request, nanosMax), BodyHandlers.ofByteArray()), null);
+            return reply(address, request, http.send(post(address, request, nanosMax)), null);
         } catch (IOException e) {
             return reply(address, request, null, e);
         } catch (InterruptedException e) {
@@ -96,7 +93,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
         Address address = addresses.apply(to);
         return address == null
                 ? CompletableFuture.completedFuture(neverSent(request))
-                : http.sendAsync(post(address, request, nanosMax), BodyHandlers.ofByteArray())
+                : http.sendAsync(post(address, request, nanosMax))
                         .handle((response, error) -> reply(address, request, response, error));
     }
 
@@ -106,10 +103,8 @@ public final class HttpCalls implements Calls, AsyncCalls {
      * pool.
      */
     BatchingCalls.BatchSender carrier() {
-        HttpClient direct = access.client()
-                .connectTimeout(CONNECT_MAX)
-                .executor(Runnable::run)
-                .build();
+        ConnectionPool direct =
+                new ConnectionPool(access.client().connectTimeout(CONNECT_MAX).executor(Runnable::run));
         return (to, requests, batch, nanosMax) -> {
             Address address = addresses.apply(to);
             if (address == null) {
@@ -117,7 +112,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
             }
             try {
                 HttpRequest post = post(address, V1Api.BATCH, batch, nanosMax);
-                return replies(address, requests, direct.send(post, BodyHandlers.ofByteArray()), null);
+                return replies(address, requests, direct.send(post), null);
             } catch (IOException e) {
                 return replies(address, requests, null, e);
             } catch (InterruptedException e) {
