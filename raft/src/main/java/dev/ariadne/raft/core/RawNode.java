@@ -157,6 +157,11 @@ public final class RawNode {
         raft.transferLeadership(to);
     }
 
+    /** Makes a leader a follower in the same term. The other voters elect a new leader after their election timeout. */
+    public void stepDown() {
+        raft.stepDown();
+    }
+
     /** Makes a follower forget its leader. Use it when the application knows that the leader is gone. */
     public void forgetLeader() {
         raft.forgetLeader();

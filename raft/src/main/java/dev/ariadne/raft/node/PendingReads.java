@@ -55,4 +55,9 @@ final class PendingReads {
         }
         return ready;
     }
+
+    /** Drops the reads that wait for an entry after the given index. */
+    void dropAfter(long index) {
+        byIndex.tailMap(index, false).clear();
+    }
 }

@@ -81,6 +81,7 @@ final class NodeCluster {
         ListMachine machine = new ListMachine();
         RaftNode node;
         long now;
+        private boolean diskHangs;
         private int starts;
         private BiConsumer<List<StorageJob>, Consumer<StorageResult>> worker;
         private Consumer<StorageResult> onAnswer;
@@ -96,6 +97,25 @@ final class NodeCluster {
             worker = (BiConsumer<List<StorageJob>, Consumer<StorageResult>>) (BiConsumer<?, ?>) batch;
             onAnswer = (Consumer<StorageResult>) (Consumer<?>) hear;
             return job -> jobs.add((StorageJob) job);
+        }
+
+        /** Blocks the first disk call of the next job, or lets it return. */
+        void hangDisk(boolean hangs) {
+            diskHangs = hangs;
+            diskPaused = hangs;
+        }
+
+        @Override
+        public Gauge gauge() {
+            return new Gauge() {
+                @Override
+                public void set(long value) {}
+
+                @Override
+                public long get() {
+                    return diskHangs && !jobs.isEmpty() ? 1 : WatchedDisk.IDLE;
+                }
+            };
         }
 
         /** Starts the node from its disk, discarding all in-memory state. */

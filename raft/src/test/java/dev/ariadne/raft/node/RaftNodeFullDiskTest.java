@@ -94,6 +94,29 @@ class RaftNodeFullDiskTest {
     }
 
     @Test
+    void leader_steps_down_if_no_transfer_succeeds() {
+        cluster.lost = TimeoutNow.class::isInstance;
+        fill(one);
+        one.propose("last");
+        cluster.settle();
+        cluster.tick(3 * NodeCluster.CONFIG.electionTicks());
+        assertThat(one.node.isLeader()).isFalse();
+        cluster.tick(60); // allows for split votes
+        assertThat(two.node.isLeader() || three.node.isLeader()).isTrue();
+    }
+
+    @Test
+    void leader_stays_and_reads_continue_if_all_disks_are_full() {
+        cluster.replicas.values().forEach(RaftNodeFullDiskTest::fill);
+        one.propose("last");
+        cluster.tick(100);
+        two.read(7);
+        cluster.settle();
+        assertThat(one.node.isLeader()).isTrue();
+        assertThat(two.machine.readable).containsExactly(7L);
+    }
+
+    @Test
     void node_with_a_full_disk_neither_votes_nor_campaigns() {
         fill(two);
         fill(three);
