@@ -7,6 +7,7 @@ import dev.ariadne.raft.core.RaftConfig.Limits;
 import dev.ariadne.raft.core.ReadOption;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.storage.WalOptions;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -16,6 +17,9 @@ import java.util.TreeMap;
 public final class Knobs {
     /** The number of changes retained for watches. It is small so that watchers sometimes fall too far behind. */
     private static final int CHANGES_MAX = 50;
+
+    /** The nodes' disk timeout. The longest generated stalls exceed it, so disks are declared hung and then recover. */
+    public static final Duration DISK_TIMEOUT = Duration.ofSeconds(3);
 
     public static final Knobs USUAL = new Knobs(new EnumMap<>(Knob.class));
 
@@ -105,7 +109,8 @@ public final class Knobs {
                 Long.MAX_VALUE,
                 get(Knob.CATCH_UP_ENTRIES),
                 (int) get(Knob.CHUNK_BYTES),
-                new WalOptions(get(Knob.SEGMENT_BYTES)));
+                new WalOptions(get(Knob.SEGMENT_BYTES)),
+                DISK_TIMEOUT);
     }
 
     private ReadOption readOption() {

@@ -51,6 +51,12 @@ public enum Count {
      * check finished.
      */
     CORES_OUTGROWN,
+    /** Counts the runs in which the leader's disk stayed stalled while the healthy quorum had to make progress. */
+    LEADER_DISKS_STALLED,
+    /** Counts the runs in which a leader without a quorum blocked the healthy quorum, because CheckQuorum was off. */
+    STUCK_WITHOUT_CHECK_QUORUM,
+    /** Counts the runs in which a slow leader completed some operations, while others kept timing out. */
+    SLOW_LEADERS,
     STARTS,
     CRASHES,
     FAIL_STOPS,

@@ -140,6 +140,11 @@ public final class Oracles implements ClusterListener {
         return memberships.isCore(nodes);
     }
 
+    /** Returns whether the chosen nodes are a quorum of the configuration that the given node uses. */
+    public boolean isQuorumFor(int node, IntPredicate chosen) {
+        return Quorums.isQuorum(view.node(node).configuration, voter -> chosen.test((int) voter.value()));
+    }
+
     /** Returns the leader with the highest term, if there is a leader. */
     public OptionalInt leader() {
         int leader = rest.leader();

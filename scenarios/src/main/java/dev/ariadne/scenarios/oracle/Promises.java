@@ -36,7 +36,7 @@ public final class Promises {
             Map.entry("LeaderCompleteness", "A new leader has all entries committed in earlier terms."),
             Map.entry("LeaderVotes", "Only a voter of the current configuration becomes leader."),
             Map.entry("Linearizability", "Some order of the clients' operations explains all of their results."),
-            Map.entry("Liveness", "After all faults end, the nodes agree and clients get responses."),
+            Map.entry("Liveness", "A healthy quorum serves clients, and all healthy nodes agree in the end."),
             Map.entry("Log", "A disk holds every transaction that precedes its last one."),
             Map.entry("LogKept", "After its tail is overwritten, a log returns the new entries."),
             Map.entry(

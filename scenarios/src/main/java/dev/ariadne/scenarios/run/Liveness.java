@@ -1,7 +1,6 @@
 package dev.ariadne.scenarios.run;
 
 import dev.ariadne.kvstore.server.KvServer;
-import dev.ariadne.raft.core.Status;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
@@ -12,20 +11,21 @@ import dev.ariadne.scenarios.oracle.Oracles;
 import dev.ariadne.scenarios.workload.Workload;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.nemesis.Nemesis;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks liveness after a run's faults have ended. Each phase has a budget of virtual time.
  *
  * <p>The first phase heals only a core: a random set of nodes that holds a quorum of every configuration that any node
- * still uses. The other nodes keep their faults and receive nothing from the core, although the core may receive their
- * messages. The core must still reach agreement and respond. A cluster needs both PreVote and CheckQuorum to tolerate
- * nodes that can send but cannot receive. If either is disabled, messages from outside the core are dropped too.
+ * still uses. The other nodes stay connected, and their faults become permanent. Every client must still complete a
+ * write and a read. The check does not help: the cluster itself must replace a faulty leader.
  *
  * <p>The second phase heals all nodes, which must then also reach agreement and respond. The last phase checks that an
  * idle cluster becomes quiescent.
@@ -47,6 +47,9 @@ final class Liveness {
     private final Counts counts;
     private final Until until;
 
+    /** The trace event with which the current phase began. */
+    private int healing;
+
     Liveness(KvCluster cluster, Oracles oracles, Workload workload, Nemesis nemesis, Counts counts, Until until) {
         this.cluster = cluster;
         this.knobs = cluster.knobs();
@@ -57,16 +60,17 @@ final class Liveness {
         this.until = until;
     }
 
-    void check() {
+    void check(List<TimedFault> planned) {
         workload.stop();
         boolean isCore = oracles.isCore(whole());
         if (!isCore && cluster.isDamaged()) {
             counts.add(Count.QUORUMS_DAMAGED, 1);
             return; // electing a leader may be impossible
         }
-        List<Integer> core = isCore ? drawCore() : cluster.nodes();
+        RemainingFaults faults = new RemainingFaults(cluster, planned);
+        List<Integer> core = isCore ? drawCore(faults) : cluster.nodes();
         if (core.size() < cluster.nodes().size()) {
-            checkQuorum(core);
+            checkQuorum(core, faults);
         }
         if (oracles.violation() == null) {
             checkAll();
@@ -86,14 +90,19 @@ final class Liveness {
 
     /**
      * Chooses the nodes to heal first. It adds nodes in random order until they form a quorum of every configuration in
-     * use. Half of the time, it returns all nodes.
+     * use. Half of the time, it returns all nodes. However, a leader with a stalled or full disk is left out
+     * whenever the other nodes suffice.
      */
-    private List<Integer> drawCore() {
+    private List<Integer> drawCore(RemainingFaults faults) {
         Draws draws = cluster.world().draws("core");
-        if (draws.nextBoolean() || !workload.isOperatorIdle()) {
+        int leader = oracles.leader().orElse(0);
+        List<Integer> followers =
+                whole().stream().filter(node -> node != leader).toList();
+        boolean omitsLeader = faults.blocksDisk(leader) && oracles.isCore(followers);
+        if ((draws.nextBoolean() && !omitsLeader) || !workload.isOperatorIdle()) {
             return cluster.nodes();
         }
-        List<Integer> others = new ArrayList<>(whole());
+        List<Integer> others = new ArrayList<>(omitsLeader ? followers : whole());
         List<Integer> core = new ArrayList<>();
         while (!oracles.isCore(core) && !others.isEmpty()) {
             core.add(others.remove(draws.nextInt(others.size())));
@@ -101,45 +110,90 @@ final class Liveness {
         return core.stream().sorted().toList();
     }
 
-    private void checkQuorum(List<Integer> core) {
+    private void checkQuorum(List<Integer> core, RemainingFaults faults) {
         recordHealing("all faults end within " + core);
         counts.add(Count.CORES, 1);
         nemesis.healWithin(core);
-        cutOff(core);
-        String failure = unmetRequirement(core);
-        if (failure == null) {
+        counts.add(
+                Count.LEADER_DISKS_STALLED,
+                oracles.leader().stream().filter(this::isStalled).count());
+        String failure = unmetByCore(core);
+        if (failure == null || oracles.violation() != null) {
             return;
         }
         List<Integer> left = core.stream()
                 .filter(node -> !cluster.isLost(node))
                 .toList(); // a node may have rejected an old disk in the meantime
-        if (oracles.isCore(left)) {
-            report(failure + ", with " + core + " as the healthy quorum");
-        } else {
+        if (!oracles.isCore(left)) {
             counts.add(Count.CORES_OUTGROWN, 1); // the membership changed because a request was still in flight
+        } else if (needsCheckQuorum(core, faults)) {
+            counts.add(Count.STUCK_WITHOUT_CHECK_QUORUM, 1);
+        } else if (hasSlowLeader(core, faults)) {
+            counts.add(Count.SLOW_LEADERS, 1);
+        } else {
+            report(
+                    failure + ", with " + core + " as the healthy quorum",
+                    core,
+                    node -> core.contains(node) ? List.of() : faults.describe(node));
         }
     }
 
     /**
-     * Blocks messages from the healed quorum to the other nodes, so that no outside node can become the quorum's
-     * leader. Messages to the quorum pass only if PreVote and CheckQuorum are enabled.
+     * Like {@link #unmetRequirement}, while the other nodes are faulty. The core need not agree under a faulty leader
+     * that serves clients, because that leader may be unable to reach some of the core.
      */
-    private void cutOff(List<Integer> core) {
-        boolean guarded = knobs.get(Knob.PRE_VOTE) == 1 && knobs.get(Knob.CHECK_QUORUM) == 1;
-        for (int outside : cluster.nodes()) {
-            for (int inside : core.contains(outside) ? List.<Integer>of() : core) {
-                cluster.network().cut(inside, outside);
-                if (!guarded) {
-                    cluster.network().cut(outside, inside);
-                }
-            }
+    private @Nullable String unmetByCore(List<Integer> core) {
+        long limitNanos = limitNanos() + Knobs.DISK_TIMEOUT.toNanos();
+        if (!probe(now() + limitNanos)) {
+            return noProgress(limitNanos);
         }
+        BooleanSupplier agrees = () -> faultyLeader(core) != 0 || (isSettled(core) && !isInJointConfiguration(core));
+        return until.reached(agrees, now() + limitNanos) ? null : stillDisagree(limitNanos);
+    }
+
+    /**
+     * Returns whether CheckQuorum is off and a faulty leader cannot replicate to a quorum. Such a leader never steps down,
+     * and the followers that it still reaches never campaign.
+     */
+    private boolean needsCheckQuorum(List<Integer> core, RemainingFaults faults) {
+        int leader = faultyLeader(core);
+        return knobs.get(Knob.CHECK_QUORUM) == 0
+                && leader != 0
+                && cluster.isUp(leader)
+                && !oracles.isQuorumFor(leader, voter -> voter == leader || faults.canReplicate(leader, voter));
+    }
+
+    /**
+     * Returns whether a fault slows the leader down, and a further probe shows that it still commits entries and serves
+     * clients. Raft does not replace such a leader, even if its latency exceeds the timeout of some requests.
+     */
+    private boolean hasSlowLeader(List<Integer> core, RemainingFaults faults) {
+        int leader = faultyLeader(core);
+        if (leader == 0 || !faults.slowsDown(leader) || isStalled(leader)) {
+            return false;
+        }
+        long done = workload.done();
+        long committed = oracles.committed();
+        workload.probe();
+        return until.reached(workload::isIdle, now() + limitNanos() + 2 * knobs.nanos(Knob.OPERATION_MILLIS))
+                && workload.done() > done
+                && oracles.committed() > committed;
+    }
+
+    /** Returns the leader if it is outside the core, and zero otherwise. */
+    private int faultyLeader(List<Integer> core) {
+        int leader = oracles.leader().orElse(0);
+        return core.contains(leader) ? 0 : leader;
+    }
+
+    private boolean isStalled(int node) {
+        return cluster.supervisor().process(node).disk().faults().isStalledForGood();
     }
 
     private void checkAll() {
         recordHealing("all faults end");
         for (int node : cluster.nodes()) {
-            if (cluster.supervisor().process(node).disk().faults().isStalledForGood()) {
+            if (isStalled(node)) { // only a restart ends a disk call that the first phase has stalled permanently
                 cluster.supervisor().crash(node, Crash.PROCESS_KILL);
             }
         }
@@ -160,12 +214,20 @@ final class Liveness {
         if (!until.reached(() -> isSettled(nodes), now() + limitNanos)) {
             return "no agreement among the nodes " + limitNanos / 1_000_000 + " ms after the last fault";
         } else if (!probe(now() + limitNanos)) {
-            return "clients got no response from a healthy cluster within " + limitNanos / 1_000_000 + " ms";
+            return noProgress(limitNanos);
         } else if (!until.reached(() -> isSettled(nodes) && !isInJointConfiguration(nodes), now() + limitNanos)) {
-            return "the nodes still disagree, or are still in a joint configuration, " + limitNanos / 1_000_000
-                    + " ms after the last operation";
+            return stillDisagree(limitNanos);
         }
         return null;
+    }
+
+    private static String noProgress(long limitNanos) {
+        return "clients could not complete a write and a read within " + limitNanos / 1_000_000 + " ms";
+    }
+
+    private static String stillDisagree(long limitNanos) {
+        return "the nodes still disagree, or are still in a joint configuration, " + limitNanos / 1_000_000
+                + " ms after the last operation";
     }
 
     /**
@@ -173,6 +235,7 @@ final class Liveness {
      * the deadline.
      */
     private boolean probe(long deadline) {
+        cluster.clientResponses().restart();
         while (now() < deadline) {
             long givenUp = workload.givenUp();
             workload.probe();
@@ -196,7 +259,7 @@ final class Liveness {
         oracles.restBegins();
         pass(4 * timeout);
         if (!probe(now() + limitNanos())) {
-            reportUnlessCorrupted("clients got no response from a healthy, idle cluster");
+            reportUnlessCorrupted(noProgress(limitNanos()) + " after the cluster was idle");
         }
         pass(timeout); // wait for the snapshots that the next entry has triggered
         until.reached(oracles::isUpToDate, now() + limitNanos()); // a snapshot transfer may take long
@@ -207,9 +270,9 @@ final class Liveness {
         until.reached(() -> false, now() + nanos);
     }
 
-    /** Returns a hundred election timeouts, plus the time that clients may still wait. */
+    /** Returns 30 election timeouts, plus the time that clients may still wait. */
     private long limitNanos() {
-        return 100 * knobs.get(Knob.ELECTION_TICKS) * knobs.nanos(Knob.TICK_MILLIS)
+        return 30 * knobs.get(Knob.ELECTION_TICKS) * knobs.nanos(Knob.TICK_MILLIS)
                 + 2 * knobs.nanos(Knob.OPERATION_MILLIS);
     }
 
@@ -218,19 +281,25 @@ final class Liveness {
      * waiting.
      */
     private boolean isSettled(List<Integer> nodes) {
+        return workload.isIdle()
+                && cluster.mostAdvanced(nodes) != null
+                && laggingMember(nodes) == 0
+                && oracles.committed() > 0;
+    }
+
+    /** Returns a member among these nodes that is down or has not applied all committed entries, or zero. */
+    private int laggingMember(List<Integer> nodes) {
         KvServer first = cluster.mostAdvanced(nodes);
-        if (!workload.isIdle() || first == null) {
-            return false;
-        }
-        for (NodeId member : first.node().configuration().members()) {
+        for (NodeId member :
+                first == null ? List.<NodeId>of() : first.node().configuration().members()) {
             int node = (int) member.value();
             KvServer server = cluster.server(node);
             boolean isRequired = nodes.contains(node) && !cluster.isLost(node);
             if (isRequired && (server == null || server.node().applied() != oracles.committed())) {
-                return false;
+                return node;
             }
         }
-        return oracles.committed() > 0;
+        return 0;
     }
 
     /**
@@ -258,26 +327,32 @@ final class Liveness {
     }
 
     private void report(String what) {
-        String state = cluster.nodes().stream().map(this::state).collect(Collectors.joining("; "));
-        KvServer first = cluster.mostAdvanced(cluster.nodes());
-        String voters = first == null ? "" : " in " + first.node().configuration();
-        oracles.report("Liveness", 0, what + ": committed " + oracles.committed() + voters + "; " + state);
+        report(what, whole(), node -> List.of());
     }
 
-    private String state(int node) {
-        KvServer server = cluster.server(node);
-        if (server == null) {
-            return "node " + node + " is down";
+    /**
+     * Reports a violation on the node that is most likely at fault, so that the key events concern that node. In order of
+     * preference, this is a faulty leader, a healthy member that lags, a healthy leader, or the most advanced node.
+     */
+    private void report(String what, List<Integer> healthy, IntFunction<List<String>> faults) {
+        if (oracles.violation() != null) {
+            return;
         }
-        Status status = server.node().status();
-        return "node " + node + " " + status.role() + " in term "
-                + status.hardState().term()
-                + (status.leader() == null ? "" : " with leader " + status.leader()) + ", last entry " + status.last()
-                + ", applied " + status.applied();
+        KvServer first = cluster.mostAdvanced(healthy);
+        int leader = oracles.leader()
+                .orElse(first == null ? 0 : (int) first.node().id().value());
+        int lagging = healthy.contains(leader) ? laggingMember(healthy) : 0;
+        cluster.world().trace().continueFrom(healing); // the last event before the deadline is arbitrary
+        oracles.report(
+                "Liveness", lagging == 0 ? leader : lagging, new LivenessReport(cluster, oracles).text(what, faults));
     }
 
     private void recordHealing(String what) {
-        cluster.world().trace().record(now(), "heal", 0, 0, 0, what);
+        Trace trace = cluster.world().trace();
+        trace.continueFrom(0);
+        trace.record(now(), "heal", 0, 0, 0, what);
+        healing = trace.cause();
+        cluster.clientResponses().restart();
     }
 
     private long now() {

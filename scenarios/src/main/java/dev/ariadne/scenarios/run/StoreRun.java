@@ -137,7 +137,7 @@ final class StoreRun {
         counts.add(Count.DONE_UNDER_FAULTS, workload.done());
         buggify.stop(world.now());
         if (oracles().violation() == null && knobs.get(Knob.SAFETY_ONLY) == 0) {
-            new Liveness(cluster, oracles(), workload, nemesis, counts, this::until).check();
+            new Liveness(cluster, oracles(), workload, nemesis, counts, this::until).check(faults());
         }
         if (oracles().violation() == null) {
             checkHistory();

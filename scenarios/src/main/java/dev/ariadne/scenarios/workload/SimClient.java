@@ -8,6 +8,7 @@ import dev.ariadne.kvstore.client.KvClient;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvCodec;
 import dev.ariadne.kvstore.command.KvOperation;
+import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.log.Bytes;
@@ -64,7 +65,9 @@ final class SimClient implements StoreClient {
         @Override
         public void receive(int from, byte[] bytes) {
             try {
-                act(client.onReply(world.now(), NodeId.of(from), KvCodec.decodeReply(Bytes.copyOf(bytes))));
+                KvReply reply = KvCodec.decodeReply(Bytes.copyOf(bytes));
+                cluster.clientResponses().received(reply);
+                act(client.onReply(world.now(), NodeId.of(from), reply));
             } catch (CodecException damaged) {
                 world.trace().tell(world.now(), "damaged", endpoint, endpoint, String.valueOf(damaged.getMessage()));
             }
@@ -80,6 +83,8 @@ final class SimClient implements StoreClient {
         if (action.isPresent()) {
             if (action.get() instanceof Action.Send send) {
                 sent = send.request().body();
+                cluster.clientResponses()
+                        .sent((int) send.to().value(), send.request().id());
                 byte[] bytes = KvCodec.encode(send.request()).toByteArray();
                 cluster.network().send(endpoint, (int) send.to().value(), bytes, "request");
             } else if (action.get() instanceof Action.Finish finish) {
