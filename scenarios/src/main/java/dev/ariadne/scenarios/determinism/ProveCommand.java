@@ -6,11 +6,14 @@ import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.determinism.RunEnvironment.Seeds;
+import dev.ariadne.scenarios.node.NodeScenario;
+import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.sim.batch.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -78,7 +81,10 @@ public final class ProveCommand extends BaseCommand implements Callable<Integer>
         PrintWriter out = out();
         ProgressLine progress = new ProgressLine(seeds * (jvm == null ? 4 : 5), err());
         Path home = Path.of(System.getProperty("java.home"));
-        List<String> hashesAlike = List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2");
+        List<String> hashesAlike = new ArrayList<>(List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"));
+        if (chosen instanceof NodeScenario) {
+            hashesAlike.addAll(Launcher.MACHINE_OPTIONS);
+        }
         try (RunEnvironment here = here(chosen);
                 RunEnvironment fresh = new ChildJvm(home, choice.words(scenario), hashesAlike);
                 RunEnvironment other = jvm == null ? null : new ChildJvm(jvm, choice.words(scenario), List.of())) {

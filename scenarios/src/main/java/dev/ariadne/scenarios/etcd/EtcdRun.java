@@ -175,6 +175,7 @@ public final class EtcdRun {
     private boolean readBack() {
         long failures = workload.refused() + workload.unknown();
         workload.readBack(plan.operations());
+        workload.probe();
         return sim.lowLevel().runUntil(workload::isIdle, RECOVERY)
                 && failures == workload.refused() + workload.unknown();
     }

@@ -63,7 +63,7 @@ record HttpCall(String method, String target, Bytes body) {
     /** Returns null if the API does not allow this response to the operation. */
     static @Nullable Outcome outcome(KvOperation operation, Response response) {
         return switch (response.status()) {
-            case Response.NOT_SENT, 408, 503 -> new Outcome.Refused(null);
+            case Response.NOT_SENT, 408, 503, 507 -> new Outcome.Refused(null);
             case Response.NONE, 504 -> new Outcome.Unknown();
             // The response to a failed condition omits the current value, so the history records only that nothing
             // changed.

@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.node;
 
 import com.google.common.collect.Sets;
+import dev.ariadne.scenarios.oracle.ReplicaTrace;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -34,8 +35,11 @@ final class LivenessCheck {
         this.settings = settings;
         this.servers = servers;
         this.faults = faults;
+        ReplicaTrace replicas = new ReplicaTrace(sim.world().trace(), sim.network());
+        replicas.voters(List.of(settings.machines()));
         cluster = new Probe.OfCluster(sim, clients.newCaller());
-        settings.machines().forEach(machine -> nodes.put(machine, new Probe.OfNode(sim, clients.newCaller(), machine)));
+        settings.machines()
+                .forEach(machine -> nodes.put(machine, new Probe.OfNode(sim, clients.newCaller(), machine, replicas)));
     }
 
     /** Checks the interval of length {@link #BOUND} that ends now. The run calls this method periodically. */

@@ -43,6 +43,9 @@ final class NodeServers {
         for (int number : settings.machines()) {
             Server server = new Server(sim.lowLevel().machine(host(number)));
             servers.add(server);
+            if (number == settings.nodes() && settings.quotaKib() > 0) {
+                server.machine.environment("ARIADNE_QUOTA_MIB", Double.toString(settings.quotaKib() / 1024.0));
+            }
             server.machine.main(
                     StoreMain.class.getName(),
                     "node",

@@ -13,9 +13,11 @@ import java.util.stream.IntStream;
  * The settings of a run. All other settings of the nodes have their default values.
  *
  * @param snapshotEntries the value of {@code --snapshot-entries}
+ * @param quotaKib the quota of the last node, or zero for the default, which all other nodes have
  * @param diskModel the file system of the nodes
  */
-record NodeSettings(int nodes, int clients, int snapshotEntries, DiskModel diskModel, Scheduling scheduling) {
+record NodeSettings(
+        int nodes, int clients, int snapshotEntries, int quotaKib, DiskModel diskModel, Scheduling scheduling) {
     /** Returns the IDs of the nodes' machines. */
     List<Integer> machines() {
         return IntStream.rangeClosed(1, nodes).boxed().toList();
@@ -32,6 +34,7 @@ record NodeSettings(int nodes, int clients, int snapshotEntries, DiskModel diskM
         text.put("nodes", Integer.toString(nodes));
         text.put("clients", Integer.toString(clients));
         text.put("snapshot-entries", Integer.toString(snapshotEntries));
+        text.put("quota-kib", Integer.toString(quotaKib));
         text.put(DiskModel.KNOB, diskModel.label());
         text.put(Scheduling.KNOB, scheduling.label());
         return text;
@@ -44,6 +47,7 @@ record NodeSettings(int nodes, int clients, int snapshotEntries, DiskModel diskM
                 knobs.number("nodes", 3, 3, 7),
                 knobs.number("clients", 6, 1, 64),
                 knobs.number("snapshot-entries", 30_000, 1, Integer.MAX_VALUE),
+                knobs.number("quota-kib", 0, 0, 1 << 20),
                 knobs.diskModel(),
                 Scheduling.of(text));
         knobs.allowOnly(settings.toText().keySet());

@@ -5,8 +5,10 @@ import com.google.common.collect.Multiset;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.oracle.ReplicaTrace;
 import dev.ariadne.sim.harness.Sim;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -80,12 +82,14 @@ abstract class Probe {
         private static final Duration REPLICATION = Duration.ofMillis(200);
 
         private final int machine;
+        private final ReplicaTrace replicas;
         private String state = "has not responded yet";
         private long readyAt;
 
-        OfNode(Sim sim, ClientMachine.Caller caller, int machine) {
+        OfNode(Sim sim, ClientMachine.Caller caller, int machine, ReplicaTrace replicas) {
             super(sim, caller);
             this.machine = machine;
+            this.replicas = replicas;
         }
 
         @Override
@@ -97,6 +101,7 @@ abstract class Probe {
                             REPLICATION,
                             () -> send("GET", "/v1/status", status -> {
                                 if (status.status() == 200) {
+                                    showOnPage(status.json());
                                     send("GET", "/ready", ready -> evaluate(write, status.json(), ready));
                                 } else {
                                     state = "/v1/status gives " + status;
@@ -107,6 +112,20 @@ abstract class Probe {
 
         private void send(String method, String target, Consumer<Response> then) {
             caller.http(machine, method, target, Bytes.EMPTY, TIMEOUT, then);
+        }
+
+        private void showOnPage(Map<?, ?> status) {
+            long now = sim.world().now();
+            replicas.role(now, machine, String.valueOf(status.get("role")), Response.number(status, "term"));
+            if (status.get("log") instanceof Map<?, ?> log && log.get("terms") instanceof List<?> terms) {
+                replicas.log(
+                        now,
+                        machine,
+                        Response.number(status, "commit"),
+                        Response.number(log, "last"),
+                        Response.number(log, "snapshot"),
+                        terms.stream().map(Long.class::cast).toList());
+            }
         }
 
         private void evaluate(Response write, Map<?, ?> status, Response ready) {

@@ -37,11 +37,14 @@ record BugHunt(
     }
 
     int ranges(PlantedBug bug) {
-        return bug.kind() == Kind.LEAK ? 1 : ranges != null ? ranges : bug.kind() == Kind.BENIGN ? 1 : 5;
+        return bug.kind() == Kind.LEAK
+                ? 1
+                : ranges != null ? ranges : bug.kind() == Kind.BENIGN || bug.runsOnMachines() ? 1 : 5;
     }
 
     long seeds(PlantedBug bug) {
-        return bug.kind() == Kind.LEAK ? 20 : seeds != null ? seeds : bug.kind() == Kind.BENIGN ? 500 : 600;
+        long usual = bug.runsOnMachines() ? 100 : bug.kind() == Kind.BENIGN ? 500 : 600;
+        return bug.kind() == Kind.LEAK ? 20 : seeds != null ? seeds : usual;
     }
 
     /** @throws UsageException if the run fails unexpectedly */

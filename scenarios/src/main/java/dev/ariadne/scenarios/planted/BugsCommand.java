@@ -3,8 +3,9 @@ package dev.ariadne.scenarios.planted;
 import com.google.common.base.Joiner;
 import dev.ariadne.kvstore.cli.BaseCommand;
 import dev.ariadne.kvstore.cli.UsageException;
-import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.planted.PlantedBug.Kind;
 import dev.ariadne.scenarios.planted.PlantedBugResult.First;
 import java.io.IOException;
@@ -46,13 +47,14 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
     @Option(
             names = "--ranges",
             paramLabel = "N",
-            description = "Number of seed ranges (default: 5, or 1 for benign patches).")
+            description = "Number of seed ranges (default: 5, or 1 for benign patches and the scenario node).")
     private @Nullable Integer ranges;
 
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "Number of seeds in each range (default: 600, or 500 for benign patches).")
+            description =
+                    "Number of seeds in each range (default: 600; 500 for benign patches; 100 for the scenario node).")
     private @Nullable Long seeds;
 
     @Option(
@@ -106,7 +108,7 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
                     "unknown bug '" + name + "'; the bugs are "
                             + Joiner.on(", ").join(byName.keySet()));
         }
-        Scenario forAll = scenario == null ? null : Arguments.scenario(scenario);
+        PlanSource forAll = scenario == null ? null : ScenarioChoice.named(scenario);
         return all.stream()
                 .filter(bug -> names.isEmpty() || names.contains(bug.name()))
                 .map(bug -> forAll == null ? bug : bug.in(forAll))
@@ -125,7 +127,7 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
         int wrong = 0;
         for (PlantedBug bug : bugs) {
             if (bug.hasPlan()) {
-                PlantedJvm planted = new PlantedJvm(bug.name(), checkout.plant(bug));
+                PlantedJvm planted = PlantedJvm.of(bug, checkout);
                 String objection = SavedPlanCheck.objection(bug, bug.plan(), planted);
                 out().println(bug.name() + ": " + (objection == null ? "proved" : objection));
                 wrong += objection == null ? 0 : 1;
@@ -168,7 +170,7 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
             BugTable.line(out(), before);
             return before;
         }
-        PlantedJvm planted = new PlantedJvm(bug.name(), checkout.plant(bug));
+        PlantedJvm planted = PlantedJvm.of(bug, checkout);
         PlantedBugResult caught = before == null ? hunt.run(bug, planted) : before;
         if (before == null) {
             kept.add(caught);

@@ -1,8 +1,8 @@
 package dev.ariadne.scenarios.planted;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
-import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.Batches;
+import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.planted.PlantedBugResult.First;
 import dev.ariadne.sim.batch.ProgressLine;
 import dev.ariadne.sim.batch.Runner;
@@ -40,7 +40,7 @@ public final class HuntCommand extends BaseCommand implements Callable<Integer> 
 
     @Override
     public Integer call() {
-        Runner runner = batches.runner(Arguments.scenario(scenario), List.of(scenario));
+        Runner runner = batches.runner(ScenarioChoice.named(scenario), List.of(scenario));
         PrintWriter out = out();
         ProgressLine progress = new ProgressLine(ranges * seeds, err());
         for (int range = 0; range < ranges; range++) {

@@ -4,7 +4,9 @@ import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,7 +42,7 @@ record PlantedBug(
         String summary,
         List<String> rows,
         List<String> expected,
-        Scenario scenario,
+        PlanSource scenario,
         Optional<String> test,
         List<String> modules,
         String hash) {
@@ -122,12 +124,17 @@ record PlantedBug(
         return patch.resolveSibling(name + ".plan");
     }
 
+    /** Returns whether the scenario runs on machines, where a seed costs seconds of CPU time. */
+    boolean runsOnMachines() {
+        return !(scenario instanceof Scenario);
+    }
+
     boolean hasPlan() {
         return Files.exists(plan());
     }
 
     /** Returns a copy with another scenario. */
-    PlantedBug in(Scenario other) {
+    PlantedBug in(PlanSource other) {
         return new PlantedBug(name, patch, kind, summary, rows, expected, other, test, modules, hash);
     }
 
@@ -151,10 +158,10 @@ record PlantedBug(
         throw new UsageException(file + ": the kind must be bug, benign, leak or harness, not '" + word + "'");
     }
 
-    private static Scenario scenario(Path file, String text) {
+    private static PlanSource scenario(Path file, String text) {
         try {
-            return field(text, "scenario").map(Scenario::named).orElse(Scenario.SWARM);
-        } catch (IllegalArgumentException e) {
+            return field(text, "scenario").map(ScenarioChoice::named).orElse(Scenario.SWARM);
+        } catch (UsageException e) {
             throw new UsageException(file + ": " + e.getMessage());
         }
     }

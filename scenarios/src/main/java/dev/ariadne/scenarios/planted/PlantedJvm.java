@@ -13,10 +13,17 @@ import java.util.function.Consumer;
  *
  * @param label the prefix of its progress lines
  * @param classes the folders of the patched classes
+ * @param options further options of the JVM
  */
-record PlantedJvm(String label, List<Path> classes) {
+record PlantedJvm(String label, List<Path> classes, List<String> options) {
     PlantedJvm {
         classes = List.copyOf(classes);
+    }
+
+    /** Plants a bug in a copy of the sources. */
+    static PlantedJvm of(PlantedBug bug, Checkout checkout) throws IOException {
+        return new PlantedJvm(
+                bug.name(), checkout.plant(bug), bug.runsOnMachines() ? Launcher.MACHINE_OPTIONS : List.of());
     }
 
     /**
@@ -29,6 +36,7 @@ record PlantedJvm(String label, List<Path> classes) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-XX:+UseParallelGC");
+        command.addAll(options);
         command.add("-Dariadne.terminal=" + Boolean.getBoolean("ariadne.terminal"));
         command.add("-Dariadne.label=" + label + ": ");
         command.addAll(List.of("-cp", Checkout.classPath(classes), Launcher.MAIN_CLASS));

@@ -4,6 +4,7 @@ import dev.ariadne.kvstore.cli.CommandLines;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,13 @@ import java.util.Optional;
 public final class Launcher {
     /** The class that the launcher starts. Commands that need a second JVM start the same class. */
     public static final String MAIN_CLASS = "dev.ariadne.scenarios.cli.Main";
+
+    /** The options of a JVM that runs machines. Each machine has its own copy of a program's classes, so the optimizing compiler does not pay off. */
+    public static final List<String> MACHINE_OPTIONS = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:CompileThresholdScaling=0.1",
+            "-XX:ReservedCodeCacheSize=400m",
+            "-XX:MetaspaceSize=256m");
 
     private Launcher() {}
 

@@ -5,6 +5,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Throwables;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.etcd.Etcd;
+import dev.ariadne.scenarios.node.NodeScenario;
+import dev.ariadne.scenarios.run.TestedSystem.Finished;
+import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
@@ -24,7 +28,19 @@ final class StoreSystem implements TestedSystem {
     public PlanSource scenario(String name, @Nullable String version, List<String> known) {
         checkArgument(version == null, "--version applies only to the scenario zookeeper");
         checkArgument(known.isEmpty(), "--known applies only to the scenario zookeeper");
-        return Scenario.named(name);
+        try {
+            return Scenario.named(name);
+        } catch (IllegalArgumentException unknown) {
+            throw new IllegalArgumentException(
+                    String.join(
+                            ", ",
+                            unknown.getMessage(),
+                            NodeScenario.NAME,
+                            ZooKeeper.NAME,
+                            Etcd.NAME,
+                            Etcd.SERIALIZABLE_NAME),
+                    unknown);
+        }
     }
 
     /**

@@ -85,7 +85,7 @@ class PlantedBugTest {
                 "scenario: lease\n" + HEAD + CHANGE,
                 "unknown scenario 'lease'; the scenarios are "
                         + "calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, catastrophe, disk-and-crash, "
-                        + "reconfiguration, long-partition, short-reigns, overload, unrestricted, rewrites");
+                        + "reconfiguration, long-partition, short-reigns, overload, unrestricted, rewrites, node, zookeeper, etcd, etcd-serializable");
     }
 
     @Test

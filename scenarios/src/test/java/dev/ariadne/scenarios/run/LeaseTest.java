@@ -22,7 +22,7 @@ class LeaseTest {
 
     @SimTest(seeds = SEEDS)
     void within_the_declared_drift_no_read_under_a_lease_is_stale(Sim sim) {
-        ScenarioTest.play(Scenario.LEASES, sim);
+        SimScenario.play(Scenario.LEASES, sim);
     }
 
     @Test

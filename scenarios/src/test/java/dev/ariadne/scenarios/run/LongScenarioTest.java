@@ -1,6 +1,6 @@
 package dev.ariadne.scenarios.run;
 
-import static dev.ariadne.scenarios.run.ScenarioTest.play;
+import static dev.ariadne.scenarios.run.SimScenario.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.scenarios.catalog.Scenario;

@@ -3,115 +3,126 @@ package dev.ariadne.scenarios.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.oracle.Count;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.scenarios.node.NodeScenario;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-/** Runs the first seeds of every scenario in each build. {@link LongScenarioTest} runs many more. */
+/** Runs the first seeds of every scenario of the store in each build. {@link LongScenarioTest} runs many more. */
+@Tag("fuzz")
 class ScenarioTest {
     static final int SEEDS = 2;
 
-    @SimTest(seeds = SEEDS)
-    void calm(Sim sim) {
-        play(Scenario.CALM, sim);
+    private static final ScenarioBatches BATCHES = new ScenarioBatches();
+
+    /** Ten consecutive seeds have every kind of long outage. */
+    @TestFactory
+    Stream<DynamicTest> node() {
+        return BATCHES.of(new NodeScenario(), 10);
     }
 
-    @SimTest(seeds = SEEDS)
-    void lossy(Sim sim) {
-        play(Scenario.LOSSY, sim);
+    @TestFactory
+    Stream<DynamicTest> calm() {
+        return BATCHES.of(Scenario.CALM, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS)
-    void partitions(Sim sim) {
-        play(Scenario.PARTITIONS, sim);
+    @TestFactory
+    Stream<DynamicTest> lossy() {
+        return BATCHES.of(Scenario.LOSSY, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS)
-    void crashes(Sim sim) {
-        play(Scenario.CRASHES, sim);
+    @TestFactory
+    Stream<DynamicTest> partitions() {
+        return BATCHES.of(Scenario.PARTITIONS, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS)
-    void members(Sim sim) {
-        play(Scenario.MEMBERS, sim);
+    @TestFactory
+    Stream<DynamicTest> crashes() {
+        return BATCHES.of(Scenario.CRASHES, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS)
-    void leases(Sim sim) {
-        play(Scenario.LEASES, sim);
+    @TestFactory
+    Stream<DynamicTest> members() {
+        return BATCHES.of(Scenario.MEMBERS, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS)
-    void slow(Sim sim) {
-        play(Scenario.SLOW, sim);
+    @TestFactory
+    Stream<DynamicTest> leases() {
+        return BATCHES.of(Scenario.LEASES, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS)
-    void operators(Sim sim) {
-        play(Scenario.OPERATORS, sim);
+    @TestFactory
+    Stream<DynamicTest> slow() {
+        return BATCHES.of(Scenario.SLOW, SEEDS);
     }
 
-    @SimTest(seeds = 16)
-    void swarm(Sim sim) {
-        play(Scenario.SWARM, sim);
+    @TestFactory
+    Stream<DynamicTest> operators() {
+        return BATCHES.of(Scenario.OPERATORS, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS)
-    void catastrophe(Sim sim) {
-        play(Scenario.CATASTROPHE, sim);
+    @TestFactory
+    Stream<DynamicTest> swarm() {
+        return BATCHES.of(Scenario.SWARM, 50);
     }
 
-    @SimTest(seeds = SEEDS)
-    void disk_and_crash(Sim sim) {
-        play(Scenario.DISK_AND_CRASH, sim);
+    @TestFactory
+    Stream<DynamicTest> catastrophe() {
+        return BATCHES.of(Scenario.CATASTROPHE, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS)
-    void reconfiguration(Sim sim) {
-        play(Scenario.RECONFIGURATION, sim);
+    @TestFactory
+    Stream<DynamicTest> disk_and_crash() {
+        return BATCHES.of(Scenario.DISK_AND_CRASH, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS)
-    void long_partition(Sim sim) {
-        play(Scenario.LONG_PARTITION, sim);
+    @TestFactory
+    Stream<DynamicTest> reconfiguration() {
+        return BATCHES.of(Scenario.RECONFIGURATION, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS, regressions = 11) // Seed 11 finds pre-votes of an earlier round.
-    void short_reigns(Sim sim) {
-        play(Scenario.SHORT_REIGNS, sim);
+    @TestFactory
+    Stream<DynamicTest> long_partition() {
+        return BATCHES.of(Scenario.LONG_PARTITION, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS)
-    void overload(Sim sim) {
-        play(Scenario.OVERLOAD, sim);
+    @TestFactory
+    Stream<DynamicTest> short_reigns() {
+        return BATCHES.of(Scenario.SHORT_REIGNS, SEEDS, 11); // Seed 11 finds pre-votes of an earlier round.
     }
 
-    @SimTest(seeds = SEEDS)
-    void unrestricted(Sim sim) {
-        play(Scenario.UNRESTRICTED, sim);
+    @TestFactory
+    Stream<DynamicTest> overload() {
+        return BATCHES.of(Scenario.OVERLOAD, SEEDS);
     }
 
-    @SimTest(seeds = SEEDS)
-    void rewrites(Sim sim) {
-        play(Scenario.REWRITES, sim);
+    @TestFactory
+    Stream<DynamicTest> unrestricted() {
+        return BATCHES.of(Scenario.UNRESTRICTED, SEEDS);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> rewrites() {
+        return BATCHES.of(Scenario.REWRITES, SEEDS);
     }
 
     @Test
     void every_scenario_has_a_test() {
         assertThat(Arrays.stream(ScenarioTest.class.getDeclaredMethods())
-                        .filter(method -> method.isAnnotationPresent(SimTest.class))
+                        .filter(method -> method.isAnnotationPresent(TestFactory.class))
                         .map(Method::getName))
-                .containsExactlyInAnyOrderElementsOf(Arrays.stream(Scenario.values())
+                .containsAll(Arrays.stream(Scenario.values())
                         .map(scenario -> scenario.text().replace('-', '_'))
                         .toList());
     }
 
-    static RunReport play(Scenario scenario, Sim sim) {
-        RunReport report = SimScenario.play(scenario, sim);
-        sim.always("decided", report.counts().get(Count.UNDECIDED) == 0, () -> "the checker gave up");
-        return report;
+    @AfterAll
+    static void writeSummary() {
+        BATCHES.writeSummary();
     }
 }

@@ -2,12 +2,14 @@ package dev.ariadne.scenarios.run;
 
 import dev.ariadne.checker.history.JepsenWriter;
 import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.sim.batch.FailureKind;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
 import java.util.List;
 
-/** Adapts a scenario to a simulation, so that JUnit runs its seeds. */
+/** Adapts a scenario to a simulation, for tests that add checks of their own. */
 final class SimScenario {
     private SimScenario() {}
 
@@ -19,8 +21,11 @@ final class SimScenario {
         sim.attach("history.edn", () -> JepsenWriter.print(report.history()));
         Violation violation = report.violation();
         if (violation != null) {
-            sim.always(violation.oracle(), false, violation::detail);
+            // An oracle's violation belongs to no source line, least of all to this one.
+            sim.checks()
+                    .violated(violation.oracle(), violation.detail(), new FailureKind.NoStack(violation.what(), null));
         }
+        sim.always("decided", report.counts().get(Count.UNDECIDED) == 0, () -> "the checker gave up");
         return report;
     }
 }

@@ -42,7 +42,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Scenarios: calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, "
                     + "catastrophe, disk-and-crash, reconfiguration, long-partition, short-reigns, overload, "
-                    + "unrestricted and rewrites test the key-value store. The scenario zookeeper runs unmodified "
+                    + "unrestricted and rewrites test the key-value store. The scenario node runs the store's production node, "
+                    + "with its threads, sockets and files. The scenario zookeeper runs unmodified "
                     + "Apache ZooKeeper servers, which Maven downloads on first use. The scenarios etcd and "
                     + "etcd-serializable run three unmodified servers of the etcd on the PATH, with linearizable or "
                     + "with serializable reads.",
@@ -147,7 +148,7 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
             names = "--crash-at-every-disk-call",
             description =
                     "Run each seed without faults, and then again for each disk call of that run, with one kill"
-                            + " or power loss at that call. One seed takes thousands of runs. Not available for zookeeper and etcd.")
+                            + " or power loss at that call. One seed takes thousands of runs. Not available for node, zookeeper and etcd.")
     private boolean crashes;
 
     @Option(

@@ -2,7 +2,6 @@ package dev.ariadne.scenarios.cli.support;
 
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
-import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -19,11 +18,6 @@ public final class Arguments {
         if (!condition) {
             throw new UsageException(message);
         }
-    }
-
-    /** Finds one of the key-value store's scenarios by name. */
-    public static Scenario scenario(String name) {
-        return valid(() -> Scenario.named(name));
     }
 
     /** Returns the result of a lookup, and reports its {@link IllegalArgumentException} as a usage error. */

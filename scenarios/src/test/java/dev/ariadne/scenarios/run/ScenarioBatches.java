@@ -1,0 +1,132 @@
+package dev.ariadne.scenarios.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.primitives.Longs;
+import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.node.NodeScenario;
+import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.sim.batch.Options;
+import dev.ariadne.sim.batch.OutputFolder;
+import dev.ariadne.sim.batch.SeedBatch;
+import dev.ariadne.sim.batch.Statistics;
+import dev.ariadne.sim.batch.TestParts;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.opentest4j.TestAbortedException;
+
+/** Runs scenarios under JUnit with the engine of {@code ./ariadne fuzz}, so that both give the same runs and the same reports. */
+final class ScenarioBatches {
+    private static final Path TOP = Launcher.checkout().orElseThrow();
+    private static final Path TARGET = TOP.resolve("scenarios/target");
+
+    /** Has a folder for each scenario, with the plans that failed in the past. */
+    private static final String REGRESSIONS = "/regressions/";
+
+    private static final String ROW = "%-16s %6s %7s %19s %18s";
+
+    private final Map<String, Statistics> results = new TreeMap<>();
+    private int plans;
+
+    /** Returns the regression plans and the seeds of a scenario as tests, or else the runs that options such as {@code -Dsim.seed} select. */
+    Stream<DynamicTest> of(PlanSource scenario, long seeds, long... regressions) {
+        String name = scenario.text();
+        // Each further thread would load and compile its own copies of the nodes, which a short batch does not repay.
+        boolean isSequential = scenario instanceof NodeScenario && System.getProperty("sim.seeds") == null;
+        Options options = new Options(option -> Optional.ofNullable(
+                System.getProperty(option, isSequential && option.equals("sim.threads") ? "1" : null)));
+        ScenarioRunner runner = new ScenarioRunner(
+                scenario,
+                List.of(name),
+                options.isGuided(false),
+                new OutputFolder(name, TARGET.resolve("failures").resolve(name), TOP),
+                new PrintWriter(System.out, true, Charset.defaultCharset()),
+                Duration.ofMinutes(3));
+        TestParts parts = new TestParts(runner, options, ScenarioBatches.class);
+        return parts.list(
+                        () -> new SeedBatch.Settings(1, seeds, Longs.asList(regressions), false, false, false),
+                        regressionPlans(name))
+                .map(part -> DynamicTest.dynamicTest(part.name(), () -> {
+                    try {
+                        part.body().run();
+                    } catch (SeedBatch.NoSeedsException emptyShard) {
+                        throw new TestAbortedException(emptyShard.getMessage());
+                    }
+                    parts.statistics().ifPresentOrElse(totals -> check(scenario, totals), () -> plans++);
+                }));
+    }
+
+    private static List<String> regressionPlans(String scenario) {
+        String folder = REGRESSIONS + scenario + "/";
+        String[] files =
+                TOP.resolve("scenarios/src/test/resources" + folder).toFile().list();
+        return Stream.ofNullable(files)
+                .flatMap(Stream::of)
+                .sorted()
+                .map(file -> folder + file)
+                .toList();
+    }
+
+    private void check(PlanSource scenario, Statistics totals) {
+        ScenarioStatistics statistics = new ScenarioStatistics(totals);
+        assertThat(statistics.missing(scenario))
+                .as("activities that the seeds lack")
+                .isEmpty();
+        assertThat(statistics.get(Count.UNDECIDED))
+                .as("histories on which the checker gave up")
+                .isZero();
+        results.put(scenario.text(), totals);
+    }
+
+    /** Writes the summary that the build prints. */
+    void writeSummary() {
+        List<String> lines = new ArrayList<>();
+        if (!results.isEmpty()) {
+            Map<String, Statistics> others = new TreeMap<>(results);
+            lines.add(ROW.formatted("scenario", "seeds", "faults", "checked operations", "simulated seconds"));
+            for (String name : results.keySet()) {
+                if (results.size() <= 3
+                        || List.of(NodeScenario.NAME, Scenario.SWARM.text()).contains(name)) {
+                    lines.add(row(name, List.of(others.remove(name))));
+                }
+            }
+            if (!others.isEmpty()) {
+                lines.add(row(others.size() + " others", others.values()));
+            }
+            long kinds = results.values().stream()
+                    .flatMap(totals -> totals.effectiveFaults().stream())
+                    .distinct()
+                    .count();
+            lines.add("The table counts the faults that had an effect. They were of " + kinds + " kinds.");
+        }
+        lines.add("Replayed plans and seeds: " + plans
+                + ". Run more seeds with ./ariadne fuzz node, or ./ariadne fuzz swarm.");
+        new OutputFolder("scenarios", TARGET.resolve("fuzz-summary"), TOP)
+                .write("scenarios.txt", String.join("\n", lines));
+    }
+
+    private static String row(String name, Collection<Statistics> batches) {
+        Function<ToLongFunction<Statistics>, String> sum = figure -> String.format(
+                Locale.ROOT, "%,d", batches.stream().mapToLong(figure).sum());
+        return ROW.formatted(
+                name,
+                sum.apply(Statistics::runs),
+                sum.apply(Statistics::effectiveFaultCount),
+                sum.apply(totals -> new ScenarioStatistics(totals).get(Count.OPERATIONS_DONE)),
+                sum.apply(totals -> new ScenarioStatistics(totals).get(Count.SIMULATED_MILLIS) / 1_000));
+    }
+}
