@@ -95,6 +95,27 @@ class PeerCallsTest {
     }
 
     @Test
+    void failed_call_closes_the_idle_connections_to_its_server() throws Exception {
+        CompletableFuture<KvReply> failing = calls.callAsync(PEER, request(), LONG);
+        try (Socket broken = server.accept()) {
+            receive(broken);
+            CompletableFuture<KvReply> other = calls.callAsync(PEER, request(), LONG);
+            try (Socket idle = server.accept()) {
+                answer(
+                        idle,
+                        "200 OK",
+                        KvCodec.encode(new KvReply.Unknown(receive(idle).id())));
+                other.get();
+                broken.shutdownOutput();
+
+                assertThat(failing.get()).isInstanceOf(KvReply.Unknown.class);
+                idle.setSoTimeout(20_000);
+                assertThat(idle.getInputStream().read()).isNegative();
+            }
+        }
+    }
+
+    @Test
     void request_that_was_never_sent_is_refused() throws Exception {
         assertThat(calls.callAsync(NodeId.of(3), request(), LONG).get()).isInstanceOf(KvReply.Refused.class);
         server.close();

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ariadne.raft.codec.MessageCodec;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.Message.Heartbeat;
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.AddressBook;
@@ -29,6 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +98,38 @@ class WireTest {
                 .isEqualTo(SELF);
     }
 
+    @Test
+    @Tag("live")
+    void link_reconnects_if_its_peer_falls_silent_while_a_write_is_blocked() throws IOException {
+        Entry entry = Entry.normal(1, 1, Bytes.wrap(new byte[1 << 20]));
+        try (Socket socket = peer.accept()) {
+            Socket talk = wire(ours.sign("node-2")).accepted(socket);
+            talk.getInputStream().readNBytes(Handshake.BYTES);
+            talk.getOutputStream().write(PeerLink.WELCOME);
+            talk.getOutputStream()
+                    .write(new Handshake(PEER, ONE, 0, 0).asResponse().encode());
+            assertThat(talk.getInputStream().read()).isEqualTo(PeerInput.PING);
+            for (int i = 0; i < 50; i++) {
+                transport.send(new Message.AppendEntries(ONE, TWO, 1, EntryId.ZERO, List.of(entry), 0));
+            }
+            try (Socket second = peer.accept()) {
+                assertThat(second.getPort()).isNotEqualTo(socket.getPort());
+                assertThat(transport.trouble(TWO)).endsWith("it has not responded for 2000 ms");
+            }
+        }
+    }
+
+    @Test
+    @Tag("live")
+    void incoming_connection_acknowledges_a_ping_and_is_closed_when_the_pings_stop() throws IOException {
+        try (Socket socket = dial(ours.sign("node-2"))) {
+            assertThat(introduced(socket)).isEqualTo(PeerLink.WELCOME);
+            socket.setSoTimeout(40_000);
+            socket.getOutputStream().write(PeerInput.PING);
+            assertThat(socket.getInputStream().readAllBytes()).hasSize(1);
+        }
+    }
+
     /** An idle link checks its connection with a read that normally times out, which must not break the connection. */
     @Test
     void messages_still_arrive_after_an_idle_period() throws Exception {
@@ -115,7 +150,7 @@ class WireTest {
                     return arrived.isDone();
                 });
                 assertThat(arrived.join()).isNotEmpty();
-                socket.setSoTimeout(350);
+                socket.setSoTimeout(PeerLink.PING_MILLIS + 150);
                 while (in.available() > 0 || !quiet(in)) {
                     in.skipNBytes(in.available());
                 }

@@ -54,7 +54,7 @@ final class LivenessCheck {
         }
         nodes.forEach((machine, probe) -> {
             if (probe.succeededAt() < from
-                    && servers.on(machine).interruptedAt() < from
+                    && servers.on(machine).runsSince(from)
                     && outages.stream().noneMatch(outage -> outage.touches(machine))) {
                 failIfMajorityIsHealthy(
                         "the healthy node " + NodeServers.host(machine) + " served no write", from, outages);
@@ -78,7 +78,7 @@ final class LivenessCheck {
     private void failIfMajorityIsHealthy(String failure, long from, List<FaultTimeline.Outage> outages) {
         Sets.combinations(nodes.keySet(), nodes.size() / 2 + 1).stream()
                 .filter(group ->
-                        group.stream().allMatch(machine -> servers.on(machine).interruptedAt() < from))
+                        group.stream().allMatch(machine -> servers.on(machine).votesSince(from)))
                 .filter(group -> outages.stream()
                         .allMatch(outage ->
                                 Collections.disjoint(outage.machines(), group) && !outage.affectsLinkWithin(group)))

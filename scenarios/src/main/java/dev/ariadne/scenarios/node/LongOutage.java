@@ -24,9 +24,10 @@ enum LongOutage {
         return values()[Math.floorMod(seed - 1, values().length)];
     }
 
-    /** Returns a duration from 15 seconds to 4 minutes. Long outages are rarer, because they cost more CPU time. */
-    long nanos(Draws draws) {
-        long shortest = Duration.ofSeconds(15).toNanos() << (draws.nextInt(4) == 0 ? draws.nextInt(4) : 0);
+    /** Returns a duration from 15 seconds to 4 minutes. Outages of minutes cost more CPU time, so only every seventh seed has one. */
+    static long nanos(long seed, Draws draws) {
+        long shortest = Duration.ofSeconds(Math.floorMod(seed, 7) == 4 ? 120 : draws.nextInt(4) == 0 ? 30 : 15)
+                .toNanos();
         return draws.nextLong(shortest, 2 * shortest);
     }
 

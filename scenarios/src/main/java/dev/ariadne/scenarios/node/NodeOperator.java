@@ -96,7 +96,7 @@ final class NodeOperator {
     }
 
     private void remove(int machine, int newId) {
-        servers.on(machine).setBeingReplaced(true);
+        servers.on(machine).become(NodeServers.Membership.LEAVING);
         request(
                 machine,
                 "DELETE",
@@ -137,7 +137,7 @@ final class NodeOperator {
         request(machine, "GET", "/v1/members", "", isVoter, () -> {
             counts.add(Count.MEMBERSHIP_CHANGES, 1);
             counts.add(Count.MACHINES_REPLACED, 1);
-            servers.on(machine).setBeingReplaced(false);
+            servers.on(machine).become(NodeServers.Membership.VOTER);
             next();
         });
     }

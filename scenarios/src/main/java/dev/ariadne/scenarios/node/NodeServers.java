@@ -88,6 +88,13 @@ final class NodeServers {
         servers.forEach(Server::supervise);
     }
 
+    /** The progress of a replacement, as far as the operator knows it. */
+    enum Membership {
+        VOTER,
+        LEAVING,
+        JOINING
+    }
+
     /** One machine, and the node that currently runs on it. */
     final class Server {
         private final Machine machine;
@@ -98,7 +105,8 @@ final class NodeServers {
         private int servingIncarnation;
         private long startedAt;
         private long interruptedAt;
-        private boolean isBeingReplaced;
+        private long replacedAt;
+        private Membership membership = Membership.VOTER;
         private boolean knowsRemoval;
         private String lastLine = "";
 
@@ -124,17 +132,22 @@ final class NodeServers {
             return machine.isUp();
         }
 
-        /** Returns the last time at which the node was down, restarted or was being replaced. */
-        long interruptedAt() {
-            return interruptedAt;
+        /** Returns whether one process has run as a member since the given time. */
+        boolean runsSince(long time) {
+            return interruptedAt < time;
+        }
+
+        /** Returns whether one process has run as a voter since the given time. */
+        boolean votesSince(long time) {
+            return runsSince(time) && replacedAt < time;
         }
 
         String lastLine() {
             return lastLine;
         }
 
-        void setBeingReplaced(boolean replaced) {
-            isBeingReplaced = replaced;
+        void become(Membership next) {
+            membership = next;
         }
 
         /** Returns whether the node has reported that it was removed from the cluster. */
@@ -146,6 +159,7 @@ final class NodeServers {
         void rejoinAs(int nodeId) {
             sim.supervisor().crash(machine.id(), Crash.PROCESS_KILL);
             knowsRemoval = false;
+            membership = Membership.JOINING;
             configure(nodeId);
             machine.start();
         }
@@ -174,14 +188,20 @@ final class NodeServers {
                 servingIncarnation = incarnation();
             } else if (line.contains("was removed from the cluster")) {
                 knowsRemoval = true;
-                sim.always("NoCrash", isBeingReplaced, () -> machine + " stops although it is a member: " + line);
+                sim.always(
+                        "NoCrash",
+                        membership == Membership.LEAVING,
+                        () -> machine + " stops although it is a member: " + line);
             }
         }
 
         private void supervise() {
             long now = sim.world().now();
-            if (incarnation != incarnation() || !machine.isUp() || isBeingReplaced) {
+            if (incarnation != incarnation() || !machine.isUp() || membership == Membership.LEAVING) {
                 interruptedAt = now;
+            }
+            if (membership != Membership.VOTER) {
+                replacedAt = now;
             }
             if (incarnation != incarnation()) {
                 incarnation = incarnation();
@@ -202,7 +222,7 @@ final class NodeServers {
         /** A node may exit after an I/O error. It may also fail to start if its disk is full, or if it cannot join yet. */
         private boolean mayFail() {
             boolean isStarting = servingIncarnation != incarnation;
-            return (isStarting && isBeingReplaced)
+            return (isStarting && membership != Membership.VOTER)
                     || faults.during(startedAt, sim.world().now())
                             .filter(outage -> outage.touches(machine.id()))
                             .map(FaultTimeline.Outage::fault)

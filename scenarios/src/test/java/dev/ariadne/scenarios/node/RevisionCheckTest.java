@@ -1,0 +1,62 @@
+package dev.ariadne.scenarios.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.kvstore.command.KvOperation;
+import dev.ariadne.kvstore.command.Result;
+import dev.ariadne.raft.log.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RevisionCheckTest {
+    private static final Bytes KEY = Bytes.utf8("k");
+    private static final Bytes OLD = Bytes.utf8("old");
+    private static final Bytes NEW = Bytes.utf8("new");
+
+    private final List<String> violations = new ArrayList<>();
+    private final RevisionCheck check = new RevisionCheck(violations::add);
+
+    @BeforeEach
+    void writeTwice() {
+        check.check(new KvOperation.Put(KEY, OLD), new Result.Written(5), check.newest());
+        check.check(new KvOperation.Put(KEY, NEW), new Result.Written(8), check.newest());
+    }
+
+    @Test
+    void write_must_follow_every_revision_that_was_known_at_its_start() {
+        check.check(new KvOperation.Put(KEY, Bytes.utf8("concurrent")), new Result.Written(6), 5);
+        assertThat(violations).isEmpty();
+        check.check(new KvOperation.Put(KEY, Bytes.utf8("later")), new Result.Written(7), check.newest());
+        assertThat(violations).singleElement().asString().startsWith("a write got revision 7");
+    }
+
+    @Test
+    void revision_and_value_identify_each_other() {
+        check.check(new KvOperation.Get(KEY), new Result.Value(OLD, 8), 0);
+        assertThat(violations)
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("two changes have the same revision"),
+                        second -> assertThat(second).startsWith("one write has two revisions"));
+    }
+
+    @Test
+    void page_may_be_stale_but_must_match_its_own_revision() {
+        KvOperation range = new KvOperation.Stale(new KvOperation.Range(KEY, null, 2));
+        List<Result.Pair> pairs = List.of(new Result.Pair(KEY, OLD, 5));
+        check.check(range, new Result.Page(pairs, false, 7), 8);
+        assertThat(violations).isEmpty();
+        check.check(range, new Result.Page(pairs, false, 8), 8);
+        assertThat(violations).singleElement().asString().startsWith("a page at revision 8");
+    }
+
+    @Test
+    void watch_must_not_skip_a_change() {
+        Result.Changes onlyNew = new Result.Changes(List.of(new Result.Change(KEY, NEW, 8)), 9);
+        check.check(new KvOperation.Watch(KEY, 5, 2, 0), onlyNew, 8);
+        assertThat(violations).isEmpty();
+        check.check(new KvOperation.Watch(KEY, 4, 2, 0), onlyNew, 8);
+        assertThat(violations).singleElement().asString().contains("but the changes are");
+    }
+}
