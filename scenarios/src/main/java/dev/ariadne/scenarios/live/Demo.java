@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Ascii;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.search.Answer;
+import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.sim.nemesis.Plan;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -114,15 +116,17 @@ public final class Demo implements Closeable {
     public void start() throws IOException, InterruptedException {
         cluster.startAll();
         long begin = System.nanoTime();
-        while (cluster.leader().isEmpty()) {
+        Optional<NodeId> leader = cluster.leader();
+        while (leader.isEmpty()) {
             List<Integer> ended = nemesis.ended();
             if (ended.size() == cluster.members().size() || System.nanoTime() - begin > START_NANOS_MAX) {
                 throw new IOException("there is no leader; see the logs in " + cluster.directory());
             }
             rest(SAMPLE_MILLIS / 10);
+            leader = cluster.leader();
         }
         clients.start(CLIENTS);
-        tell(cluster.members().size() + " nodes, node " + cluster.leader().orElseThrow() + " leads");
+        tell(cluster.members().size() + " nodes, node " + leader.orElseThrow() + " leads");
         var unused = sampler.scheduleWithFixedDelay(this::sample, 0, SAMPLE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
