@@ -167,7 +167,11 @@ final class SessionHistories {
                     Map.Entry<?, ?> step = step(event);
                     Map<?, ?> parts = map(step.getValue());
                     Object key = parts.get("variable");
-                    steps.add(new Step("Read".equals(step.getKey()), key == null ? "" : key, parts.get("version")));
+                    if (key == null) {
+                        throw new IllegalArgumentException(
+                                "a step must have a \"variable\", but has only " + EdnWriter.excerpt(parts));
+                    }
+                    steps.add(new Step("Read".equals(step.getKey()), key, parts.get("version")));
                 }
                 transactions.add(new Transaction(steps, Boolean.TRUE.equals(members.get("committed"))));
             }
