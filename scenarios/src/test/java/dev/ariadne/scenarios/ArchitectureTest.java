@@ -53,7 +53,8 @@ class ArchitectureTest {
                     "raft.storage",
                     "raft.node",
                     "raft.host",
-                    "raft.wiring"),
+                    "raft.wiring",
+                    "raft.replica"),
             List.of(
                     "kvstore.command",
                     "kvstore.machine",
@@ -141,6 +142,7 @@ class ArchitectureTest {
     private static final String[] REAL_WORLD = {
         "dev.ariadne.raft.host..",
         "dev.ariadne.raft.wiring..",
+        "dev.ariadne.raft.replica..",
         "dev.ariadne.kvstore.host..",
         "dev.ariadne.kvstore.internal..",
         "dev.ariadne.kvstore.cli..",

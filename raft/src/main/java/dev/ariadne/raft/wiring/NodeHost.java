@@ -156,7 +156,7 @@ public final class NodeHost implements Closeable {
      *
      * @param clientPort the port to announce to peers, or 0
      */
-    public void start(HostedService service, int clientPort) throws IOException {
+    public synchronized void start(HostedService service, int clientPort) throws IOException {
         NodeDisk disk = storage().disk();
         RaftNode node = storage().node();
         Identity self = node.identity();

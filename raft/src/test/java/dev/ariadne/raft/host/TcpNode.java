@@ -27,7 +27,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongFunction;
 
-/** A minimal node over TCP, whose state machine records the applied entries. */
+/**
+ * A minimal node over TCP, whose state machine records the applied entries. It does not use {@code NodeHost}, whose
+ * startup checks would stop a wiped node before the transport could reject it.
+ */
 final class TcpNode implements AutoCloseable {
     static final long CLUSTER = 77;
     private static final RaftNodeConfig CONFIG = new RaftNodeConfig(

@@ -155,7 +155,9 @@ class DocumentedBlocksTest {
                     postgres.md | .ci/servers | .ci/run
                     races.md | Likely cause | example
                     raft.md | mvn -P mutation | by hand
-                    raft.md |  | NotesNodeTest
+                    raft.md | cp -r | .ci/template
+                    raft.md | mvn -q compile | by hand
+                    raft.md |  | RaftPageTest
                     releasing.md | .ci/compatibility | .ci/run
                     releasing.md | .ci/release/build | .ci/release/check
                     releasing.md | .ci/ | .ci/nightly

@@ -1,0 +1,332 @@
+package dev.ariadne.raft.replica;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.host.FailureListener;
+import dev.ariadne.raft.host.Wire;
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.membership.Contact;
+import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.raft.node.RaftNodeConfig;
+import dev.ariadne.raft.replica.ReplicaException.Reason;
+import dev.ariadne.raft.wiring.HostConfig;
+import dev.ariadne.raft.wiring.NodeHost;
+import java.io.Closeable;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node of a replicated state machine, with its log, snapshots, threads and connections. Thread-safe.
+ *
+ * <p>Requests do not block. The future of every request completes within the {@linkplain Builder#timeout timeout}, with
+ * a result or with a {@link ReplicaException}. A request waits while there is no leader. Cancelling a future does not
+ * withdraw its request.
+ *
+ * <p>Futures complete on a pool of threads, in no particular order. Their callbacks may block, wait for other requests,
+ * or close the replica. All threads are daemon threads, so a server's main thread should wait for {@link #stopped}.
+ *
+ * @param <S> the state machine
+ * @param <R> the result of a command
+ */
+public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Object> implements Closeable {
+    private final S state;
+    private final HostConfig config;
+    private final FailureListener failures;
+    private final Callbacks callbacks;
+    private final NodeHost host;
+    private final Requests requests;
+    private final ReplicaService<R> service;
+    private final AtomicBoolean stopping = new AtomicBoolean();
+
+    /** Completes when the host is closed. The user's callbacks never run as part of this future. */
+    private final CompletableFuture<@Nullable Void> released = new CompletableFuture<>();
+
+    private volatile @Nullable IOException failure;
+
+    /** Starts a replica with the default settings. See {@link #builder} and {@link Builder#start}. */
+    public static <S extends ReplicatedState<R>, R extends @Nullable Object> Replica<S, R> start(
+            S state, Path directory, int id, List<String> members) throws IOException {
+        return new Builder<S, R>(state, directory, id, members).start();
+    }
+
+    /**
+     * Returns a builder for a replica. A restarted replica takes the same arguments as at its first start.
+     *
+     * @param state a new, empty state machine
+     * @param directory the data directory, which is created if necessary; its parent must exist
+     * @param id the ID of this node. The initial members have the IDs 1, 2, 3 and so on, in the order of the list.
+     * @param members the {@code host:port} addresses of the initial members, identical on all of them. Once the node has
+     *     a log, the membership in the log takes precedence.
+     */
+    public static <S extends ReplicatedState<R>, R extends @Nullable Object> Builder<S, R> builder(
+            S state, Path directory, int id, List<String> members) {
+        return new Builder<>(state, directory, id, members);
+    }
+
+    private Replica(Builder<S, R> settings) throws IOException {
+        state = settings.state;
+        config = settings.hostConfig();
+        failures = settings.failures;
+        callbacks = new Callbacks("replica-" + config.id());
+        host = new NodeHost(config, System::nanoTime, this::failed, this::warn);
+        requests = new Requests(
+                config.nodeId(),
+                settings.maxPending,
+                settings.timeout,
+                callbacks,
+                () -> host.loop().offer(now -> {}));
+        try {
+            service = new ReplicaService<>(
+                    state, host, config.wire(), requests, () -> stop("was removed from the cluster"));
+            host.start(service, 0);
+        } catch (Throwable e) {
+            host.closeAfter(e);
+            throw e;
+        }
+        callbacks.execute(requests::enforceTimeouts);
+    }
+
+    /**
+     * Replicates a command, and returns the result of applying it. Only the leader accepts commands. The commands of one
+     * thread that take effect do so in the order of the calls.
+     */
+    public CompletableFuture<R> submit(Bytes command) {
+        if (command.isEmpty() || command.length() > RaftNode.PROPOSAL_BYTES_MAX) {
+            String detail =
+                    "a command must have 1 to " + RaftNode.PROPOSAL_BYTES_MAX + " bytes, not " + command.length();
+            return requests.rejected(command.isEmpty() ? Reason.INVALID : Reason.TOO_LARGE, detail, null);
+        }
+        return service.submit(command);
+    }
+
+    /**
+     * Performs a linearizable read, on any member. The query runs between two commands. It must not block, change the
+     * state, or return a mutable part of the state.
+     */
+    public <T extends @Nullable Object> CompletableFuture<T> read(Function<? super S, ? extends T> query) {
+        Objects.requireNonNull(query, "query");
+        return service.read(() -> query.apply(state));
+    }
+
+    /** Reads the membership linearizably, on any member. */
+    public CompletableFuture<List<Member>> members() {
+        return service.members();
+    }
+
+    /**
+     * Adds a member, or promotes a learner. Call this on the leader. When the future has completed, start a new node with
+     * {@link Builder#join}. The node is a learner until it has caught up, and the leader then promotes it.
+     *
+     * @throws IllegalArgumentException if the ID is not positive or the address is malformed
+     */
+    public CompletableFuture<@Nullable Void> addVoter(int id, String address) {
+        return service.change(NodeId.of(id), new Contact(parse(address).toString(), 0, true));
+    }
+
+    /** Like {@link #addVoter}, for a member that receives the log and serves reads, but does not vote. */
+    public CompletableFuture<@Nullable Void> addLearner(int id, String address) {
+        return service.change(NodeId.of(id), new Contact(parse(address).toString(), 0, false));
+    }
+
+    /**
+     * Removes a member, if a majority of the remaining voters responds. Call this on the leader. The removed replica
+     * stops by itself when the cluster no longer needs it.
+     *
+     * @throws IllegalArgumentException if the ID is not positive
+     */
+    public CompletableFuture<@Nullable Void> removeMember(int id) {
+        return service.change(NodeId.of(id), null);
+    }
+
+    /** Returns the ID of the leader, if this node knows it. The result may be out of date. */
+    public OptionalInt leader() {
+        NodeId leader = requests.leader();
+        return leader == null ? OptionalInt.empty() : OptionalInt.of((int) leader.value());
+    }
+
+    /**
+     * Returns a future that completes when the replica has stopped and has released its port and directory. It completes
+     * normally after {@link #close} or a removal, and with an {@link IOException} after a failure.
+     */
+    public CompletableFuture<@Nullable Void> stopped() {
+        return released.handleAsync(
+                (none, closeFailure) -> {
+                    Throwable cause = failure == null ? closeFailure : failure;
+                    if (cause != null) {
+                        throw new CompletionException(cause);
+                    }
+                    return null;
+                },
+                callbacks);
+    }
+
+    /**
+     * Shuts the replica down gracefully. It rejects new requests, gives the pending requests one election timeout to
+     * finish, transfers its leadership, and releases its port and directory. A call from the state machine or from a
+     * query only starts the shutdown.
+     *
+     * @throws IOException if the disk fails or hangs during the shutdown; the replica has stopped nevertheless
+     */
+    @Override
+    public void close() throws IOException {
+        stop("was closed");
+        try {
+            if (!service.isLoopThread()) {
+                released.join();
+            }
+        } catch (CompletionException e) {
+            Throwable cause = Objects.requireNonNull(e.getCause());
+            throw new IOException(cause.getMessage(), cause);
+        }
+    }
+
+    private void failed(String reason, @Nullable Throwable bug) {
+        String detail = "node " + config.id() + " has failed: " + reason;
+        failure = new IOException(detail, bug);
+        requests.stop(detail, bug, 0);
+        callbacks.execute(() -> failures.failed(reason, bug));
+        stop("has failed");
+    }
+
+    private void stop(String event) {
+        if (stopping.compareAndSet(false, true)) {
+            callbacks.execute(() -> shutDown("node " + config.id() + " " + event));
+        }
+    }
+
+    private void shutDown(String detail) {
+        try (host) {
+            requests.stop(
+                    detail, null, config.raft().electionTicks() * config.raft().tickNanos());
+            host.transferLeadership();
+        } catch (Throwable e) {
+            released.completeExceptionally(e);
+            return;
+        }
+        released.complete(null);
+    }
+
+    private void warn(String line) {
+        callbacks.execute(() -> logger().log(Level.WARNING, "node " + config.id() + ": " + line));
+    }
+
+    private static System.Logger logger() {
+        return System.getLogger(Replica.class.getName());
+    }
+
+    private static Address parse(String text) {
+        Address address = Address.parse(text);
+        checkArgument(address.port() != 0, "other nodes cannot connect to %s; choose a port other than 0", text);
+        return address;
+    }
+
+    /** The optional settings of a replica. */
+    public static final class Builder<S extends ReplicatedState<R>, R extends @Nullable Object> {
+        private final S state;
+        private final Path directory;
+        private final int id;
+        private final List<Address> members;
+        private @Nullable Address listen;
+        private boolean joins;
+        private RaftNodeConfig raft = RaftNodeConfig.DEFAULT;
+        private Wire wire = Wire.PLAIN;
+        private Duration timeout = Duration.ofSeconds(5);
+        private int maxPending = 10_000;
+        private FailureListener failures;
+
+        private Builder(S state, Path directory, int id, List<String> members) {
+            this.state = Objects.requireNonNull(state, "state");
+            this.directory = Objects.requireNonNull(directory, "directory");
+            this.id = id;
+            this.members = members.stream().map(Replica::parse).toList();
+            checkArgument(id >= 1, "the node ID must be positive, not %s", id);
+            checkArgument(!members.isEmpty(), "the list of members must have at least one address");
+            checkArgument(
+                    Set.copyOf(this.members).size() == members.size(),
+                    "the members must have different addresses: %s",
+                    members);
+            failures = (reason, bug) -> logger().log(Level.ERROR, "node " + id + " has failed: " + reason, bug);
+        }
+
+        /**
+         * Makes a node with an empty directory join a running cluster, whose leader must already have
+         * {@linkplain Replica#addVoter added} it. The list of members must include at least one running member.
+         */
+        public Builder<S, R> join() {
+            joins = true;
+            return this;
+        }
+
+        /** Sets the address to listen at, such as {@code 0.0.0.0:7000}. The default is this ID's address in the list. */
+        public Builder<S, R> listen(String address) {
+            listen = parse(address);
+            return this;
+        }
+
+        /** Sets the timing and the snapshot intervals. The default is {@link RaftNodeConfig#DEFAULT}. */
+        public Builder<S, R> config(RaftNodeConfig config) {
+            raft = Objects.requireNonNull(config, "config");
+            return this;
+        }
+
+        /** Selects plain TCP, which is the default, or {@link Wire#tls}. */
+        public Builder<S, R> wire(Wire connections) {
+            wire = Objects.requireNonNull(connections, "connections");
+            return this;
+        }
+
+        /** Sets the time after which a request fails. The default is 5 seconds. */
+        public Builder<S, R> timeout(Duration time) {
+            checkArgument(time.compareTo(Duration.ZERO) > 0, "the timeout must be positive, not %s", time);
+            timeout = time;
+            return this;
+        }
+
+        /** Sets the number of pending requests at which new requests are rejected. The default is 10,000. */
+        public Builder<S, R> maxPending(int requests) {
+            checkArgument(requests > 0, "maxPending must be positive, not %s", requests);
+            maxPending = requests;
+            return this;
+        }
+
+        /** Sets the listener for a failure of the disk or the state machine. The default logs to {@link System.Logger}. */
+        public Builder<S, R> onFailure(FailureListener listener) {
+            failures = Objects.requireNonNull(listener, "listener");
+            return this;
+        }
+
+        /**
+         * Recovers or creates the node, and starts it. Only a joining node waits for a leader.
+         *
+         * @throws IllegalArgumentException if a new node is neither an initial member nor configured to join
+         * @throws IOException with a one-line message if the directory or the address cannot be used, or if the node
+         *     cannot join
+         */
+        public Replica<S, R> start() throws IOException {
+            return new Replica<>(this);
+        }
+
+        private HostConfig hostConfig() {
+            checkArgument(
+                    listen != null || id <= members.size(),
+                    "node %s has no address in %s; add it to the list, or call Builder.listen",
+                    id,
+                    members);
+            Address own = listen == null ? members.get(id - 1) : listen;
+            return new HostConfig(id, own, members, joins, directory, raft, wire, 0, new ReplicaRemedies(id, own));
+        }
+    }
+}

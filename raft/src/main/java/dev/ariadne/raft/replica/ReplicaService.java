@@ -1,0 +1,209 @@
+package dev.ariadne.raft.replica;
+
+import dev.ariadne.raft.core.Message;
+import dev.ariadne.raft.core.ProposeResult;
+import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.host.NodeLoop;
+import dev.ariadne.raft.host.Roster;
+import dev.ariadne.raft.host.Wire;
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.log.Entry;
+import dev.ariadne.raft.membership.Contact;
+import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.raft.node.StateMachine;
+import dev.ariadne.raft.replica.Requests.Request;
+import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.raft.wiring.Discovery;
+import dev.ariadne.raft.wiring.HostedService;
+import dev.ariadne.raft.wiring.NodeHost;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the requests of a {@link Replica} on the node loop. Any thread may call the methods that return futures. */
+final class ReplicaService<R extends @Nullable Object> implements HostedService {
+    /** The maximum number of requests that one turn starts, so that a burst cannot delay heartbeats. */
+    private static final int BATCH_MAX = 512;
+
+    private static final int REGISTER_MILLIS_MAX = 500;
+
+    private final ReplicatedState<R> state;
+    private final Requests requests;
+    private final NodeLoop loop;
+    private final Wire wire;
+    private final Runnable onRemoval;
+    private final Proposals<R> commands = new Proposals<>();
+    private final Reads reads = new Reads();
+    private final RaftNode node;
+    private final MemberChanges changes;
+
+    private boolean stopped;
+    private volatile @Nullable Thread loopThread;
+
+    ReplicaService(ReplicatedState<R> state, NodeHost host, Wire wire, Requests requests, Runnable onRemoval)
+            throws IOException {
+        this.state = state;
+        this.requests = requests;
+        this.wire = wire;
+        this.onRemoval = onRemoval;
+        loop = host.loop();
+        node = host.recover(new Applier(), host.transport(), event -> {}, nanos -> {});
+        changes = new MemberChanges(node);
+    }
+
+    CompletableFuture<R> submit(Bytes command) {
+        return add(
+                command.length(), (request, now) -> commands.propose(node, request, () -> node.propose(now, command)));
+    }
+
+    <T extends @Nullable Object> CompletableFuture<T> read(Supplier<T> query) {
+        return add(0, (request, now) -> reads.add(request, query));
+    }
+
+    CompletableFuture<List<Member>> members() {
+        return read(changes::members);
+    }
+
+    CompletableFuture<@Nullable Void> change(NodeId member, @Nullable Contact contact) {
+        return add(0, (request, now) -> changes.request(now, request, member, contact));
+    }
+
+    private <T extends @Nullable Object> CompletableFuture<T> add(int bytes, ObjLongConsumer<Request<T>> start) {
+        return requests.add(bytes, (request, now) -> {
+            if (node.isDiskHung()) {
+                Proposals.reject(node, request, ProposeResult.Reason.DISK_HUNG, node.leader());
+            } else {
+                start.accept(request, now);
+            }
+        });
+    }
+
+    boolean isLoopThread() {
+        return Thread.currentThread() == loopThread;
+    }
+
+    @Override
+    public void wake(long now) {
+        loopThread = Thread.currentThread();
+        long tick = node.nextWake();
+        node.wake(now);
+        if (node.nextWake() != tick) {
+            reads.tick();
+            changes.tick(now);
+        }
+    }
+
+    @Override
+    public long nextWake() {
+        return mayStartRequests() && requests.hasQueued() ? 0 : node.nextWake();
+    }
+
+    /** Requests stay queued during an election, unless a hung disk makes them fail anyway. */
+    private boolean mayStartRequests() {
+        return node.failure() == null && (node.leader() != null || node.isDiskHung());
+    }
+
+    @Override
+    public void flush() {
+        requests.setLeader(node.leader());
+        List<LongConsumer> batch = requests.take(mayStartRequests() ? BATCH_MAX : 0);
+        long now = loop.now(); // a lease must be checked against a time after the arrival of the reads
+        batch.forEach(start -> start.accept(now));
+        reads.startRoundIfDue(now, node);
+        changes.advance(now);
+        node.flush();
+        if (node.failure() == null) { // otherwise the replica fails the requests with the cause
+            requests.setLeader(node.leader());
+            commands.failIfDeposed(node);
+            changes.failIfDeposed();
+        }
+    }
+
+    @Override
+    public @Nullable String failure() {
+        return node.failure();
+    }
+
+    @Override
+    public void stop(String reason) {
+        stopped = true;
+    }
+
+    @Override
+    public void receive(long now, Message message) {
+        if (!stopped) {
+            node.receive(now, message);
+        }
+    }
+
+    @Override
+    public void disconnected(long now, NodeId peer) {
+        node.disconnected(now, peer);
+    }
+
+    @Override
+    public String registerBeforeStart(Contact own, Discovery cluster) {
+        cluster.answers().keySet().forEach(this::registerAt);
+        return "only " + cluster.answers().keySet() + " responded";
+    }
+
+    @Override
+    public void register(Contact own, Contact leader) {
+        registerAt(Address.parse(leader.address()));
+    }
+
+    private void registerAt(Address member) {
+        try {
+            Roster.register(member, wire, REGISTER_MILLIS_MAX, node.identity());
+        } catch (IOException unreachable) {
+            // The host repeats the registration until it is committed.
+        }
+    }
+
+    @Override
+    public void registrationRequested(long now, Identity member) {
+        changes.register(now, member);
+    }
+
+    @Override
+    public void removed() {
+        onRemoval.run();
+    }
+
+    /** Passes commands to the user's state machine, and their results to the waiting requests. */
+    private final class Applier implements StateMachine {
+        @Override
+        public void apply(Entry entry) {
+            if (entry.data().isEmpty()) {
+                changes.applied(entry);
+                return;
+            }
+            R result = state.apply(entry.data());
+            Request<R> request = commands.take(entry.id());
+            if (request != null) {
+                request.complete(result);
+            }
+        }
+
+        @Override
+        public Iterable<Bytes> snapshot() {
+            return state.snapshot();
+        }
+
+        @Override
+        public void restore(long lastIndex, Iterator<Bytes> pieces) {
+            state.restore(pieces);
+        }
+
+        @Override
+        public void readable(long read) {
+            reads.serve(read);
+        }
+    }
+}

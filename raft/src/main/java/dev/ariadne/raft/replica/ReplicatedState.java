@@ -1,0 +1,31 @@
+package dev.ariadne.raft.replica;
+
+import dev.ariadne.raft.log.Bytes;
+import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine of a {@link Replica}. It must be deterministic, and must start empty in every process, because the
+ * replica rebuilds it from the last snapshot and the log.
+ *
+ * <p>The replica calls one method or query at a time, so the state needs no locks. The methods must not block. An
+ * exception from them stops the replica, because the state is then unknown.
+ *
+ * @param <R> the result of a command
+ */
+public interface ReplicatedState<R extends @Nullable Object> {
+    /**
+     * Applies a committed command. Report an invalid command in the result: an exception would stop every replica, and
+     * would recur after a restart.
+     */
+    R apply(Bytes command);
+
+    /**
+     * Returns an immutable copy or view of the state, which another thread reads while commands continue. Equal states
+     * must produce equal bytes. A piece should not be much larger than 64 KiB.
+     */
+    Iterable<Bytes> snapshot();
+
+    /** Replaces the whole state with the pieces that {@link #snapshot} returned. */
+    void restore(Iterator<Bytes> pieces);
+}

@@ -1,0 +1,48 @@
+package dev.ariadne.scenarios.replica;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.raft.replica.Replica;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+
+/** Interrupts the first start of a replica. */
+class FirstStartTest {
+    private final List<Integer> counts = new ArrayList<>();
+
+    /** Waits for a second, so that faults can hit the first start. Then adds a command and prints the count. */
+    public static final class Server {
+        private Server() {}
+
+        public static void main(String[] arguments) throws Exception {
+            Thread.sleep(1000);
+            var replica = Replica.start(new Tally(), Path.of("/data"), 1, List.of("n1:7000"));
+            System.out.println(replica.submit(Tally.ONE).join());
+            replica.stopped().join();
+        }
+    }
+
+    @Tag("live")
+    @SimTest(seeds = 1, crashAtEveryDiskCall = true)
+    void node_restarts_after_a_crash_at_any_disk_call(Sim sim) {
+        Machine server =
+                sim.server("n1", Server.class).mustStayUp().onPrint(line -> counts.add(Integer.valueOf(line.strip())));
+        sim.client("wait", () -> Thread.sleep(4000));
+        sim.run(Faults.of(FaultKind.CRASH).during(ofSeconds(4)));
+        sim.await("a command", ofSeconds(10), () -> !counts.isEmpty());
+
+        server.powerOff();
+        int before = counts.size();
+        server.start();
+        sim.await("another command", ofSeconds(10), () -> counts.size() > before);
+        assertThat(counts).isSorted().doesNotHaveDuplicates();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.ariadne.scenarios.replica;
+
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.replica.ReplicatedState;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+
+/** Counts commands. The command "throw" throws an exception. */
+final class Tally implements ReplicatedState<Integer> {
+    static final Bytes ONE = Bytes.utf8("1");
+
+    private int count;
+
+    int count() {
+        return count;
+    }
+
+    @Override
+    public Integer apply(Bytes command) {
+        if (command.equals(Bytes.utf8("throw"))) {
+            throw new NoSuchElementException();
+        }
+        return ++count;
+    }
+
+    @Override
+    public Iterable<Bytes> snapshot() {
+        return List.of(Bytes.utf8(Integer.toString(count)));
+    }
+
+    @Override
+    public void restore(Iterator<Bytes> pieces) {
+        count = Integer.parseInt(pieces.next().toUtf8());
+    }
+}
