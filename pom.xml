@@ -59,6 +59,8 @@
     <!-- Print only failures and totals. The output of each class goes to target/surefire-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <tests.quiet>true</tests.quiet>
+    <!-- Each further JVM loads JUnit, installs the agent and warms up again. A batch of seeds uses all processors anyway. -->
+    <tests.forks>1</tests.forks>
 
     <antithesis.version>1.4.4</antithesis.version>
     <archunit.version>1.5.0</archunit.version>
@@ -406,7 +408,7 @@
         <version>3.6.1</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
-          <forkCount>2</forkCount>
+          <forkCount>${tests.forks}</forkCount>
           <groups>${tests.run}</groups>
           <excludedGroups>${tests.left.out}</excludedGroups>
           <runOrder>alphabetical</runOrder>
@@ -414,8 +416,8 @@
           <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
             <disable>${tests.quiet}</disable>
           </statelessTestsetInfoReporter>
-          <!-- Test JVMs exit before the optimizing compiler would pay off. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
+          <!-- Test JVMs exit before the optimizing compiler would pay off. Huge pages save CPU time, but only Linux has the option. -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:InitialRAMPercentage=5 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</argLine>
           <properties>
             <configurationParameters>
               jqwik.tries.default = 200
@@ -564,6 +566,7 @@
       </activation>
       <properties>
         <tests.run>live,sampled</tests.run>
+        <tests.forks>2</tests.forks>
         <tests.left.out>none</tests.left.out>
         <tests.full>true</tests.full>
         <tests.quiet>false</tests.quiet>

@@ -18,6 +18,8 @@
     <module.name>dev.ariadne.sim.mongodb</module.name>
     <top.directory>${project.basedir}/../..</top.directory>
     <mongodb.version>5.15.0</mongodb.version>
+    <!-- All tests here are live. With several forks, Surefire filters the tests first, and starts no JVM if none is left. -->
+    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>

@@ -17,6 +17,8 @@
   <properties>
     <module.name>dev.ariadne.sim.mysql</module.name>
     <top.directory>${project.basedir}/../..</top.directory>
+    <!-- All tests here are live. With several forks, Surefire filters the tests first, and starts no JVM if none is left. -->
+    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import searching.Launches;
 
@@ -59,6 +60,7 @@ class PrintTest {
     }
 
     @Test
+    @Tag("live")
     void expression_with_a_side_effect_fails_the_replay() throws IOException {
         assertThat(launches.failures(
                         "loses_entries", "seed=1", "print=" + Source.place(Ledger.class, "the write") + " reset()"))
@@ -69,6 +71,7 @@ class PrintTest {
     }
 
     @Test
+    @Tag("live")
     void disabled_log_statements_are_printed_without_changing_the_run() throws IOException {
         List<String> lines = printed("log=debugging");
         assertThat(lines).hasSize(13).noneMatch(line -> line.contains("number") || line.contains("itself"));

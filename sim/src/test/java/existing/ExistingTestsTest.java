@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.platform.engine.Filter;
@@ -95,6 +96,7 @@ class ExistingTestsTest {
     }
 
     @Test
+    @Tag("live")
     void timing_assumption_is_reported_with_the_delay_that_breaks_it() {
         assertThat(only(run(Examples.Impatient.class, "sim.all=true"))).isEqualTo("SUCCESSFUL");
 
@@ -116,6 +118,7 @@ class ExistingTestsTest {
     }
 
     @Test
+    @Tag("live")
     void spurious_wake_ups_are_tried_only_after_the_other_searches() {
         assertThat(only(run(Examples.Unguarded.class, "sim.all=true"))).isEqualTo("SUCCESSFUL");
 
@@ -125,6 +128,7 @@ class ExistingTestsTest {
     }
 
     @Test
+    @Tag("live")
     void connect_before_the_bind_is_named_although_the_client_prints_a_failed_assertion() {
         assertThat(only(run(Examples.EarlyClient.class, "sim.all=reproduce")))
                 .containsPattern(

@@ -8,10 +8,12 @@ import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.Faults;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 // Each seed runs the server and the client on simulated machines, with its own faults and thread schedule.
 // To test your own service, replace the main class, the client's code and the assertion.
 // The report of a failure includes the command that replays it.
+@Tag("live")
 class NoteServerTest {
     @SimTest(seeds = 50)
     void acknowledged_notes_survive_faults(Sim sim) {

@@ -3,6 +3,7 @@ package planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import searching.Launches;
 
@@ -27,6 +28,7 @@ class ExperimentsTest {
     }
 
     @Test
+    @Tag("live")
     void crash_between_two_writes_gets_its_window_and_replays_with_the_same_cause() {
         String report = report("crash_between_two_writes", "failures=1");
 
@@ -41,12 +43,14 @@ class ExperimentsTest {
     }
 
     @Test
+    @Tag("live")
     void changed_clock_is_named_with_the_line_that_read_it() {
         assertThat(cause(report("ids_from_the_wall_clock", "failures=1")))
                 .contains("moved the wall clock that " + line("clock") + " reads");
     }
 
     @Test
+    @Tag("live")
     void state_that_a_restart_lost_is_named() {
         String report = report("counter_in_memory", "failures=1");
 
@@ -55,18 +59,21 @@ class ExperimentsTest {
     }
 
     @Test
+    @Tag("live")
     void exception_that_skips_a_release_outranks_harmless_lost_state() {
         assertThat(cause(report("permit_leaked_by_an_exception", "failures=1")))
                 .contains("exception at " + line("call with a permit"), "change of permits at " + line("release"));
     }
 
     @Test
+    @Tag("live")
     void swallowed_exception_is_named_with_its_catch_clause() {
         assertThat(cause(report("swallowed_write_error", "failures=1")))
                 .contains(line("failing write"), "caught at " + line("swallow"));
     }
 
     @Test
+    @Tag("live")
     void call_that_a_disk_fault_changed_without_an_exception_is_named() {
         assertThat(cause(report("ignored_short_write", "failures=1"))).contains(line("short write"));
     }

@@ -40,6 +40,7 @@ class SixBugsTest {
     }
 
     @Test
+    @Tag("live")
     void missing_sync() {
         assertThat(likelyCause("acknowledged_entries_survive"))
                 .contains("Power loss on journal", "bytes of journal.txt that were never synced")
@@ -62,6 +63,7 @@ class SixBugsTest {
     }
 
     @Test
+    @Tag("live")
     void lease_that_outlives_a_pause() {
         assertThat(likelyCause("reports_are_stored_in_the_order_of_their_leases"))
                 .contains("was paused for", "acted on a time check from before the pause", "took over")

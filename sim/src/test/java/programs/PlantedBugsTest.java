@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.TestExecutionResult;
@@ -20,6 +21,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Checks that some seed finds each planted bug, that its replay is identical, and that the corrected program passes. */
+@Tag("live")
 class PlantedBugsTest {
     private static final Pattern SEED = Pattern.compile("\\(seed (\\d+), at");
     private static final List<String> THREADS_OF_JDK = List.of("process reaper", "Attach Listener");

@@ -70,6 +70,7 @@ class RacesTest {
     }
 
     @Test
+    @Tag("live")
     void same_field_of_another_object_is_not_part_of_the_race() {
         assertThat(firstLine("same_field_of_another_object"))
                 .startsWith("Race on balance")
@@ -77,6 +78,7 @@ class RacesTest {
     }
 
     @Test
+    @Tag("live")
     void two_reads_of_a_flag_are_not_a_race() {
         assertThat(firstLine("registration_after_the_check"))
                 .contains("calls open.clear at " + line("close all"), "calls open.add at " + line("register"));

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class SearchTest {
     }
 
     @Test
+    @Tag("live")
     void faults_at_sites_hit_a_window_of_microseconds_that_random_times_miss() {
         assertThat(machines.failures("rotates_a_file")).isEmpty();
         String report =

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static services.TestServers.PORT;
 import static services.TestServers.ping;
 
+import dev.ariadne.sim.Samples;
 import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
@@ -53,6 +54,7 @@ class FaultsTest {
     }
 
     @SimTest(seeds = 10)
+    @Tag("live")
     void a_workload_of_milliseconds_meets_faults_of_a_long_window(Sim sim) {
         Machine echo = sim.server("echo", Echo.class).readyOnPort(PORT).mustStayUp();
         addPinger(sim, 70);
@@ -80,6 +82,7 @@ class FaultsTest {
     }
 
     @SimTest(seeds = 3)
+    @Tag("live")
     void network_faults_hit_the_link_between_one_server_and_its_client(Sim sim) {
         sim.server("echo", Echo.class).readyOnPort(PORT);
         sim.client("pinger", client -> {
@@ -179,8 +182,9 @@ class FaultsTest {
     }
 
     @Test
+    @Tag("sampled")
     void a_plan_replays_with_the_hash_of_its_seed() {
-        assertPlansReplay("twoWindows", 4);
+        assertPlansReplay("twoWindows", Samples.count(4));
     }
 
     private Map<String, Long> assertPlansReplay(String method, int seeds) {

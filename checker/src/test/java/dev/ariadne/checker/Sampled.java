@@ -14,7 +14,7 @@ import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 /**
- * Makes {@code mvn test} run only a fifth of a property's tries. All tries run with {@code -Dlive}, with {@code -Dtest}
+ * Makes {@code mvn test} run only a tenth of a property's tries. All tries run with {@code -Dlive}, with {@code -Dtest}
  * or in an IDE.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
@@ -24,14 +24,10 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 public @interface Sampled {
     /** Reduces the tries of a property if the build requests a sample. */
     final class FewerTries implements AroundPropertyHook {
-        private static final int DIVISOR = 5;
-
         @Override
         public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
-            if ("false".equals(System.getProperty("tests.full"))) {
-                PropertyAttributes attributes = context.attributes();
-                attributes.tries().ifPresent(tries -> attributes.setTries(Math.max(1, tries / DIVISOR)));
-            }
+            PropertyAttributes attributes = context.attributes();
+            attributes.tries().ifPresent(tries -> attributes.setTries(Samples.count(tries)));
             return property.execute();
         }
     }

@@ -25,12 +25,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every public type is either listed in {@code api.txt} or marked {@code @Internal}, and that the manual describes the
  * simulator's API. It reads the compiled classes of all modules, including those that this module does not depend on.
  */
+@Tag("live")
 public class ApiTest {
     /** The Clojure compiler generates the classes in these packages. */
     private static final String GENERATED = "dev\\.ariadne\\.checker\\.(knossos|elle)\\..*";

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ariadne.checker.Sampled;
 import java.io.ByteArrayInputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -194,6 +195,7 @@ class EdnParserTest {
     }
 
     @Property(tries = 500, seed = "314")
+    @Sampled
     void json_can_represent_every_edn_value(@ForAll("values") Object value) {
         String json = JsonWriter.print(value);
         assertThat(new JsonParser(TextSource.of("in", json)).next()).isEqualTo(value);

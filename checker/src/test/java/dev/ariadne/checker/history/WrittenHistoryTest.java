@@ -3,6 +3,7 @@ package dev.ariadne.checker.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ariadne.checker.Sampled;
 import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.Keyword;
 import java.io.ByteArrayInputStream;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that the reader accepts the writers' output, and how it handles corruption. */
 class WrittenHistoryTest {
     @Property(tries = 1_000, seed = "4711")
+    @Sampled
     void a_written_history_reads_back_equal(@ForAll("histories") History history) {
         assertThat(JepsenReader.parse("edn", JepsenWriter.print(history), true)).isEqualTo(history);
         assertThat(JepsenReader.parse("json", JsonLinesWriter.print(history), true))
@@ -33,6 +35,7 @@ class WrittenHistoryTest {
 
     /** A corrupted file gives either a history or a one-line error with the position. */
     @Property(tries = 6_000, seed = "1147")
+    @Sampled
     void corrupted_file_is_read_or_rejected_in_one_line(@ForAll("damaged") byte[] file) throws IOException {
         boolean read = true;
         try {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class ClojureTest {
     @ParameterizedTest
     @MethodSource("testNamespaces")
     @Timeout(value = 4, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("live")
     void every_test_of_the_namespace_passes(String namespace) {
         require("clojure.test");
         require(namespace);
@@ -67,6 +69,7 @@ class ClojureTest {
 
     /** Reflection or boxed arithmetic would cost more than the search itself. */
     @Test
+    @Tag("live")
     void sources_compile_without_warnings() throws Exception {
         String files = sources("src/main/clojure").stream()
                 .map(file -> "\"" + file.toString().replace('\\', '/') + "\"")

@@ -2,6 +2,8 @@ package dev.ariadne.checker.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.checker.Sampled;
+import dev.ariadne.checker.Samples;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Model;
@@ -22,6 +24,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.statistics.Statistics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CertificatesTest {
@@ -70,6 +73,7 @@ class CertificatesTest {
 
     /** The brute-force check throws if the result is not a core. */
     @Property(tries = 1_000, seed = "5813")
+    @Sampled
     void result_is_a_core_for_any_budget(
             @ForAll("noise") ArbitraryHistory noise, @ForAll @IntRange(min = 10, max = 5_000) int budget) {
         Verdict verdict = LinearizabilityChecker.check(noise.model(), noise.history(), LIMITS);
@@ -83,6 +87,7 @@ class CertificatesTest {
     }
 
     @Property(tries = 1_500, seed = "1147")
+    @Sampled
     void every_model_has_cores_that_brute_force_accepts(@ForAll("noise") ArbitraryHistory noise) {
         Verdict verdict = LinearizabilityChecker.check(noise.model(), noise.history(), LIMITS);
         ObjectVerdict object = verdict.objects().get(0).verdict();
@@ -109,10 +114,11 @@ class CertificatesTest {
     }
 
     @Test
+    @Tag("sampled")
     void cores_of_histories_of_a_hundred_operations_are_small() {
         for (int values : List.of(0, 3, 5)) {
             List<Integer> sizes = new ArrayList<>();
-            for (int seed = 0; sizes.size() < 200; seed++) {
+            for (int seed = 0; sizes.size() < Samples.count(200); seed++) {
                 History history = new FaultyClients(new Random(seed), 5, values, 60).play(100);
                 ObjectVerdict verdict = verdict(history);
                 if (!verdict.isLinearizable()) {

@@ -51,6 +51,7 @@ class LongCoresTest {
 
     @ParameterizedTest
     @MethodSource("names")
+    @Tag("live")
     void cores_of_a_hundred_and_fifty_operations_are_minimal_for_every_model(String name) {
         List<Core> cores = new ArrayList<>();
         for (int seed = 0; cores.size() < 3 && seed < 20; seed++) {

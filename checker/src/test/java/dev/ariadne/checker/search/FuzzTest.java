@@ -2,6 +2,7 @@ package dev.ariadne.checker.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.checker.Samples;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.model.Model;
 import java.util.List;
@@ -9,14 +10,16 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares all engines with brute force on all models. {@code -Dfuzz.histories=1000000} checks that many small
  * histories, and also checks one history in 49 with the Clojure engines.
  */
+@Tag("sampled")
 class FuzzTest {
-    private static final int HISTORIES = Integer.getInteger("fuzz.histories", 4_000);
+    private static final int HISTORIES = Integer.getInteger("fuzz.histories", Samples.count(4_000));
     private static final int CLOJURE_ONE_IN = 49;
     private static final Limits LIMITS = Limits.steps(100_000);
 

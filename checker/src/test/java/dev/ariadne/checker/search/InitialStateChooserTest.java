@@ -3,6 +3,7 @@ package dev.ariadne.checker.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ariadne.checker.Samples;
 import dev.ariadne.checker.edn.Symbol;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Outcome;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -61,9 +63,10 @@ class InitialStateChooserTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("sampled")
     void chosen_state_allows_an_order_if_any_state_does(Kind kind) {
         int linearizable = 0;
-        for (int seed = 0; seed < 2_000; seed++) {
+        for (int seed = 0; seed < Samples.count(2_000); seed++) {
             History history = random(kind, new Random(seed));
             boolean expected =
                     kind.firsts().stream().anyMatch(model -> new BruteForce(model, history).isLinearizable());
@@ -75,7 +78,7 @@ class InitialStateChooserTest {
                     .isEqualTo(expected);
             linearizable += expected ? 1 : 0;
         }
-        assertThat(linearizable).isBetween(100, 1_900);
+        assertThat(linearizable).isBetween(Samples.count(100), Samples.count(1_900));
     }
 
     private static History random(Kind kind, Random random) {

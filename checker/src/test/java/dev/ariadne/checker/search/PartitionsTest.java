@@ -3,6 +3,7 @@ package dev.ariadne.checker.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ariadne.checker.Sampled;
 import dev.ariadne.checker.edn.EdnParser;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenReader;
@@ -177,6 +178,7 @@ class PartitionsTest {
 
     /** Joining all keys in advance gives the same verdict as joining only the keys that range reads span. */
     @Property(tries = 3_000, seed = "6023")
+    @Sampled
     void online_check_reports_a_bad_range_read_in_time(
             @ForAll("storeHistories") History history, @ForAll @LongRange(max = 1_000) long seed) {
         RandomHistoriesTest.theAlarmComesInTime(

@@ -10,6 +10,7 @@ import dev.ariadne.checker.knossos.Knossos;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -37,6 +38,7 @@ class RecordedHistoriesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("all")
+    @Tag("live")
     void every_recorded_history_survives_being_written(RecordedHistory recorded) throws IOException {
         boolean keyed = recorded.model().keyed();
         History history = JepsenReader.parse("edn", JepsenWriter.print(recorded.history()), keyed);
@@ -49,6 +51,7 @@ class RecordedHistoriesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("all")
+    @Tag("live")
     void the_knossos_port_agrees(RecordedHistory recorded) throws IOException {
         recorded.check(Knossos.linear(), LINEAR_STEP_BUDGET);
         recorded.check(Knossos.wgl(), STEP_BUDGET);

@@ -2,6 +2,7 @@ package dev.ariadne.checker.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.checker.Sampled;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.history.Recorder;
@@ -39,6 +40,7 @@ class SinglePathSearchTest {
 
     /** Covers masks of several words, backtracking, and more choices than the stack holds. */
     @Property(tries = 600, seed = "20171")
+    @Sampled
     void results_are_correct_and_most_histories_are_decided(@ForAll @LongRange(max = Long.MAX_VALUE) long seed) {
         RandomHistory random = new RandomHistory(seed, 120);
         Answer truth = new AutoEngine()

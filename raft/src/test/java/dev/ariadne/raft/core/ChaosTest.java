@@ -2,11 +2,13 @@ package dev.ariadne.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("sampled")
 class ChaosTest {
-    private static final int SEEDS = 150;
+    private static final int SEEDS = "false".equals(System.getProperty("tests.full")) ? 30 : 150;
 
     @ParameterizedTest(name = "{0} replicas")
     @ValueSource(ints = {1, 3, 5})

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Interrupts a script of disk operations at every call, with every possible outcome of that call. */
@@ -63,8 +64,10 @@ class CrashTest {
     }
 
     @Test
+    @Tag("sampled")
     void power_failure_at_any_call_of_recovery_changes_nothing() throws IOException {
-        for (int n = 1; ; n++) {
+        int stride = "false".equals(System.getProperty("tests.full")) ? 11 : 1;
+        for (int n = 1; ; n += stride) {
             Cut cut = runUntilFault(StorageScript.formatted().losingPowerAt(n));
             if (cut.isComplete) {
                 break;

@@ -59,6 +59,7 @@ class TourTest {
     }
 
     @Test
+    @Tag("live")
     void sources_are_compiled_again_only_after_a_change() throws IOException {
         TourProject project = TourProject.in(directory);
         project.compile();

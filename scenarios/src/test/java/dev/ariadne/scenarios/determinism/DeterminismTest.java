@@ -58,6 +58,7 @@ class DeterminismTest {
 
     @ParameterizedTest
     @ValueSource(longs = {50, 100})
+    @Tag("live")
     void running_storage_jobs_early_or_late_does_not_change_the_run(long percent) {
         for (long seed = 1; seed <= SEEDS; seed++) {
             Plan plan = Scenario.SWARM.plan(seed);
@@ -76,6 +77,7 @@ class DeterminismTest {
     }
 
     @Test
+    @Tag("live")
     void saved_plan_reproduces_the_run() throws Exception {
         Plan plan = Scenario.SWARM.plan(4);
         assertThat(hash(PlanText.read(PlanText.write(plan)))).isEqualTo(hash(plan));

@@ -89,9 +89,10 @@ class DocumentedCommandsTest {
 
     @Test
     void every_documented_command_parses() throws IOException {
+        CommandLine commandLine = Main.commandLine();
         for (Documented each : documented()) {
             if (each.words().size() > 1 && !each.command().contains("…")) {
-                assertThatCode(() -> Main.commandLine().parseArgs(each.words().toArray(new String[0])))
+                assertThatCode(() -> commandLine.parseArgs(each.words().toArray(new String[0])))
                         .as("%s: ./ariadne %s", each.page(), each.command())
                         .satisfiesAnyOf(
                                 none -> assertThat(none).isNull(),

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -128,6 +129,7 @@ class PowerLossTest {
     }
 
     @Test
+    @Tag("live")
     void permitted_loss_does_not_end_the_run_before_the_last_power_loss() {
         Violation lost = requireNonNull(runs("Log", Duration.ofDays(1)).play(1, new Trace()));
         assertThat(lost.detail()).contains(" commits, which its documentation permits, the first ");

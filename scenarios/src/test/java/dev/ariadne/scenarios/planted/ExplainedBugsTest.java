@@ -87,6 +87,7 @@ class ExplainedBugsTest {
     }
 
     @Test
+    @Tag("live")
     void batch_ends_with_its_first_failure_shrunk() throws Exception {
         String said;
         try (PlantedProgram planted = new PlantedProgram("reply-before-sync")) {
@@ -102,6 +103,7 @@ class ExplainedBugsTest {
     }
 
     @Test
+    @Tag("live")
     void passing_batch_is_quiet_by_default() {
         assertThat(fuzz("calm", "--seeds", "2")).hasSize(1).first().asString().endsWith("nothing found");
         assertThat(fuzz("calm", "--seeds", "2", "--stats")).anyMatch(line -> line.contains("per seed"));

@@ -17,6 +17,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -142,8 +144,12 @@ class PlantedBugTest {
     }
 
     @Test
+    @Tag("sampled")
     void every_saved_plan_passes_without_its_bug() throws IOException {
-        for (PlantedBug bug : PlantedBug.all(Checkout.ofThisProgram().bugs())) {
+        List<PlantedBug> bugs = PlantedBug.all(Checkout.ofThisProgram().bugs());
+        int stride = "false".equals(System.getProperty("tests.full")) ? 15 : 1;
+        for (int i = 0; i < bugs.size(); i += stride) {
+            PlantedBug bug = bugs.get(i);
             if (bug.hasPlan()) {
                 RunReport report = Run.of(Arguments.readPlan(bug.plan()), new Trace());
                 assertThat(report.violation()).as(bug.name()).isNull();

@@ -6,9 +6,11 @@ import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @SuppressWarnings("deprecation") // earlier releases offer this class
+@Tag("live")
 class FleetTest {
     @Test
     void runs_seeds_in_order_until_the_caller_stops() {

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the simulated operator's actions in runs without faults. */
@@ -25,6 +26,7 @@ class OperatorTest {
     }
 
     @Test
+    @Tag("live")
     void removed_node_gets_a_new_machine_after_the_change_completes() {
         Counts counts = counts("change joint_explicit v4 r1", "change auto");
         assertThat(counts.get(Count.JOINT_CONFIGURATIONS)).isEqualTo(1);
@@ -45,6 +47,7 @@ class OperatorTest {
     }
 
     @Test
+    @Tag("live")
     void old_disk_copy_is_rejected_and_its_node_rejoins_with_an_empty_disk() {
         for (int node = 1; node <= 3; node++) { // try each node, because one of them is the leader throughout
             Counts counts = counts(

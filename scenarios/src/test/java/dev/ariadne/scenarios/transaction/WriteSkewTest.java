@@ -13,6 +13,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the isolation of transactions that clients run against a simulated store. */
@@ -34,11 +35,13 @@ class WriteSkewTest {
     }
 
     @SimTest(seeds = 20)
+    @Tag("live")
     void a_store_that_checks_reads_is_strictly_serializable(Sim sim) {
         run(sim, true, ConsistencyModel.STRICT_SERIALIZABLE);
     }
 
     @SimTest(seeds = 20)
+    @Tag("live")
     void store_without_read_checks_provides_snapshot_isolation(Sim sim) {
         run(sim, false, ConsistencyModel.STRONG_SNAPSHOT_ISOLATION);
     }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The tool that runs the tests, and its syntax for running one test with options. */
 public enum BuildTool {
@@ -18,6 +19,9 @@ public enum BuildTool {
     IDE;
 
     private static final String POM = "pom.xml";
+
+    /** Caches the commit, because Git scans the whole checkout and every batch and replay line needs the result. */
+    private static volatile @Nullable String knownCommit;
 
     /** Guesses which tool started this JVM. */
     static BuildTool current() {
@@ -106,8 +110,15 @@ public enum BuildTool {
         return top;
     }
 
-    /** Returns the current commit, marked as dirty if there are changes, or nothing outside a Git checkout. */
+    /** Returns the commit under test, marked as dirty if there are changes, or nothing outside a Git checkout. */
     public static Optional<String> commit() {
+        if (knownCommit == null) {
+            describeCheckout().ifPresent(commit -> knownCommit = commit);
+        }
+        return Optional.ofNullable(knownCommit);
+    }
+
+    private static Optional<String> describeCheckout() {
         try {
             Process git = new ProcessBuilder("git", "describe", "--always", "--dirty", "--exclude", "*")
                     .directory(module().toFile())

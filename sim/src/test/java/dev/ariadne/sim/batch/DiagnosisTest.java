@@ -14,12 +14,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DiagnosisTest {
     private final List<Boolean> suspects = new ArrayList<>();
 
     @Test
+    @Tag("live")
     void faults_are_suspects_only_if_shrinking_has_shown_that_they_are_needed() {
         assertThat(areAllFaultsSuspects(Duration.ofMinutes(10))).isTrue();
         assertThat(areAllFaultsSuspects(Duration.ZERO)).isFalse();

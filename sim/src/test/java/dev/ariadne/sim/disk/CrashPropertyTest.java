@@ -26,7 +26,7 @@ class CrashPropertyTest {
         a_crash_at_any_instant_leaves_what_the_rules_allow(seed);
     }
 
-    @Property(seed = "31", tries = 60)
+    @Property(seed = "31", tries = 15)
     void a_crash_at_any_instant_leaves_what_the_rules_allow(@ForAll long seed) throws IOException {
         DiskRig rig = new DiskRig(seed);
         Draws draws = Draws.of(seed, "script");

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * Compares the directories of a disk with a naive reference model. It runs small scripts in nested directories, crashes
@@ -22,7 +23,13 @@ class NamesPropertyTest {
     private static final List<String> PATHS =
             List.of("/a", "/b", "/c", "/a/x", "/a/y", "/b/x", "/b/y", "/a/x/z", "/b/x/z", "/c/x");
 
+    @Tag("live")
     @Property(seed = "47", tries = 200)
+    void crash_outcomes_match_the_reference_model_in_many_more_scripts(@ForAll long seed) throws IOException {
+        a_crash_at_any_instant_leaves_what_the_rules_allow(seed);
+    }
+
+    @Property(seed = "47", tries = 40)
     void a_crash_at_any_instant_leaves_what_the_rules_allow(@ForAll long seed) throws IOException {
         DiskRig rig = new DiskRig(seed);
         Draws draws = Draws.of(seed, "script");

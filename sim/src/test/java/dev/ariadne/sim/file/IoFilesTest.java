@@ -2,6 +2,7 @@ package dev.ariadne.sim.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Samples;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.world.Draws;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -39,8 +41,9 @@ class IoFilesTest {
     }
 
     @Test
+    @Tag("sampled")
     void the_same_calls_have_the_same_results(@TempDir Path directory) throws IOException {
-        for (int seed = 1; seed <= 100; seed++) {
+        for (int seed = 1; seed <= Samples.count(100); seed++) {
             Path home = Files.createDirectory(directory.resolve("" + seed));
             World world = new World(1);
             SimDisk disk = new SimDisk(world, 1, DiskTiming.SSD);

@@ -3,6 +3,7 @@ package dev.ariadne.sim.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.ariadne.sim.Samples;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.world.Draws;
@@ -35,6 +36,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -99,8 +101,9 @@ class SameAsRealTest {
     @Test
     // If a call is invalid for several reasons, later JDKs may report a different one.
     @EnabledForJreRange(max = JRE.JAVA_21)
+    @Tag("sampled")
     void the_same_calls_have_the_same_results(@TempDir Path directory) throws IOException {
-        for (int seed = 1; seed <= 100; seed++) {
+        for (int seed = 1; seed <= Samples.count(100); seed++) {
             Path home = Files.createDirectories(directory.resolve(seed + "/links/may/lead/out/of/home"));
             Side real = new Side(null);
             Side simulated = new Side(machine(home));

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -73,6 +74,7 @@ class FreshProcessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"random", "services"})
+    @Tag("live")
     void a_seed_prints_the_same_in_its_first_and_second_run(String cases) {
         List<String> first = run(cases, Map.of());
         assertThat(first).contains("done").noneMatch(line -> line.contains("Exception") || line.contains("Chmod"));

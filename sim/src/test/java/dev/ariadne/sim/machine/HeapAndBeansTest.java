@@ -8,6 +8,7 @@ import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import programs.BeanCases;
 import programs.GarbageCases;
@@ -15,6 +16,7 @@ import programs.GarbageCases;
 /** Checks that programs on a machine cannot observe the real garbage collector or the real JVM. */
 class HeapAndBeansTest {
     @Test
+    @Tag("live")
     void garbage_is_collected_at_points_that_only_the_program_determines() {
         List<String> lines = run(GarbageCases.class, false);
         assertThat(lines)

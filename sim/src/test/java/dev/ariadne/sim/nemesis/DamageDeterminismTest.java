@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Samples;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.DiskTiming;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Corrupts the disk while jobs are about to run. The result must not depend on whether a job actually runs before or after the corruption. */
@@ -105,8 +107,9 @@ class DamageDeterminismTest {
     }
 
     @Test
+    @Tag("sampled")
     void reads_from_a_corrupted_disk_do_not_depend_on_when_the_job_actually_runs() {
-        for (long seed = 0; seed < 12; seed++) {
+        for (long seed = 0; seed < Samples.count(12); seed++) {
             Run early = new Run(seed, 0);
             assertThat(early.told).as("seed %d", seed).hasSizeGreaterThan(50);
             assertThat(new Run(seed, 0.5).told).as("seed %d, half way", seed).isEqualTo(early.told);

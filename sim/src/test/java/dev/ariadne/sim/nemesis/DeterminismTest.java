@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Samples;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +23,14 @@ class DeterminismTest {
     }
 
     @Test
+    @Tag("sampled")
     void hashes_do_not_depend_on_the_order_in_which_seeds_run() {
         List<String> up = new ArrayList<>();
         List<String> down = new ArrayList<>();
-        for (int seed = 0; seed < 10; seed++) {
+        int seeds = Samples.count(10);
+        for (int seed = 0; seed < seeds; seed++) {
             up.add(hash(seed, 0));
-            down.add(0, hash(9 - seed, 0));
+            down.add(0, hash(seeds - 1 - seed, 0));
         }
         assertThat(down).isEqualTo(up);
         assertThat(up).doesNotHaveDuplicates();

@@ -12,6 +12,7 @@ import dev.ariadne.sim.process.SimProcess.State;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NemesisTest {
@@ -26,6 +27,7 @@ class NemesisTest {
     }
 
     @Test
+    @Tag("live")
     void durability_holds_under_random_faults_that_cause_crashes_and_halts() {
         List<String> ended = new ArrayList<>();
         for (long seed = 100; seed < 120; seed++) {

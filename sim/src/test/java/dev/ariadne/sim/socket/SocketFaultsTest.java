@@ -2,12 +2,14 @@ package dev.ariadne.sim.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Samples;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,8 +39,9 @@ class SocketFaultsTest {
         "SumServer, SumClient, 30",
         "DatagramServer, DatagramClient, 400"
     })
+    @Tag("sampled")
     void data_arrives_intact_and_in_order_under_faults(String server, String client, int count) {
-        for (long seed = 1; seed <= 4; seed++) {
+        for (long seed = 1; seed <= 1 + Samples.count(3); seed++) {
             Played played = play(server, client, count, seed);
             assertThat(played.violation()).isNull();
             assertThat(played.printed()).as("seed %s", seed).contains("2 all " + count);
@@ -61,6 +64,7 @@ class SocketFaultsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UrlClient", "WebClient"})
+    @Tag("live")
     void jdk_http_client_and_server_work_under_faults(String client) {
         for (long seed = 1; seed <= 4; seed++) {
             Played played = browse(client, seed);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -36,6 +37,7 @@ class SocketsTest {
                 AddressCases.class
             })
     @EnabledOnOs(value = OS.LINUX, disabledReason = "The reference is the real network stack of Linux.")
+    @Tag("live")
     void program_behaves_as_on_a_real_network(Class<?> program) throws Exception {
         Played played = Played.of(7, sim -> {
             sim.lowLevel().machine("one").main(program.getName());

@@ -3,6 +3,7 @@ package dev.ariadne.sim.stack;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Samples;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.nemesis.FaultLimits;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OrderedMessagesTest {
@@ -165,8 +167,9 @@ class OrderedMessagesTest {
     }
 
     @Test
+    @Tag("sampled")
     void random_faults_never_duplicate_or_reorder_messages() {
-        for (long seed = 0; seed < 60; seed++) {
+        for (long seed = 0; seed < Samples.count(60); seed++) {
             Run run = new Run(seed);
             Nemesis nemesis = new Nemesis(run.world, run.supervisor, run.network, LinkQuality.GOOD);
             nemesis.schedule(FaultMix.draw(seed, List.of(1, 2), FaultLimits.upTo(5 * SECOND)));

@@ -2,6 +2,7 @@ package dev.ariadne.sim.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Samples;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
@@ -19,6 +20,7 @@ import dev.ariadne.sim.world.World;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs two or three hosts that open connections to each other under random faults. */
@@ -123,8 +125,9 @@ class StackPropertyTest {
     }
 
     @Test
+    @Tag("sampled")
     void streams_arrive_complete_despite_packet_delay_and_loss() {
-        for (int seed = 0; seed < 200; seed++) {
+        for (int seed = 0; seed < Samples.count(200); seed++) {
             Run run = new Run(seed, false).play();
             assertThat(run.streams.all)
                     .as("seed %s", seed)
@@ -134,10 +137,11 @@ class StackPropertyTest {
     }
 
     @Test
+    @Tag("sampled")
     void a_broken_stream_delivers_a_prefix_and_its_connection_ends() {
         long whole = 0;
         long broken = 0;
-        for (int seed = 0; seed < 200; seed++) {
+        for (int seed = 0; seed < Samples.count(200); seed++) {
             Run run = new Run(seed, true).play();
             assertThat(run.streams.all)
                     .as("seed %s", seed)
@@ -145,8 +149,8 @@ class StackPropertyTest {
             whole += run.streams.all.stream().filter(s -> s.isRead).count();
             broken += run.streams.all.stream().filter(s -> !s.isRead).count();
         }
-        assertThat(whole).isGreaterThan(1000);
-        assertThat(broken).isGreaterThan(100);
+        assertThat(whole).isGreaterThan(Samples.count(1000));
+        assertThat(broken).isGreaterThan(Samples.count(100));
     }
 
     @Test

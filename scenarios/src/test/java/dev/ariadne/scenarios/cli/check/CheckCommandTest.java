@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ class CheckCommandTest {
     }
 
     @Test
+    @Tag("live")
     void default_budget_grows_with_the_history() throws IOException {
         String hard = "{:process %d :type :invoke :f :add :value 1}".repeat(3) + "{:process 9 :type :invoke :f :read}"
                 + "{:process %d :type :ok :f :add :value 1}".repeat(3) + "{:process 9 :type :ok :f :read :value %d}\n";
@@ -270,6 +272,7 @@ class CheckCommandTest {
     }
 
     @Test
+    @Tag("live")
     void verdict_is_printed_even_if_the_explanation_runs_out_of_memory() throws Exception {
         StringBuilder history = new StringBuilder();
         for (int value = 0; value < 30_000; value++) {

@@ -10,6 +10,7 @@ import dev.ariadne.sim.batch.Runner;
 import dev.ariadne.sim.batch.Statistics;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -29,6 +30,7 @@ class CampaignChunkTest {
     }
 
     @Test
+    @Tag("live")
     void chunk_lists_only_reached_situations_and_effective_faults() {
         Batches batches =
                 (Batches) new CommandLine(new CampaignCommand()).getMixins().get("batches");

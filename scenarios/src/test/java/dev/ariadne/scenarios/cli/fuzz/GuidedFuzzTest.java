@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -42,6 +43,7 @@ class GuidedFuzzTest {
     private final StringWriter out = new StringWriter();
 
     @Test
+    @Tag("live")
     void continuation_of_a_scenario_keeps_the_earlier_trace_and_has_other_faults() {
         Plan parent = Scenario.CRASHES.plan(1);
         Plan child = Scenario.CRASHES.plan(Branch.of(parent, new Reseed(MIDDLE, 1)));
@@ -63,6 +65,7 @@ class GuidedFuzzTest {
     }
 
     @Test
+    @Tag("live")
     void guided_batch_is_the_same_on_any_number_of_threads_and_reuses_its_corpus() throws IOException {
         String one = hashes("one", "1");
         assertThat(out.toString()).containsPattern("guided search: \\d+ seeds, [1-9]\\d* continuations;");
@@ -105,6 +108,7 @@ class GuidedFuzzTest {
     }
 
     @Test
+    @Tag("live")
     void replay_shows_a_second_run_on_its_page() {
         String page = folder.resolve("run.html").toString();
         assertThat(ariadne("replay", "crashes", "--seed", "1", "--faults", "2", "--html", page, "--without", "1"))
@@ -116,6 +120,7 @@ class GuidedFuzzTest {
     }
 
     @Test
+    @Tag("live")
     void crash_at_every_disk_call_follows_a_run_without_faults_with_runs_of_one_crash() {
         CommandLine fuzz = new CommandLine(new FuzzCommand());
         fuzz.parseArgs("--crash-at-every-disk-call", "--jobs", "1");

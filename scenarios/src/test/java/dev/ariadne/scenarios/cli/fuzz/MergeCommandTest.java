@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -30,6 +31,7 @@ class MergeCommandTest {
     private final StringWriter out = new StringWriter();
 
     @Test
+    @Tag("live")
     void merged_report_matches_a_single_process_and_lists_missing_shards() throws IOException {
         assertThat(ariadne("fuzz", "calm", "--seeds", "3", "--stats")).isZero();
         String whole = withoutCost(out);
