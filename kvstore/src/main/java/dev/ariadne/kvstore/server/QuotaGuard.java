@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * they have a separate limit, a quarter of the quota.
  */
 final class QuotaGuard {
-    private static final long RESULT_BYTES_MIN = 4 << 20;
+    private static final long QUARTER_BYTES_MIN = 4 << 20;
 
     /**
      * A write that is proposed but not applied yet.
@@ -67,9 +67,13 @@ final class QuotaGuard {
             return Reason.BUSY; // the entries of earlier leaders have no reservations
         }
         release();
+        long quarter = Math.max(QUARTER_BYTES_MIN, quota / 4);
+        if (pendingPairBytes >= quarter) {
+            return Reason.BUSY; // the member with the smallest heap must hold the pending entries too
+        }
         Reason reason = checkPair(update.key(), Footprint.ofPair(update.key(), value), quota);
         if (reason == null && update instanceof CompareAndSet cas) {
-            reason = checkResult(cas, Math.max(RESULT_BYTES_MIN, quota / 4));
+            reason = checkResult(cas, quarter);
         }
         // A retry must get the result of its earlier attempt, whether that attempt is applied or still pending.
         if (reason == null || !machine.wouldExecute(command)) {

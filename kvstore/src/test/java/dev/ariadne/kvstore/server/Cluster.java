@@ -18,6 +18,7 @@ import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.storage.WalOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,20 @@ final class Cluster {
 
         Member(long id) {
             this.id = NodeId.of(id);
+        }
+
+        /** Reports a disk call that does not return while the member is stuck. */
+        @Override
+        public Gauge gauge() {
+            return new Gauge() {
+                @Override
+                public void set(long call) {}
+
+                @Override
+                public long get() {
+                    return stuck ? 1 : 0;
+                }
+            };
         }
 
         boolean hasWork() {
@@ -97,6 +112,11 @@ final class Cluster {
 
     static Cluster of(int size, ReadOption reads) {
         return of(size, raft(reads, false));
+    }
+
+    /** Creates a cluster whose members declare a stuck disk hung after the given number of ticks. */
+    static Cluster withDiskTimeout(int size, int ticks) {
+        return of(size, raft(ReadOption.SAFE, false).withDiskTimeout(Duration.ofNanos(ticks)));
     }
 
     /** Creates a cluster whose followers forward proposals. */

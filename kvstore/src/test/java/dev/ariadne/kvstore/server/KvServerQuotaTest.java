@@ -71,6 +71,17 @@ class KvServerQuotaTest {
     }
 
     @Test
+    void total_size_of_pending_overwrites_is_limited() throws IOException {
+        start(1, 3 << 20);
+        Put large = new Put(A, Bytes.wrap(new byte[1 << 20]));
+        done(large);
+        cluster.ask(leader, next(large));
+        cluster.ask(leader, next(large));
+        assertRejected(large, Reason.BUSY);
+        assertThat(done(large)).isInstanceOf(Result.Written.class);
+    }
+
+    @Test
     void new_leader_accepts_no_write_before_it_has_applied_the_earlier_entries() throws IOException {
         start(3, ONE_PAIR);
         cluster.lost = message -> message instanceof Message.AppendEntriesResponse;

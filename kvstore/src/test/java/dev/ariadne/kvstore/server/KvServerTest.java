@@ -112,6 +112,23 @@ class KvServerTest {
     }
 
     @Test
+    void leader_with_a_hung_disk_releases_its_requests_and_names_its_successor() {
+        Cluster cluster = Cluster.withDiskTimeout(3, 20);
+        Member hung = cluster.leader();
+        hung.stuck = true;
+        List<KvReply> waiting = cluster.ask(hung, OPEN);
+        cluster.run(80);
+        Member next = cluster.leader();
+        assertThat(next.id).isNotEqualTo(hung.id);
+        assertUnknown(waiting);
+        assertRefused(cluster.ask(hung, OPEN), Reason.NOT_LEADER, next.id);
+        assertRefused(cluster.ask(hung, GET), Reason.NOT_LEADER, next.id);
+        hung.stuck = false;
+        cluster.run(30);
+        assertThat(cluster.done(hung, GET)).isEqualTo(new Result.Value(null, 0));
+    }
+
+    @Test
     void leader_with_a_full_disk_yields_to_another_node() {
         Cluster cluster = Cluster.of(3);
         Member full = cluster.leader();
