@@ -3,11 +3,11 @@
  *
  * <p>{@link dev.ariadne.raft.node.RaftNode} runs on the host's event loop. The host passes it messages, proposals and
  * the time, and calls {@code flush} after each batch. A separate actor, the storage worker, owns the disk. The two
- * exchange only immutable jobs and results, so a sync never delays a message. The ordinary messages of a
- * {@link dev.ariadne.raft.core.Ready} are sent immediately. Its promises (votes, vote requests and acknowledgements)
- * are passed to the worker together with the write, and are sent when the worker reports that the write is durable.
- * Writes that queue up while the disk is busy become one append with one sync. The state machine runs on the loop, and
- * applies only entries that are durable on this node.
+ * exchange only immutable jobs, results and a gauge that reveals a hung disk call, so a sync never delays a message.
+ * The ordinary messages of a {@link dev.ariadne.raft.core.Ready} are sent immediately. Its promises (votes, vote
+ * requests and acknowledgements) are passed to the worker together with the write, and are sent when the worker reports
+ * that the write is durable. Writes that queue up while the disk is busy become one append with one sync. The state
+ * machine runs on the loop, and applies only entries that are durable on this node.
  *
  * <p>Every start is a recovery. The node restores its snapshot, and then applies log entries as it learns that they are
  * committed. A disk that was never formatted is rejected.

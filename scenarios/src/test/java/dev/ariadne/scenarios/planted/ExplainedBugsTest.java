@@ -38,7 +38,8 @@ class ExplainedBugsTest {
         half-is-a-quorum       | PreVote         | would vote for it; operator change; RequestVoteResponse
         retry-applied-twice    | Answered        | client 1; KvRequest; AppendEntries
         segments-sorted-as-text | Recovery       | recovery would fail; syncs wal-9
-        outdated-leader-ignored | Liveness       | no agreement among the nodes; CANDIDATE in term 3; all faults end
+        outdated-leader-ignored | Liveness       | the nodes still disagree; node 2: CANDIDATE; PROBE; all faults end
+        hung-leader-stays      | Liveness        | timed out:; node 3: LEADER; disk hung; faults: stall-disk
         """)
     @Tag("live")
     void a_failure_names_its_cause(String bug, String oracle, String causes) throws Exception {

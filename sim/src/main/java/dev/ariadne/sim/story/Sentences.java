@@ -76,7 +76,7 @@ public final class Sentences {
             case "sync" -> "syncs " + event.text();
             case "undone" -> "undone by the crash: " + event.text();
             case "timer" -> "a timer fires";
-            case "violation" -> "BROKEN " + event.text().replaceFirst(":.*", "");
+            case "violation" -> "BROKEN " + event.text().replaceFirst("(?s):.*", "");
             default -> event.kind() + (text.isEmpty() ? "" : " " + text);
         };
     }
