@@ -30,6 +30,31 @@ class FirstStartTest {
         }
     }
 
+    /** Joins the cluster of n1, and prints the count. */
+    public static final class Joiner {
+        private Joiner() {}
+
+        public static void main(String[] arguments) throws Exception {
+            var replica = Replica.builder(new Tally(), Path.of("/data"), 2, List.of("n1:7000", "n2:7000"))
+                    .join()
+                    .start();
+            System.out.println("count " + replica.read(Tally::count).join());
+            replica.stopped().join();
+        }
+    }
+
+    @Tag("live")
+    @SimTest(seeds = 6)
+    void node_restarts_after_a_crash_while_it_joins(Sim sim) {
+        ReplicaMachine leader = ReplicaMachine.cluster(sim, 1).get(0);
+        leader.add();
+        leader.get(node -> node.addLearner(2, "n2:7000"));
+        Machine joiner = sim.server("n2", Joiner.class).readyOnLog("count 1").mustStayUp();
+        sim.client("wait", () -> Thread.sleep(1000));
+        sim.run(Faults.of(FaultKind.CRASH).on(joiner).duringStartup().during(ofSeconds(1)));
+        assertThat(joiner.log()).contains("count 1").doesNotContain("Exception");
+    }
+
     @Tag("live")
     @SimTest(seeds = 1, crashAtEveryDiskCall = true)
     void node_restarts_after_a_crash_at_any_disk_call(Sim sim) {
