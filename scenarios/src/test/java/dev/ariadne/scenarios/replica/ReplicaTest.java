@@ -97,10 +97,13 @@ class ReplicaTest {
     @SimTest(seeds = 1)
     void command_that_times_out_in_the_queue_is_never_applied(Sim sim) {
         ReplicaMachine only = ReplicaMachine.cluster(sim, 1).get(0);
+        CompletableFuture<Void> blocking = new CompletableFuture<>();
         var blockingRead = only.call(node -> node.read(tally -> {
+            blocking.complete(null);
             Uninterruptibles.sleepUninterruptibly(ofSeconds(7));
             return 0;
         }));
+        only.await(blocking);
         var large = only.call(node -> node.submit(Bytes.wrap(new byte[RaftNode.PROPOSAL_BYTES_MAX])));
         var small = only.call(node -> node.submit(Bytes.wrap(new byte[1000])));
         only.rejects(Reason.BUSY, node -> node.submit(Tally.ONE));
