@@ -61,11 +61,11 @@ class DemoPageTest {
             eventually(browser, state(leader, "down"));
             eventually(browser, "document.querySelector('tr[data-role=leader]') !== null");
             eventually(browser, text("#events", "was elected in term"));
+            browser.click("load");
+            eventually(browser, text("#load", "Resume the load"));
             browser.click("kill-" + leader); // the button is now labelled Restart
             eventually(browser, state(leader, "up"));
 
-            browser.click("load");
-            eventually(browser, text("#load", "Resume the load"));
             browser.click("pause-" + follower);
             eventually(browser, state(follower, "paused"));
             send(browser, "put", leader, "HTTP 204");
