@@ -109,7 +109,7 @@ final class QuotaGuard {
             return null;
         }
         Bytes actual = machine.value(cas.key());
-        return actual == null || actual.equals(cas.expected()) ? Reason.BUSY : Reason.VALUE_DIFFERS;
+        return actual == null || Objects.equals(actual, cas.expected()) ? Reason.BUSY : Reason.VALUE_DIFFERS;
     }
 
     /** Returns the maximum size of the result of a compare-and-set that is proposed now. */
