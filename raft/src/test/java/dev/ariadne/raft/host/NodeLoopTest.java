@@ -29,7 +29,7 @@ class NodeLoopTest {
         loop.offer(now -> events.add("b"));
         loop.start(new RecordingNode());
         eventually("a turn", () -> events.contains("flush"));
-        assertThat(events.subList(0, 4)).containsExactly("wake", "a", "b", "flush");
+        assertThat(List.copyOf(events)).startsWith("wake", "a", "b", "flush");
         loop.close();
         assertThat(failures).isEmpty();
     }
