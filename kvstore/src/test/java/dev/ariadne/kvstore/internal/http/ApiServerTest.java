@@ -322,7 +322,7 @@ class ApiServerTest implements EmptyBackend {
                 try (Client client = new Client()) {
                     client.send(put);
                     Asked here = asked.poll(1, TimeUnit.SECONDS);
-                    client.close();
+                    client.socket.close();
                     return here != null && here.outcome().complete(new Outcome.Done(new Result.Written(1)));
                 }
             });
