@@ -2,18 +2,12 @@ package dev.ariadne.kvstore.host;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.hash.Hashing;
 import dev.ariadne.kvstore.server.ServerConfig;
 import dev.ariadne.raft.host.Address;
-import dev.ariadne.raft.membership.AddressBook;
-import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNodeConfig;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of a {@link KvNode}.
@@ -69,32 +63,6 @@ public record KvNodeConfig(
                 cluster);
     }
 
-    /**
-     * Returns why this configuration is invalid for a node with an empty disk, or null if it is valid. The check does
-     * not apply to a node with a log, because the addresses in the log may have changed since the cluster was created.
-     */
-    @Nullable
-    String objectionToNew() {
-        boolean isFirst = id <= cluster.size()
-                && (listensEverywhere() || cluster.get(id - 1).equals(listen));
-        return joins || isFirst
-                ? null
-                : "node " + id + " at " + listen + " is not one of the initial members " + cluster
-                        + "; use --join to join an existing cluster";
-    }
-
-    /**
-     * Returns whether the node listens on a wildcard address. Its peers then reach it at its address in the cluster.
-     */
-    boolean listensEverywhere() {
-        return listen.host().equals("0.0.0.0") || listen.host().equals("[::]");
-    }
-
-    /** Returns whether peers may be able to reach this node at the given address. */
-    boolean isAt(String address) {
-        return address.equals(listen.toString()) || listensEverywhere();
-    }
-
     /** Creates a configuration without polling. */
     public KvNodeConfig(
             int id,
@@ -125,29 +93,5 @@ public record KvNodeConfig(
 
     public NodeId nodeId() {
         return NodeId.of(id);
-    }
-
-    /** Returns the configured peer addresses, except for this node's own. */
-    List<Address> others() {
-        Address own = listensEverywhere() && !joins && id <= cluster.size() ? cluster.get(id - 1) : listen;
-        return cluster.stream().filter(address -> !address.equals(own)).toList();
-    }
-
-    /** Returns the initial members. Their incarnations are unknown until the nodes first connect. */
-    AddressBook firstMembers() {
-        AddressBook first = AddressBook.EMPTY;
-        for (int i = 1; i <= cluster.size(); i++) {
-            first = first.with(NodeId.of(i), new Contact(cluster.get(i - 1).toString(), 0));
-        }
-        return first;
-    }
-
-    /**
-     * Returns the ID of a cluster that is created with these addresses. The ID is a hash of the addresses, so nodes
-     * that were given different lists do not accept each other as peers.
-     */
-    long firstClusterId() {
-        String addresses = cluster.stream().map(Address::toString).collect(Collectors.joining(","));
-        return Hashing.sha256().hashString(addresses, StandardCharsets.UTF_8).asLong();
     }
 }

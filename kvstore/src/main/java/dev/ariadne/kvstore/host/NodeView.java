@@ -8,8 +8,6 @@ import dev.ariadne.kvstore.server.MemberQuotas;
 import dev.ariadne.raft.core.Status;
 import dev.ariadne.raft.host.NodeLoop;
 import dev.ariadne.raft.host.TcpTransport;
-import dev.ariadne.raft.log.EntryId;
-import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
 import java.util.LinkedHashMap;
@@ -38,21 +36,6 @@ final class NodeView {
 
     void droppedMessageFromNonMember() {
         strangersMessages++;
-    }
-
-    @Nullable
-    NodeId leader() {
-        return server.node().leader();
-    }
-
-    /** Returns the membership at the last applied entry, or null if there are no members yet. */
-    @Nullable
-    Snapshot membership() {
-        RaftNode node = server.node();
-        EntryId applied = new EntryId(node.termAt(node.applied()), node.applied());
-        return node.configuration().members().isEmpty()
-                ? null
-                : new Snapshot(applied, node.configuration(), node.addresses());
     }
 
     /** Returns the members and the leader, or null if there are no members yet. */

@@ -45,6 +45,11 @@ public final class ThreadWorkers implements Workers, Closeable {
         return actor::give;
     }
 
+    @Override
+    public void failed(String reason, Throwable cause) {
+        loop.fail(reason, cause);
+    }
+
     /** Waits for each actor to finish its queued jobs. The loop must have ended. */
     @Override
     public void close() {

@@ -19,6 +19,9 @@ public interface Workers {
      */
     <J, A> Consumer<J> start(String name, BiConsumer<List<J>, Consumer<A>> batch, Consumer<A> onAnswer);
 
+    /** Reports, on the loop, that an exception from the state machine has stopped the node. */
+    default void failed(String reason, Throwable cause) {}
+
     /**
      * Creates a gauge. The default suits actors that run on threads. A host whose actors run ahead of its clock, such
      * as a simulator, must hide each value until the time at which the actor set it.

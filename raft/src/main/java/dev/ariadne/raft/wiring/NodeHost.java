@@ -316,10 +316,6 @@ public final class NodeHost implements Closeable {
             follow(node.addresses());
             transport.leads(node.isLeader());
             reportContradicting(node.contradicting());
-            String failure = node.failure();
-            if (failure != null) {
-                loop.fail(failure, node.failureCause());
-            }
         }
 
         private void follow(AddressBook found) {

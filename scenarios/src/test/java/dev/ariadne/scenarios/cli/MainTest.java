@@ -105,6 +105,7 @@ class MainTest {
                 "docs/existing-tests.md",
                 "docs/spring-tests.md",
                 "scenarios/examples/clusters/pom.xml",
+                "scenarios/examples/counter/pom.xml",
                 "scenarios/examples/orders/pom.xml",
                 "scenarios/examples/tutorial/pom.xml",
                 "scenarios/systems/pom.xml",
