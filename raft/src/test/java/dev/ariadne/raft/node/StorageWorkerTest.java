@@ -96,6 +96,18 @@ class StorageWorkerTest {
     }
 
     @Test
+    void snapshot_keeps_pace_with_the_log() {
+        Bytes kilobyte = Bytes.wrap(new byte[1000]);
+        work(
+                write(new HardState(1, null, 3), entries(1, 1, 3)),
+                new SaveSnapshot(snapshot(1, 3), Collections.nCopies(100, kilobyte)),
+                new ContinueSnapshot());
+        assertThat(answers).last().isInstanceOf(SnapshotContinues.class);
+        work(write(null, List.of(Entry.normal(1, 4, Bytes.wrap(new byte[25_000])))), new ContinueSnapshot());
+        assertThat(answers).last().isInstanceOf(SnapshotSaved.class);
+    }
+
+    @Test
     void adjacent_writes_become_one_append() throws IOException {
         int calls = disk.calls();
         work(
