@@ -71,11 +71,12 @@ record HttpCall(String method, String target, Bytes body) {
                 operation instanceof KvOperation.IfRevision
                         ? new Outcome.Done(new Result.RevisionDiffers(response.revision()))
                         : operation instanceof KvOperation.CompareAndSet ? new Outcome.Refused(null) : null;
-            default -> {
-                Result result = result(operation, response);
-                yield result == null ? null : new Outcome.Done(result);
-            }
+            default -> done(result(operation, response));
         };
+    }
+
+    private static @Nullable Outcome done(@Nullable Result result) {
+        return result == null ? null : new Outcome.Done(result);
     }
 
     private static @Nullable Result result(KvOperation operation, Response response) {

@@ -69,6 +69,8 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/conformance | by hand
                     CONTRIBUTING.md | .ci/findings | .ci/findings
                     CONTRIBUTING.md | .ci/nightly | by hand
+                    CONTRIBUTING.md | .ci/availability | by hand
+                    CONTRIBUTING.md | .ci/frameworks | .ci/nightly
                     CONTRIBUTING.md | .ci/speed | by hand
                     CONTRIBUTING.md | .ci/examples | .ci/nightly
                     CONTRIBUTING.md | .ci/archive | .ci/nightly
@@ -99,7 +101,7 @@ class DocumentedBlocksTest {
                     clusters.md | .ci/examples | .ci/nightly
                     clusters.md |  | TemplateTest
                     compatibility.md | .ci/examples | .ci/nightly
-                    compatibility.md | .ci/frameworks | .ci/run
+                    compatibility.md | .ci/frameworks | .ci/nightly
                     demo.md | 00:35 | example
                     determinism.md | ./ariadne prove | SimTestTest
                     determinism.md | The test is not | example
@@ -152,7 +154,7 @@ class DocumentedBlocksTest {
                     mongodb.md | @SimTest | MongoDbTest
                     postgres.md | @SimTest | .ci/servers
                     postgres.md | Lost update | example
-                    postgres.md | .ci/servers | .ci/run
+                    postgres.md | .ci/servers | .ci/nightly
                     races.md | Likely cause | example
                     raft.md | mvn -P mutation | by hand
                     raft.md | cp -r | .ci/template
