@@ -96,7 +96,7 @@ final class LivenessCheck {
         return cluster.succeededAt() > time && nodes.values().stream().allMatch(probe -> probe.succeededAt() > time);
     }
 
-    /** Appends what the clients were told, and the state of each node, to the message of a violation. */
+    /** Appends the responses that the clients got, and the state of each node, to the message of a violation. */
     String describe(String violation) {
         long now = sim.world().now();
         StringBuilder text =

@@ -34,7 +34,7 @@ abstract class Probe {
     /** Starts an attempt, which must end with a call of {@link #finish}. */
     abstract void attempt();
 
-    /** @param failure what the client was told, or null after a success */
+    /** @param failure the response that the client got, or null after a success */
     final void finish(@Nullable String failure) {
         if (failure == null) {
             succeededAt = sim.world().now();
@@ -49,7 +49,7 @@ abstract class Probe {
         return succeededAt;
     }
 
-    /** Describes what the client was told since its last success. */
+    /** Describes the responses that the client has got since its last success. */
     final String responses() {
         return failures.isEmpty()
                 ? "no error"

@@ -86,6 +86,7 @@ class DocumentedBlocksTest {
                     benchmarks.md | mvn -P mutation | by hand
                     benchmarks.md | mvn -f scenarios/jetcd.xml | by hand
                     benchmarks.md | .ci/nightly | by hand
+                    benchmarks.md | .ci/availability | by hand
                     benchmarks.md | .ci/speed | by hand
                     benchmarks.md | .ci/conformance | by hand
                     planted-bugs.md | git apply | ExplainedBugsTest
