@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,15 +21,21 @@ import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,14 +116,29 @@ class GuidedFuzzTest {
 
     @Test
     @Tag("live")
-    void replay_shows_a_second_run_on_its_page() {
+    void replay_shows_a_second_run_on_its_page() throws IOException {
         String page = folder.resolve("run.html").toString();
         assertThat(ariadne("replay", "crashes", "--seed", "1", "--faults", "2", "--html", page, "--without", "1"))
                 .isZero();
-        assertThat(Path.of(page)).content().containsPattern("Without [^\"]+: passed");
+        assertThat(decompressed(page)).containsPattern("Without [^\"]+: passed");
         assertThat(ariadne("replay", "calm", "--seed", "1", "--html", page, "--beside", "2"))
                 .isZero();
-        assertThat(Path.of(page)).content().contains("Seed 2: passed");
+        assertThat(decompressed(page)).contains("Seed 2: passed");
+    }
+
+    /** Returns a page, followed by the data that the page of a long run stores compressed. */
+    private static String decompressed(String page) throws IOException {
+        String html = Files.readString(Path.of(page));
+        StringBuilder text = new StringBuilder(html);
+        Matcher packed = Pattern.compile("<script type=\"application/gzip\"[^>]*>([^<]*)<")
+                .matcher(html);
+        while (packed.find()) {
+            try (InputStream in = new GZIPInputStream(
+                    new ByteArrayInputStream(Base64.getDecoder().decode(packed.group(1))))) {
+                text.append(new String(in.readAllBytes(), UTF_8));
+            }
+        }
+        return text.toString();
     }
 
     @Test
