@@ -2,6 +2,7 @@ package dev.ariadne.kvstore.internal.http;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.kvstore.command.Administration.Promote;
 import dev.ariadne.kvstore.command.Administration.TransferLeadership;
@@ -109,10 +110,15 @@ final class MembersApi {
 
     /**
      * Performs a linearizable read first, so that the response is based on an up-to-date membership. If that read
-     * fails, the local membership is used anyway.
+     * fails, the request is rejected. A node that has missed a removal would otherwise treat the addition of that node as an update.
      */
     private CompletableFuture<ApiResponse> knowing(Function<Membership, CompletableFuture<ApiResponse>> answer) {
-        return backend.readHere(new Get(Bytes.EMPTY)).thenCompose(anything -> told(answer));
+        return backend.readHere(new Get(Bytes.EMPTY))
+                .thenCompose(read -> read instanceof Outcome.Done
+                        ? told(answer)
+                        : ApiResponse.unavailable(
+                                        "nothing was done: this node cannot confirm that it knows the current membership; try again, or use another node")
+                                .atOnce());
     }
 
     /** Responds based on this node's local membership. */

@@ -461,6 +461,20 @@ class HttpApiTest implements EmptyBackend {
     }
 
     @Test
+    void node_whose_membership_may_be_stale_rejects_changes() {
+        next = new Outcome.Unknown();
+        for (String request : List.of("PUT /v1/members/2", "DELETE /v1/members/4", "POST /v1/members/2/promote")) {
+            String[] words = request.split(" ", 2);
+            ApiResponse response = api.answer(words[0], words[1], Bytes.utf8("127.0.0.1:9022"), AccessLevel.ADMINISTER)
+                    .join();
+            assertThat(text(response))
+                    .startsWith("503 ")
+                    .contains("cannot confirm that it knows the current membership");
+        }
+        assertThat(asked).isNull();
+    }
+
+    @Test
     void members_are_listed() {
         assertThat(text(ask("GET", "/v1/members")))
                 .isEqualTo("200 {\"leader\":1,\"joint\":false,\"members\":["
