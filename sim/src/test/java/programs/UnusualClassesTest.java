@@ -7,9 +7,11 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.ProgramFiles;
 import dev.ariadne.sim.world.Trace;
+import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.MalformedParametersException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,6 +89,28 @@ class UnusualClassesTest {
                 System.out.println(e.getClass().getSimpleName());
             }
         }
+    }
+
+    public static final class DefinesHiddenTwin {
+        static final class Data {
+            static final Object VALUE = new Object();
+        }
+
+        public static void main(String[] arguments) throws Exception {
+            System.out.println(Data.VALUE != null);
+            try (InputStream in =
+                    Data.class.getResourceAsStream("/" + Data.class.getName().replace('.', '/') + ".class")) {
+                MethodHandles.lookup().defineHiddenClass(in.readAllBytes(), true);
+            }
+            System.out.println(
+                    Modifier.isFinal(Data.class.getDeclaredField("VALUE").getModifiers()));
+        }
+    }
+
+    @Test
+    void hidden_class_does_not_change_the_class_from_the_same_file() {
+        assertThat(twice(getClass().getClassLoader(), DefinesHiddenTwin.class.getName()))
+                .containsExactly("true", "true", "true", "true");
     }
 
     @Test

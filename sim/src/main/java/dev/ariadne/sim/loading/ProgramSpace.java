@@ -219,7 +219,8 @@ public final class ProgramSpace extends ClassLoader implements ProgramLoader {
                     : file == original
                             ? program.rewriteDynamic(file)
                             : classes.source.classes().rewriteDynamic(file);
-            ProgramLoaders.remember(definer, Names.withoutAliases(type).replace('/', '.'), rewritten.shape());
+            String name = Names.withoutAliases(type).replace('/', '.');
+            ProgramLoaders.remember(definer, name, definition == Definition.HIDDEN, rewritten.shape());
             return rewritten.file();
         } catch (RuntimeException | StackOverflowError e) {
             Guest guest = Guest.of(Thread.currentThread());

@@ -63,17 +63,24 @@ public final class ProgramLoaders {
     }
 
     /** Records the shape of a class that the loader is about to define. */
-    public static void remember(ClassLoader loader, String className, ClassShape shape) {
+    public static void remember(ClassLoader loader, String className, boolean isHidden, ClassShape shape) {
         Registration registration = registration(loader);
         if (registration != null) {
-            registration.shapes.put(className, shape);
+            registration.shapes.put(keyOf(className, isHidden), shape);
         }
     }
 
     /** Returns the shape of a class, or null if the class was not rewritten as part of a program. */
     public static @Nullable ClassShape shape(Class<?> type) {
         Registration registration = registration(type.getClassLoader());
-        return registration == null ? null : registration.shapes.get(Names.stable(type.getName()));
+        return registration == null
+                ? null
+                : registration.shapes.get(keyOf(Names.stable(type.getName()), type.isHidden()));
+    }
+
+    /** A hidden class can have the name of an ordinary class of the same loader, but is rewritten differently. */
+    private static String keyOf(String className, boolean isHidden) {
+        return isHidden ? className.concat("/") : className;
     }
 
     /**
