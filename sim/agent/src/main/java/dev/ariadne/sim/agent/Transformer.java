@@ -108,11 +108,14 @@ final class Transformer implements ClassFileTransformer {
         }
         try {
             boolean isLoaded = redefined != null && !rewrittenFirst.contains(type);
-            byte[] rewritten = rewriteShared(type, file, isLoaded);
+            byte[] source = redefined != null && CoverageProbes.mustBeDisconnected(type)
+                    ? CoverageProbes.disconnect(file)
+                    : null;
+            byte[] rewritten = rewriteShared(type, source == null ? file : source, isLoaded);
             if (!isLoaded) {
                 rewrittenFirst.add(type);
             }
-            return rewritten;
+            return rewritten == null ? source : rewritten;
         } catch (RuntimeException | Error e) {
             if (failure == null) { // no calls here, because the error can be a stack overflow
                 failedType = type;
