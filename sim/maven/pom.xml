@@ -27,11 +27,16 @@
 
   <dependencies>
     <dependency>
+      <!-- The plugin writes the summary of all modules. -->
+      <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-sim</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <!-- The plugin passes this jar to -javaagent. -->
       <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-sim-agent</artifactId>
       <version>${project.version}</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.maven</groupId>

@@ -4,18 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -26,10 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Disabled;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -211,73 +204,15 @@ final class Examples {
         }
     }
 
-    static class Broken {
-        @ParameterizedTest
-        @ValueSource(ints = {1, 2})
-        void fails_everywhere(int number) {
-            assertThat(number).isOne();
-        }
-    }
-
-    /** These tests fail on a machine before they use the network, so only the comparison with the real JVM shows what they need. */
-    static class Outgoing {
-        @Test
-        void connects_to_a_real_server() throws IOException {
-            assertThat(isOnMachine()).isFalse();
-            new Socket(InetAddress.getLoopbackAddress(), Integer.getInteger("existing.port")).close();
-        }
+    static class LateWorker {
+        private volatile boolean isDone;
 
         @Test
-        void connects_to_a_real_unix_socket() throws IOException {
-            assertThat(isOnMachine()).isFalse();
-            SocketChannel.open(UnixDomainSocketAddress.of("target/absent.sock")).close();
-        }
-
-        @Test
-        void starts_a_program() throws IOException {
-            assertThat(isOnMachine()).isFalse();
-            new ProcessBuilder("true").start();
-        }
-
-        @Test
-        void connects_to_its_own_server() throws IOException {
-            assertThat(isOnMachine()).isFalse();
-            try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                new Socket(server.getInetAddress(), server.getLocalPort()).close();
-            }
-        }
-    }
-
-    @TestMethodOrder(MethodOrderer.MethodName.class)
-    static class Unsuitable {
-        private static boolean isPrepared;
-
-        @Test
-        void a_prepares() {
-            isPrepared = true;
-        }
-
-        @Test
-        void b_depends_on_another_test() {
-            boolean wasPrepared = isPrepared;
-            isPrepared = false;
-            assertThat(wasPrepared).isTrue();
-        }
-
-        @Test
-        void needs_a_database() throws IOException {
-            assertThat(isOnMachine()).isTrue();
-            new Socket("localhost", 5432).close();
-        }
-
-        @Test
-        void needs_the_real_jvm() {
-            assertThat(isOnMachine()).isFalse();
-        }
-
-        @Test
-        void dumps_the_heap() throws IOException {
-            ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class).dumpHeap("/absent/heap.hprof", true);
+        @SuppressWarnings("ThreadPriorityCheck") // the bug of this example
+        void expects_the_worker_to_have_run() {
+            new Thread(() -> isDone = true).start();
+            Thread.yield();
+            assertThat(isDone).isTrue();
         }
     }
 }

@@ -1,40 +1,27 @@
 package existing;
 
+import static existing.SuiteRuns.find;
+import static existing.SuiteRuns.only;
+import static existing.SuiteRuns.run;
+import static existing.SuiteRuns.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.platform.engine.Filter;
-import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.TagFilter;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Runs the {@link Examples} as a build tool would with {@code -Dsim.all}. */
 class ExistingTestsTest {
     @Test
+    @Tag("live") // a plain JVM confirms the failed assumption
     void tests_run_once_under_their_own_names() throws IOException {
         assertThat(run(Examples.Passing.class, "sim.all=true"))
                 .containsOnly(
@@ -143,111 +130,33 @@ class ExistingTestsTest {
     }
 
     @Test
-    void test_that_also_fails_on_the_real_jvm_fails_the_build() {
-        assertThat(run(Examples.Broken.class, "sim.all=true"))
-                .containsEntry("fails_everywhere(int)[1]", "SUCCESSFUL")
-                .hasEntrySatisfying(
-                        "fails_everywhere(int)[2]", result -> assertThat(result).startsWith("FAILED"));
-    }
-
-    @Test
-    void tests_that_cannot_be_simulated_are_skipped_with_the_reason() throws IOException {
-        Map<String, String> results = run(Examples.Unsuitable.class, "sim.all=true");
-
-        assertThat(results).containsEntry("a_prepares()", "SUCCESSFUL");
-        assertThat(results.get("b_depends_on_another_test()"))
-                .startsWith("ABORTED Not simulated. It passes only after other tests");
-        assertThat(results.get("needs_a_database()"))
-                .startsWith("ABORTED Not simulated. It needs a server that is not part of the simulation");
-        assertThat(results.get("needs_the_real_jvm()"))
-                .startsWith("ABORTED Not simulated. It fails on every seed, but passes on the real JVM");
-        assertThat(results.get("dumps_the_heap()")).startsWith("ABORTED Not simulated. It calls ");
-        assertThat(summary()).containsSubsequence("Not simulated:", "Examples$Unsuitable.dumps_the_heap");
-    }
-
-    @Test
-    void comparison_with_the_real_jvm_reaches_no_real_server() throws IOException {
-        try (ServerSocketChannel server =
-                ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
-            int port = server.socket().getLocalPort();
-            System.setProperty("existing.port", Integer.toString(port));
-            Map<String, String> results = run(Examples.Outgoing.class, "sim.all=true");
-
-            assertThat(results.get("connects_to_a_real_server()"))
-                    .contains("tries to use the server at 127.0.0.1:" + port);
-            if (!OS.WINDOWS.isCurrentOs()) { // not every version has Unix domain sockets
-                assertThat(results.get("connects_to_a_real_unix_socket()"))
-                        .contains("the server at target/absent.sock");
-            }
-            assertThat(results.get("starts_a_program()")).contains("tries to use the program true");
-            assertThat(results.get("connects_to_its_own_server()")).contains("passes on the real JVM");
-            server.configureBlocking(false);
-            assertThat(server.accept()).isNull();
-            SocketChannel.open(server.getLocalAddress()).close(); // the restriction has ended
-        } finally {
-            System.clearProperty("existing.port");
-        }
-    }
-
-    @Test
     void unknown_mode_is_rejected() {
         assertThatThrownBy(() -> run(Examples.Racy.class, "sim.all=quick"))
                 .hasMessage("-Dsim.all must be true, fast, hunt, reproduce or false, but is 'quick'");
     }
 
     @Test
+    void excluded_engine_stays_excluded() {
+        assertThat(run(Examples.Properties.class, "sim.all=fast", EngineFilter.excludeEngines("jqwik")))
+                .isEmpty();
+    }
+
+    @Test
+    void thread_that_has_not_started_yet_is_reported_as_a_race() {
+        assertThat(only(run(Examples.LateWorker.class, "sim.all=true sim.seeds=30")))
+                .startsWith("FAILED Race on isDone in localhost: thread \"main\" reads isDone at Examples.java");
+    }
+
+    @Test
+    void rerun_of_a_failed_test_fails_too() {
+        Map<String, String> rerun = SuiteRuns.runAndRerunFailures(
+                Examples.Racy.class, "sim.all=true sim.seeds=30 sim.shrink=0", "sim.all=fast");
+        assertThat(only(rerun)).startsWith("FAILED");
+    }
+
+    @Test
     void build_that_excludes_the_engine_is_rejected() {
-        assertThatThrownBy(
-                        () -> run(Examples.Broken.class, "sim.all=true", EngineFilter.includeEngines("junit-jupiter")))
+        assertThatThrownBy(() -> run(Examples.Racy.class, "sim.all=true", EngineFilter.includeEngines("junit-jupiter")))
                 .hasMessageContaining("the build excludes the test engine 'ariadne'");
-    }
-
-    /** Returns the status and message of each test, by the name that Surefire reports. */
-    private static Map<String, String> run(Class<?> tests, String options, Filter<?>... filters) {
-        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectClass(tests))
-                .filters(filters)
-                .configurationParameter("jqwik.database", "target/existing-jqwik-database")
-                .configurationParameter("jqwik.reporting.onlyfailures", "true");
-        Pattern.compile(" ")
-                .splitAsStream(options)
-                .forEach(option -> request.configurationParameter(
-                        option.replaceFirst("=.*", ""), option.replaceFirst(".*?=", "")));
-        Map<String, String> results = new TreeMap<>();
-        TestExecutionListener listener = new TestExecutionListener() {
-            @Override
-            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                if (test.isTest() || result.getThrowable().isPresent()) {
-                    String message = result.getThrowable()
-                            .map(thrown -> " " + thrown.getMessage())
-                            .orElse("");
-                    results.merge(
-                            test.getLegacyReportingName(), result.getStatus() + message, (one, other) -> "ran twice");
-                }
-            }
-        };
-        PrintStream out = System.out;
-        System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
-        try {
-            LauncherFactory.create().execute(request.build(), listener);
-        } finally {
-            System.setOut(out);
-        }
-        return results;
-    }
-
-    private static String only(Map<String, String> results) {
-        assertThat(results).hasSize(1);
-        return results.values().iterator().next();
-    }
-
-    private static String find(String pattern, String text) {
-        Matcher matcher = Pattern.compile(pattern).matcher(text);
-        assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
-        return matcher.group(1);
-    }
-
-    private static String summary() throws IOException {
-        return Files.readString(Path.of("target/sim/summary.txt"));
     }
 }

@@ -8,6 +8,7 @@ import dev.ariadne.sim.batch.Options;
 import dev.ariadne.sim.batch.ReplayLine;
 import dev.ariadne.sim.batch.RunResult;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.option.SimOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class Reproduction {
             words.addAll(List.of("--version", plan.knobs().get("version")));
         }
         ZooKeeper.known(plan).forEach(text -> words.addAll(List.of("--known", text)));
-        return line(words, Map.of("sim.seed", Long.toString(plan.seed())));
+        return line(words, Map.of(SimOption.SEED.property, Long.toString(plan.seed())));
     }
 
     /** Describes the failure of a seed in two lines. */
@@ -41,7 +42,7 @@ public final class Reproduction {
 
     private static String line(List<String> scenario, Map<String, String> options) {
         List<String> words = new ArrayList<>(List.of(CommandLines.launcher(), "replay"));
-        if (options.containsKey("sim.seed")) {
+        if (options.containsKey(SimOption.SEED.property)) {
             scenario.forEach(word -> words.add(BuildTool.quoted(word)));
         }
         options.forEach((name, value) -> words.add(Options.flag(name) + " " + BuildTool.quoted(value)));

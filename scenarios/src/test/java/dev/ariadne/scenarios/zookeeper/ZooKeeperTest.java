@@ -11,6 +11,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.world.Trace;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ class ZooKeeperTest {
         ScenarioChoice choice =
                 CommandLine.populateCommand(new ScenarioChoice(), "--known", known.get(0), "--known", known.get(1));
         assertThat(Reproduction.of(choice.words(ZooKeeper.NAME))
-                        .with("sim.seed", "3")
+                        .with(SimOption.SEED, "3")
                         .text())
                 .contains("--known 'cached out of order' --known 'it'\\''s older' --seed 3");
     }

@@ -18,7 +18,9 @@ final class Daemon {
     private final List<Container> containers = new ArrayList<>();
     private int nextPort = FIRST_PORT;
 
-    private Daemon() {}
+    private Daemon() {
+        test().noteUseOfDocker();
+    }
 
     static TestMachine test() {
         return TestMachine.current().orElseThrow();

@@ -1,42 +1,65 @@
 package dev.ariadne.maven;
 
+import java.util.List;
 import java.util.Optional;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.artifact.versioning.ComparableVersion;
 import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 
-/** A test framework whose old versions have no engine for the JUnit Platform. The tests then run with the oldest version that has one. */
+/** A test framework whose old versions Ariadne cannot run. The tests then run with a newer version. */
 enum OldFramework {
-    JUNIT("junit:junit", "4.12"),
-    TESTNG("org.testng:testng", "6.14.3");
+    JUNIT("junit:junit", "4.12", "4.12"),
+    TESTNG("org.testng:testng", "6.14.3", "6.14.3"),
+    PLATFORM("org\\.junit\\.platform:.*", "1.8", "1.9.3"),
+    JUPITER("org\\.junit\\.(jupiter|vintage):.*", "5.8", "5.9.3");
 
-    private final String artifact;
+    /** A regular expression for the group and the name of the artifacts. */
+    private final String artifacts;
+
     private final String oldestVersion;
+    private final String replacement;
 
-    OldFramework(String artifact, String oldestVersion) {
-        this.artifact = artifact;
+    OldFramework(String artifacts, String oldestVersion, String replacement) {
+        this.artifacts = artifacts;
         this.oldestVersion = oldestVersion;
+        this.replacement = replacement;
     }
 
-    /** If the project uses an old version, replaces it in Surefire's configuration and returns a message that says so. */
-    Optional<String> replaceIn(MavenProject project, Xpp3Dom configuration) {
-        Artifact used = project.getArtifactMap().get(artifact);
-        if (used == null
-                || new ComparableVersion(used.getVersion()).compareTo(new ComparableVersion(oldestVersion)) >= 0) {
-            return Optional.empty();
+    /** Returns the artifacts of the project that are too old. */
+    List<Artifact> oldArtifactsOf(MavenProject project) {
+        return project.getArtifacts().stream()
+                .filter(artifact -> nameOf(artifact).matches(artifacts))
+                .filter(artifact ->
+                        new ComparableVersion(artifact.getVersion()).compareTo(new ComparableVersion(oldestVersion))
+                                < 0)
+                .toList();
+    }
+
+    private static String nameOf(Artifact artifact) {
+        return artifact.getGroupId() + ":" + artifact.getArtifactId();
+    }
+
+    /** Replaces old artifacts in Surefire's configuration, and returns a message that says so. */
+    Optional<String> replace(List<Artifact> old, Xpp3Dom configuration) {
+        for (Artifact artifact : old) {
+            SurefireConfiguration.append(
+                    SurefireConfiguration.child(configuration, "classpathDependencyExcludes"), nameOf(artifact));
+            SurefireConfiguration.addDependency(configuration, nameOf(artifact) + ":" + replacement);
+            artifact.setVersion(replacement); // Surefire chooses the engine and the launcher by the project's artifacts
         }
-        Xpp3Dom excluded = new Xpp3Dom("classpathDependencyExclude");
-        excluded.setValue(artifact);
-        SurefireConfiguration.child(configuration, "classpathDependencyExcludes")
-                .addChild(excluded);
-        SurefireConfiguration.addDependency(configuration, artifact + ":" + oldestVersion);
-        if (this == JUNIT) { // Surefire adds this engine only for a JUnit that is not excluded
+        // Surefire adds an engine only for a framework that is not excluded.
+        if (this == JUNIT && !old.isEmpty()) {
             SurefireConfiguration.addDependency(configuration, "org.junit.vintage:junit-vintage-engine:5.14.4");
+        } else if (this == JUPITER
+                && old.stream().anyMatch(artifact -> artifact.getArtifactId().equals("junit-jupiter-api"))) {
+            SurefireConfiguration.addDependency(configuration, "org.junit.jupiter:junit-jupiter-engine:" + replacement);
+            SurefireConfiguration.addDependency(
+                    configuration, "org.junit.platform:junit-platform-launcher:" + PLATFORM.replacement);
         }
-        String declared = used.getVersion();
-        used.setVersion(oldestVersion); // Surefire chooses the engine by the project's artifacts
-        return Optional.of("The tests run with " + artifact + ":" + oldestVersion
-                + ", because the JUnit Platform cannot run version " + declared + ".");
+        return old.stream()
+                .findFirst()
+                .map(artifact -> "The tests run with " + nameOf(artifact) + ":" + replacement
+                        + ", because Ariadne needs version " + oldestVersion + " or later.");
     }
 }

@@ -1,45 +1,87 @@
 package dev.ariadne.maven;
 
+import dev.ariadne.sim.option.SimOption;
+import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
-import org.apache.maven.lifecycle.internal.MojoDescriptorCreator;
-import org.apache.maven.model.Plugin;
-import org.apache.maven.model.PluginExecution;
-import org.apache.maven.plugin.descriptor.MojoDescriptor;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
-import org.jspecify.annotations.Nullable;
 
-/** Adds the simulator to a project's Surefire configuration. */
+/** Adds the simulator to the configuration of Surefire or Failsafe. */
 final class SurefireConfiguration {
-    /** Each run has its own static state and the simulator runs seeds in parallel, so one JVM runs one test at a time. */
-    private static final Set<String> REPLACED = Set.of("parallel", "forkCount", "reuseForks", "useModulePath");
+    /** The simulator runs seeds in parallel, so one JVM examines all tests. A rerun would hide a flaky test. */
+    private static final Map<String, String> REPLACED =
+            Map.of("forkCount", "1", "reuseForks", "true", "rerunFailingTestsCount", "0");
+
+    private static final Set<String> REMOVED = Set.of("parallel", "suiteXmlFiles");
+
+    /** Matches the name of a property that a goal such as JaCoCo's sets. The expressions that Maven itself evaluates contain dots. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("[@$]\\{(\\w+|(?:failsafe|jacoco)[\\w.-]*)}");
 
     private SurefireConfiguration() {}
 
     /**
-     * @param declared the project's Surefire plugin, or null
-     * @param goal the goal that will run; parameters of other Surefire versions are dropped
-     * @param usualArgLine the JVM options that apply if the plugin's configuration has none
+     * @param properties the properties of the project and of the command line
+     * @param options the system properties for the simulator
      * @param version the version of Ariadne
      */
     static Xpp3Dom of(
-            @Nullable Plugin declared, MojoDescriptor goal, String usualArgLine, JvmOptions options, String version) {
+            TestExecution execution,
+            Properties properties,
+            JvmOptions jvm,
+            Map<String, String> options,
+            String version) {
         Xpp3Dom own = new Xpp3Dom("configuration");
-        for (Xpp3Dom parameter : configurationOf(declared).getChildren()) {
-            if (goal.getParameterMap().containsKey(parameter.getName()) && !REPLACED.contains(parameter.getName())) {
+        for (Xpp3Dom parameter : execution.configuration().getChildren()) {
+            if (!REMOVED.contains(parameter.getName())) {
                 own.addChild(new Xpp3Dom(parameter));
             }
         }
-        set(own, "forkCount", "1");
-        set(own, "reuseForks", "true");
-        set(own, "useModulePath", "false");
-        Xpp3Dom argLine = own.getChild("argLine");
-        boolean hasArgLine = argLine != null && argLine.getValue() != null;
-        set(own, "argLine", options.before(hasArgLine ? argLine.getValue() : usualArgLine));
-
+        Xpp3Dom variables = child(own, "systemPropertyVariables");
+        options.forEach((name, value) -> set(variables, name, value));
+        if (valueOf(own, "reuseForks", properties).equals("false")
+                || valueOf(own, "forkMode", properties).matches("always|pertest")) {
+            set(variables, SimOption.PROCESS_PER_CLASS.property, "true");
+        }
+        REPLACED.forEach((name, value) -> set(own, name, value));
+        if (!execution.knowsModules()) {
+            set(own, "useModulePath", "false");
+        }
+        set(own, "argLine", jvm.before(withoutUnsetProperties(valueOf(own, "argLine", properties), properties)));
+        if (own.getChild("includeJUnit5Engines") != null) {
+            append(child(own, "includeJUnit5Engines"), "ariadne");
+        }
         addDependency(own, "dev.ariadne:ariadne-sim:" + version);
+        return own;
+    }
 
-        set(child(own, "systemPropertyVariables"), "sim.goal", "dev.ariadne:ariadne-maven-plugin:" + version + ":test");
-        return Xpp3Dom.mergeXpp3Dom(own, MojoDescriptorCreator.convert(goal));
+    private static String valueOf(Xpp3Dom configuration, String name, Properties properties) {
+        Xpp3Dom parameter = configuration.getChild(name);
+        return parameter != null && parameter.getValue() != null
+                ? parameter.getValue()
+                : properties.getProperty(name, "");
+    }
+
+    /** The goals after the phase {@code process-test-classes} have not run, and the JVM would not start with one of their placeholders. */
+    private static String withoutUnsetProperties(String argLine, Properties properties) {
+        return PLACEHOLDER
+                .matcher(argLine)
+                .replaceAll(match ->
+                        properties.containsKey(match.group(1)) || match.group(1).equals("basedir")
+                                ? Matcher.quoteReplacement(match.group())
+                                : "");
+    }
+
+    /** Adds an item to a list, which a POM may also write as text with commas. */
+    static void append(Xpp3Dom list, String value) {
+        if (list.getValue() != null && !list.getValue().isBlank()) {
+            list.setValue(list.getValue() + "," + value);
+        } else {
+            Xpp3Dom item = new Xpp3Dom("item");
+            item.setValue(value);
+            list.addChild(item);
+        }
     }
 
     /** @param coordinates the group, artifact and version, separated by colons */
@@ -52,15 +94,7 @@ final class SurefireConfiguration {
         child(configuration, "additionalClasspathDependencies").addChild(dependency);
     }
 
-    private static Xpp3Dom configurationOf(@Nullable Plugin plugin) {
-        PluginExecution usual =
-                plugin == null ? null : plugin.getExecutionsAsMap().get("default-test");
-        Object configuration =
-                usual != null ? usual.getConfiguration() : plugin == null ? null : plugin.getConfiguration();
-        return configuration instanceof Xpp3Dom given ? given : new Xpp3Dom("configuration");
-    }
-
-    private static void set(Xpp3Dom parent, String name, String value) {
+    static void set(Xpp3Dom parent, String name, String value) {
         child(parent, name).setValue(value);
     }
 

@@ -1,12 +1,23 @@
 package dev.ariadne.maven;
 
+import dev.ariadne.maven.TestExecution.Runner;
+import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.batch.BuildTool;
+import dev.ariadne.sim.batch.OptionCheck;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.summary.AcceptedTests;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.execution.MavenSession;
-import org.apache.maven.model.Plugin;
+import org.apache.maven.lifecycle.internal.MojoDescriptorCreator;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugin.InvalidPluginDescriptorException;
@@ -29,15 +40,13 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 
-/** Compiles the project's tests and runs them under the simulator, with the project's own Surefire configuration. */
+/** Compiles the project's tests, and runs each of its Surefire and Failsafe executions under the simulator. */
 @Mojo(name = "test", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 @Execute(phase = LifecyclePhase.PROCESS_TEST_CLASSES)
 @SuppressWarnings("NullAway.Init") // Maven injects the parameters
 public final class TestMojo extends AbstractMojo {
-    /** This version runs JUnit 3, JUnit 4 and TestNG on the JUnit Platform, whichever version the project uses. */
-    private static final String SUREFIRE_VERSION = "3.6.1";
-
     private final BuildPluginManager plugins;
+    private final Map<OldFramework, List<Artifact>> oldArtifacts = new EnumMap<>(OldFramework.class);
 
     @Parameter(defaultValue = "${session}", readonly = true)
     private MavenSession session;
@@ -55,29 +64,124 @@ public final class TestMojo extends AbstractMojo {
 
     @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
-        if (project.getPackaging().equals("pom")) {
-            return;
+        ReactorBuild build = ReactorBuild.of(session);
+        try { // A test JVM would report these mistakes as a crash.
+            OptionCheck.rejectMisspeltNames(session.getUserProperties().stringPropertyNames());
+            var unused = new AcceptedTests(build.top);
+        } catch (BadSettingException e) {
+            throw new MojoFailureException(e.getMessage());
         }
         // Earlier phases may have set properties that the configuration uses, as JaCoCo does.
         project.getProperties()
                 .putAll(Objects.requireNonNullElse(project.getExecutionProject(), project)
                         .getProperties());
-        String argLine = session.getUserProperties()
-                .getProperty("argLine", project.getProperties().getProperty("argLine", ""));
-        session.getUserProperties().putIfAbsent("sim.all", "true"); // Surefire passes these properties to the tests
-        Plugin surefire = new Plugin();
-        surefire.setArtifactId("maven-surefire-plugin");
-        surefire.setVersion(SUREFIRE_VERSION);
+        Stream.of(OldFramework.values())
+                .forEach(framework -> oldArtifacts.put(framework, framework.oldArtifactsOf(project)));
+        List<TestExecution> all = TestExecution.allOf(project);
+        List<MojoFailureException> failures = new ArrayList<>();
+        for (TestExecution execution : all) {
+            try {
+                if (isSelected(execution, build)) {
+                    run(execution, optionsFor(execution, all, build));
+                }
+            } catch (MojoFailureException e) {
+                failures.add(e); // the other executions still run, so that the summary is complete
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+    }
+
+    /** A selection of tests for only one of Surefire and Failsafe turns the other off. */
+    private boolean isSelected(TestExecution execution, ReactorBuild build) {
+        Properties given = session.getUserProperties();
+        boolean hasSelection = Stream.of(Runner.values()).anyMatch(runner -> given.containsKey(runner.selection));
+        if (hasSelection && !given.containsKey(execution.runner().selection)) {
+            getLog().info("The execution " + execution.name() + " does not run. -D" + execution.runner().selection
+                    + " selects its tests.");
+            return false;
+        }
+        return build.options
+                .get(SimOption.EXECUTION)
+                .map(execution.name()::equals)
+                .orElse(true);
+    }
+
+    private Map<String, String> optionsFor(TestExecution execution, List<TestExecution> all, ReactorBuild build) {
+        Map<String, String> options = new TreeMap<>();
+        boolean isOnlyOne = all.size() == 1 && execution.runner() == Runner.SUREFIRE;
+        if (build.options.get(SimOption.ALL).isEmpty()) { // Surefire passes the user's own value to the tests
+            options.put(SimOption.ALL.property, "true");
+        }
+        options.put(
+                SimOption.GOAL.property,
+                "dev.ariadne:ariadne-maven-plugin:" + self.getVersion() + ":test" + build.repeatedArguments()
+                        + (isOnlyOne ? "" : " " + BuildTool.quoted(SimOption.EXECUTION + "=" + execution.name())));
+        options.put(SimOption.BUILD.property, build.results.toString());
+        options.put(SimOption.TOP.property, build.top.toString());
+        if (all.indexOf(execution) > 0) { // two executions can run the same test
+            options.put(
+                    SimOption.OUTPUT.property, "target/sim/" + execution.name().replaceAll("[^\\w.-]", "-"));
+        }
+        return options;
+    }
+
+    private void run(TestExecution execution, Map<String, String> options)
+            throws MojoExecutionException, MojoFailureException {
+        Properties properties = new Properties();
+        properties.putAll(project.getProperties());
+        properties.putAll(session.getUserProperties());
+        Xpp3Dom configuration =
+                SurefireConfiguration.of(execution, properties, jvmOptions(), options, self.getVersion());
+        oldArtifacts.forEach(
+                (framework, old) -> framework.replace(old, configuration).ifPresent(getLog()::info));
+        ContainerSupport.addIfNeeded(project, configuration, self.getVersion());
+        if (execution.runner() == Runner.FAILSAFE) {
+            getLog().info(
+                            "Failsafe's tests run on the compiled classes. The phases package and pre-integration-test do not run.");
+        }
+        String selected = properties.getProperty(execution.runner().selection);
+        List<TestNgSuites.Test> suites =
+                TestNgSuites.of(execution.configuration(), project.getBasedir().toPath());
+        if (suites.isEmpty() || selected != null) {
+            // A replay needs the parameters of its suite.
+            suites.stream()
+                    .filter(test ->
+                            test.selection().contains(Objects.toString(selected).replaceFirst("#.*", "")))
+                    .limit(1)
+                    .forEach(test -> test.applyTo(configuration));
+            runGoals(execution, configuration);
+            return;
+        }
+        for (TestNgSuites.Test test : suites) {
+            Xpp3Dom own = new Xpp3Dom(configuration);
+            test.applyTo(own);
+            SurefireConfiguration.set(own, "test", test.selection());
+            runGoals(execution, own);
+        }
+    }
+
+    private void runGoals(TestExecution execution, Xpp3Dom configuration)
+            throws MojoExecutionException, MojoFailureException {
+        runGoal(execution, execution.runner().goal, configuration);
+        if (execution.runner() == Runner.FAILSAFE) {
+            runGoal(execution, "verify", configuration);
+        }
+    }
+
+    private void runGoal(TestExecution execution, String name, Xpp3Dom configuration)
+            throws MojoExecutionException, MojoFailureException {
         try {
             MojoDescriptor goal = plugins.getMojoDescriptor(
-                    surefire, "test", project.getRemotePluginRepositories(), session.getRepositorySession());
-            Xpp3Dom configuration = SurefireConfiguration.of(
-                    project.getPlugin(surefire.getKey()), goal, argLine, jvmOptions(), self.getVersion());
-            for (OldFramework framework : OldFramework.values()) {
-                framework.replaceIn(project, configuration).ifPresent(getLog()::info);
-            }
-            ContainerSupport.addIfNeeded(project, configuration, self.getVersion());
-            plugins.executeMojo(session, new MojoExecution(goal, configuration));
+                    execution.plugin(), name, project.getRemotePluginRepositories(), session.getRepositorySession());
+            Xpp3Dom known = new Xpp3Dom("configuration"); // the parameters of other goals and versions are dropped
+            Stream.of(configuration.getChildren())
+                    .filter(parameter -> goal.getParameterMap().containsKey(parameter.getName()))
+                    .forEach(parameter -> known.addChild(new Xpp3Dom(parameter)));
+            MojoExecution mojo = new MojoExecution(goal, execution.id());
+            mojo.setConfiguration(Xpp3Dom.mergeXpp3Dom(known, MojoDescriptorCreator.convert(goal)));
+            plugins.executeMojo(session, mojo);
         } catch (PluginNotFoundException
                 | PluginResolutionException
                 | PluginDescriptorParsingException
@@ -85,7 +189,10 @@ public final class TestMojo extends AbstractMojo {
                 | InvalidPluginDescriptorException
                 | PluginConfigurationException
                 | PluginManagerException e) {
-            throw new MojoExecutionException("Cannot run Surefire " + SUREFIRE_VERSION + ": " + e.getMessage(), e);
+            throw new MojoExecutionException(
+                    "Cannot run " + execution.declared().getArtifactId() + " " + TestExecution.VERSION + ": "
+                            + e.getMessage(),
+                    e);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.ariadne.sim.harness.BatchReport;
 import dev.ariadne.sim.harness.BatchTally;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.FailureRate;
 import dev.ariadne.sim.story.Sentences;
@@ -72,8 +73,8 @@ public final class BatchResults {
     BatchResults(long firstSeed, List<Long> regressions, Options options) {
         this.firstSeed = firstSeed;
         this.regressions = regressions;
-        failuresMax = options.number("sim.failures", 999_999_999, Integer.MAX_VALUE);
-        keepsGoing = options.isOn("sim.keepGoing", options.isCommandLine() || failuresMax < Integer.MAX_VALUE);
+        failuresMax = options.number(SimOption.FAILURES, 999_999_999, Integer.MAX_VALUE);
+        keepsGoing = options.isOn(SimOption.KEEP_GOING, options.isCommandLine() || failuresMax < Integer.MAX_VALUE);
         // A test explains every kind of failure, whereas the command line only lists most of them.
         kindsMax = options.isCommandLine() ? Integer.MAX_VALUE : KINDS_MAX;
     }

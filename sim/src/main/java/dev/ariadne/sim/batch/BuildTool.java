@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.option.SimOption;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -24,7 +25,7 @@ public enum BuildTool {
     private static volatile @Nullable String knownCommit;
 
     /** Guesses which tool started this JVM. */
-    static BuildTool current() {
+    public static BuildTool current() {
         if (System.getProperty("org.gradle.test.worker") != null) {
             return GRADLE;
         }
@@ -45,9 +46,10 @@ public enum BuildTool {
     String line(String type, String shortType, String method, Map<String, String> options) {
         String properties = properties(options);
         StringBuilder variables = new StringBuilder();
-        options.forEach((name, value) -> variables.append(Options.variable(name) + "=" + quoted(value) + " "));
+        options.forEach((name, value) -> variables.append(SimOption.variableOf(name) + "=" + quoted(value) + " "));
         return switch (this) {
-            case MAVEN -> maven() + quoted("-Dtest=" + shortType + "#" + method) + properties;
+            case MAVEN ->
+                MavenCommand.forTest(withSlashes(top().relativize(module())), shortType + "#" + method) + properties;
             case GRADLE -> variables + gradle() + " --tests " + quoted(type + "." + method);
             case IDE ->
                 "run " + shortType + "." + method + (options.isEmpty() ? "" : " with the VM options" + properties);
@@ -67,14 +69,6 @@ public enum BuildTool {
         return word.matches("[\\w.,=#/:@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    private static String maven() {
-        Path path = top(POM).relativize(module());
-        String command = "mvn " + System.getProperty("sim.goal", "test") + " "; // the Maven plugin sets its own goal
-        return path.toString().isEmpty()
-                ? command
-                : command + "-pl " + withSlashes(path) + " -am -Dsurefire.failIfNoSpecifiedTests=false ";
-    }
-
     private static String gradle() {
         Path top = module();
         while (top.getParent() != null
@@ -85,10 +79,10 @@ public enum BuildTool {
         boolean isKnown = top.getParent() != null;
         String project = isKnown ? withSlashes(top.relativize(module())).replace('/', ':') : "";
         String command = isKnown && Files.exists(top.resolve("gradlew")) ? "./gradlew " : "gradle ";
-        return command + (project.isEmpty() ? "test" : ":" + project + ":test");
+        return command + SimOption.GOAL.value().orElse(project.isEmpty() ? "test" : ":" + project + ":test");
     }
 
-    static String withSlashes(Path path) {
+    public static String withSlashes(Path path) {
         return path.toString().replace(File.separatorChar, '/');
     }
 
@@ -98,13 +92,14 @@ public enum BuildTool {
     }
 
     /** Returns the folder of the outermost project that contains the module. */
-    static Path top() {
-        return top(POM);
+    public static Path top() {
+        return SimOption.TOP.value().map(Path::of).orElseGet(() -> outermostPom(module()));
     }
 
-    private static Path top(String file) {
-        Path top = module();
-        while (top.getParent() != null && Files.exists(top.resolveSibling(file)) && Files.exists(top.resolve(file))) {
+    /** Returns the outermost folder that is connected to the given one through folders with a POM. */
+    public static Path outermostPom(Path module) {
+        Path top = module;
+        while (top.getParent() != null && Files.exists(top.resolveSibling(POM)) && Files.exists(top.resolve(POM))) {
             top = top.getParent();
         }
         return top;

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.debug.EventStop;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.world.Activity;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,20 +15,20 @@ final class DebugCommands {
 
     /** Returns the command that replays a run and stops at one of its activities, in the thread that performs it. */
     static String stopAt(Activity activity, ReplayLine replay) {
-        return replay.with("sim.stopAt", EventStop.nameOf(activity)).text();
+        return replay.with(SimOption.STOP_AT, EventStop.nameOf(activity)).text();
     }
 
     /** Returns the command that replays a run and stops at its failure. */
     static String stopAtFailure(ReplayLine replay) {
-        return replay.with("sim.stopAt", EventStop.FAILURE).text();
+        return replay.with(SimOption.STOP_AT, EventStop.FAILURE).text();
     }
 
     /** Returns the report's fields for a run that the given command replays. For a test, also writes a file with the command of each key event. */
     static List<String> fields(Runner runner, TracedRun traced, ReplayLine replay) {
         if (runner.hasCompletePlans()) {
             String last = Integer.toString(traced.chronicle().events().size() - 1);
-            return List.of(
-                    FailureReport.field("Debug", replay.with("sim.stopAt", last).text()));
+            return List.of(FailureReport.field(
+                    "Debug", replay.with(SimOption.STOP_AT, last).text()));
         }
         List<Activity> events = keyEvents(traced);
         String atFailure = stopAtFailure(replay);
@@ -52,7 +53,7 @@ final class DebugCommands {
                 .append('\n');
         String name = traced.result().seed() + ".debug.txt";
         runner.folder.write(name, file.toString());
-        String option = BuildTool.current() == BuildTool.GRADLE ? Options.variable("sim.stopAt") : "-Dsim.stopAt";
+        String option = BuildTool.current() == BuildTool.GRADLE ? SimOption.STOP_AT.variable() : "-Dsim.stopAt";
         names.add(0, EventStop.FAILURE);
         // The line has no NAME=VALUE, because a script that collects the report's options would then wait for a
         // debugger.

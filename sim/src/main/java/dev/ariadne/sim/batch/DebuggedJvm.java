@@ -1,13 +1,9 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.debug.Breakpoint;
 import dev.ariadne.sim.debug.EventStop;
 import dev.ariadne.sim.debug.Halt;
 import dev.ariadne.sim.world.Chronicle;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,21 +34,13 @@ public final class DebuggedJvm {
 
     /** Returns a JVM with the options and the class path of this one, which halts at the given event. */
     public static ProcessBuilder of(String mainClass, List<String> arguments, String where, int port) {
-        List<String> command =
-                new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.removeIf(Jdwp::isLoadedBy);
-        command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port + ",onthrow="
-                + Halt.class.getName() + ",launch=true"); // the option requires a program, and this one does nothing
-        command.addAll(List.of("-Dariadne.stopAt=" + where, "-D" + Breakpoint.PORT + "=" + port));
-        // Surefire replaces java.class.path with a path that lacks the JUnit launcher.
-        String classPath = System.getProperty("surefire.real.class.path", System.getProperty("java.class.path"));
-        command.addAll(List.of("-cp", classPath, mainClass));
-        command.addAll(arguments);
-        ProcessBuilder jvm = new ProcessBuilder(command);
-        // The input arguments already include the options from these variables.
-        jvm.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
-        return jvm;
+        String debugAgent = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port
+                + ",onthrow=" + Halt.class.getName()
+                + ",launch=true"; // the option requires a program, and this one does nothing
+        return ChildJvm.of(
+                List.of(debugAgent, "-Dariadne.stopAt=" + where, "-D" + Breakpoint.PORT + "=" + port),
+                mainClass,
+                arguments);
     }
 
     /** Performs code, and passes the chronicle of its first {@link TracedRun} to a watcher before that run begins. */

@@ -10,6 +10,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.search.Inevitability;
 import dev.ariadne.sim.story.Conclusion;
 import dev.ariadne.sim.story.Experiment;
@@ -25,6 +26,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a failing run into a report: shrinks its plan, repeats it with a trace, and checks that the repetition is the same run. */
@@ -35,7 +37,9 @@ public final class Diagnosis {
     private final Duration shrinkTime;
     private final int inevitabilityRuns;
     private final int threads;
+    private boolean isFlaky;
     private @Nullable TracedRun shownRun;
+    private @Nullable ReplayLine shownCommand;
 
     /** @param shrinkTime zero if failures are not shrunk */
     public Diagnosis(Runner runner, Duration shrinkTime, Options options) {
@@ -45,6 +49,12 @@ public final class Diagnosis {
         this.shrinkTime = shrinkTime;
         inevitabilityRuns = options.inevitabilityRuns();
         threads = options.threads();
+    }
+
+    /** Declares that the test has threads and no faults, and passes on other seeds. A failure without thread switches can then be a race too. */
+    public Diagnosis ofFlakyTest() {
+        isFlaky = true;
+        return this;
     }
 
     /** Diagnoses a failure of a batch. The given fields end the report. */
@@ -67,8 +77,8 @@ public final class Diagnosis {
         return new FailureReport(Objects.requireNonNull(inBatch.failure()))
                 .section(List.of(
                         "The run is not deterministic: it failed in the batch, but passed twice when it ran alone, so no command replays it.",
-                        "Seeds may share state, such as a static field of the test. With " + options.name("sim.threads")
-                                + "=1, they run one at a time."))
+                        "Seeds may share state, such as a static field of the test. With "
+                                + options.name(SimOption.THREADS) + "=1, they run one at a time."))
                 .fields(List.of(hashes))
                 .fields(fields)
                 .save(runner.folder, Long.toString(inBatch.seed()));
@@ -79,7 +89,7 @@ public final class Diagnosis {
         // No seed reproduces a run that a strategy has derived from another, so its replay command names a plan file.
         String plan = failed.given() == null ? null : PlanText.write(failed.given());
         String stem = failed.seed() + (plan == null ? "" : "-" + HexFormat.of().toHexDigits((short) plan.hashCode()));
-        ReplayLine command = plan == null ? replay.with("sim.seed", stem) : withPlan(stem);
+        ReplayLine command = plan == null ? replay.with(SimOption.SEED, stem) : withPlan(stem);
         if (plan != null) {
             runner.folder.write(stem + ".plan", plan);
         }
@@ -91,8 +101,13 @@ public final class Diagnosis {
         return shownRun;
     }
 
+    /** Returns the command that replays {@link #shownRun}. */
+    public Optional<String> shownCommand() {
+        return Optional.ofNullable(shownCommand).map(ReplayLine::text);
+    }
+
     private ReplayLine withPlan(String stem) {
-        return replay.with("sim.plan", runner.folder.pathOf(stem + ".plan"));
+        return replay.with(SimOption.PLAN, runner.folder.pathOf(stem + ".plan"));
     }
 
     /**
@@ -116,22 +131,22 @@ public final class Diagnosis {
 
     /** Adds the second run that the options request to the page of a run. Returns whether they request one. */
     public boolean compare(TracedRun traced) {
-        String beside = options.get("sim.beside").orElse(null);
+        String beside = options.get(SimOption.BESIDE).orElse(null);
         long seed = traced.result().seed();
         Plan other;
         String title;
-        if (options.get("sim.without").isPresent()) {
+        if (options.get(SimOption.WITHOUT).isPresent()) {
             Plan plan = traced.result().plan();
             if (plan.faults().isEmpty()) {
-                throw new BadSettingException(options.name("sim.without") + " omits a fault, but the run has none");
+                throw new BadSettingException(options.name(SimOption.WITHOUT) + " omits a fault, but the run has none");
             }
             TimedFault fault = plan.faults()
-                    .get(options.number("sim.without", plan.faults().size(), 1) - 1);
+                    .get(options.number(SimOption.WITHOUT, plan.faults().size(), 1) - 1);
             other = without(plan, fault);
             title = "Without " + Sentences.fault(PlanText.write(fault.fault()));
         } else if (beside != null) {
             Long number = Longs.tryParse(beside);
-            other = number == null ? options.plan("sim.beside", beside) : null;
+            other = number == null ? options.plan(SimOption.BESIDE, beside) : null;
             seed = number == null ? Objects.requireNonNull(other).seed() : number;
             title = number == null ? beside : "Seed " + seed;
         } else {
@@ -158,7 +173,9 @@ public final class Diagnosis {
     private FailureReport report(RunResult whole, @Nullable TracedRun replayed, String stem, ReplayLine command) {
         if (whole.sim() == null) {
             return new FailureReport(Objects.requireNonNull(whole.failure()))
-                    .section(List.of("If the run only needs more time, raise hangSeconds in the test's annotation."))
+                    .section(
+                            List.of(
+                                    "If the run only needs more time, raise -Dsim.hangSeconds, or hangSeconds in the test's annotation."))
                     .fields(List.of(FailureReport.field("Replay", command.text())))
                     .fields(replayed == null ? List.of() : replayed.files());
         }
@@ -175,8 +192,9 @@ public final class Diagnosis {
         boolean mayBeRace = !shrinkTime.isZero()
                 && !runner.hasCompletePlans()
                 && traced.result().isSameRun(shrunk.run());
-        Shrunk race =
-                mayBeRace ? ScheduleShrinker.shrink(runner, traced, shrinkTime).orElse(null) : null;
+        Shrunk race = mayBeRace
+                ? ScheduleShrinker.shrink(runner, traced, shrinkTime, isFlaky).orElse(null)
+                : null;
         // Together with faults, a hold can matter only because it shifts their timing, so a partly shrunk schedule
         // shows no race.
         if (race != null
@@ -186,6 +204,7 @@ public final class Diagnosis {
             exact = withPlan(stem); // only a plan file can hold a schedule
         }
         shownRun = traced;
+        shownCommand = exact;
         FailureReport report =
                 explain(whole, shrunk, traced).fields(List.of(FailureReport.field("Replay", exact.text())));
         traced.completePage(runner.folder, stem, exact);
@@ -197,10 +216,10 @@ public final class Diagnosis {
     /** Adds the options that select a part of a seed's plan. */
     private static ReplayLine selecting(ReplayLine command, Plan part, Plan whole) {
         if (EpisodePlan.of(part).equals(EpisodePlan.of(whole))) {
-            return command.with("sim.faults", FaultSelection.of(part, whole));
+            return command.with(SimOption.FAULTS, FaultSelection.of(part, whole));
         }
-        return command.with(EpisodeSelection.OPTION, EpisodeSelection.of(part))
-                .with("sim.faults", FaultSelection.of(part, EpisodePlan.keep(whole, EpisodePlan.numbers(part))));
+        return command.with(SimOption.EPISODES, EpisodeSelection.of(part))
+                .with(SimOption.FAULTS, FaultSelection.of(part, EpisodePlan.keep(whole, EpisodePlan.numbers(part))));
     }
 
     private Shrunk shrink(RunResult whole) {
@@ -234,8 +253,8 @@ public final class Diagnosis {
         Conclusion conclusion = Conclusion.of(traced.chronicle(), traced.causes(), experiments);
         Experiment.PassingRun passing = conclusion.passing();
         if (passing != null
-                && options.get("sim.beside").isEmpty()
-                && options.get("sim.without").isEmpty()) {
+                && options.get(SimOption.BESIDE).isEmpty()
+                && options.get(SimOption.WITHOUT).isEmpty()) {
             traced.page().beside("The failing run", passing.title() + ": passed", passing.chronicle());
         }
         return traced.concluded(conclusion);
@@ -329,7 +348,7 @@ public final class Diagnosis {
     }
 
     private String limitReached() {
-        return "shrinking reached its limit, which " + options.name("sim.shrink") + "=" + 10 * shrinkTime.toSeconds()
-                + " raises";
+        return "shrinking reached its limit, which " + options.name(SimOption.SHRINK) + "="
+                + 10 * shrinkTime.toSeconds() + " raises";
     }
 }

@@ -4,13 +4,13 @@ import com.google.common.base.Joiner;
 import com.google.common.primitives.Ints;
 import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.story.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The value of {@code -Dsim.episodes}, which lists the numbers of the seed's episodes to keep. {@link FaultSelection} then applies to their faults. */
 final class EpisodeSelection {
-    static final String OPTION = "sim.episodes";
 
     private EpisodeSelection() {}
 
@@ -26,11 +26,11 @@ final class EpisodeSelection {
             Integer number = Ints.tryParse(item.strip());
             if (number == null) {
                 throw new BadSettingException(
-                        "-D" + OPTION + ": '" + item + "' is not the number of an episode; write 7, or 3,7");
+                        SimOption.EPISODES + ": '" + item + "' is not the number of an episode; write 7, or 3,7");
             } else if (!all.contains(number)) {
-                throw new BadSettingException("-D" + OPTION + " selects episode " + number + ", but seed "
+                throw new BadSettingException(SimOption.EPISODES + " selects episode " + number + ", but seed "
                         + whole.seed() + " runs " + Sentences.count(all.size(), "episode")
-                        + ". The code may have changed; remove -D" + OPTION + " to run the whole seed.");
+                        + ". The code may have changed; remove " + SimOption.EPISODES + " to run the whole seed.");
             }
             kept.add(number);
         }

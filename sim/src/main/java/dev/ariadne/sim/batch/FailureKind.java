@@ -2,7 +2,9 @@ package dev.ariadne.sim.batch;
 
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Checks;
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.machine.DeadlockError;
 import dev.ariadne.sim.world.Origin;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +49,7 @@ public record FailureKind(String title, String place, Set<String> words) {
                         >= ALIKE * Sets.union(words, other.words).size();
     }
 
-    static FailureKind of(SeedFailure failure) {
+    public static FailureKind of(SeedFailure failure) {
         if (failure.where() instanceof NoStack message) {
             Set<String> words = Stream.of(String.valueOf(message.getMessage()).split("\\s+"))
                     .filter(word -> !word.matches(".*\\d.*"))
@@ -78,16 +80,15 @@ public record FailureKind(String title, String place, Set<String> words) {
         Throwable origin = origin(failure.where());
         String ofThrown =
                 origin instanceof AssertionError ? ASSERTION : origin.getClass().getSimpleName();
-        return switch (check) {
-            case "Uncaught" -> origin instanceof AssertionError ? ASSERTION : "Uncaught " + ofThrown;
-            case "WayOut" -> "Simulation escape (WayOut)";
-            case "Budget" -> "Budget exceeded";
-            case "fail" -> ASSERTION;
-            case "Deadlock", "DeadlockError" -> "Deadlock";
-            case "Hang" -> check;
+        return switch (FailureType.of(failure.violation())) {
+            case UNCAUGHT -> origin instanceof AssertionError ? ASSERTION : "Uncaught " + ofThrown;
+            case ESCAPE -> "Simulation escape (WayOut)";
+            case BUDGET -> "Budget exceeded";
+            case EXPLICIT_FAILURE -> ASSERTION;
+            case DEADLOCK, HANG -> check;
             default -> {
                 if (isThrown(failure)) {
-                    yield ofThrown;
+                    yield failure.where() instanceof DeadlockError ? FailureType.DEADLOCK.label : ofThrown;
                 }
                 yield isOfSimulator(failure) ? check : "Check \"" + check + "\" failed";
             }
@@ -108,16 +109,20 @@ public record FailureKind(String title, String place, Set<String> words) {
 
     /** Returns whether the innermost frame differs between seeds that have the same bug. */
     private static boolean hasArbitraryStack(SeedFailure failure) {
-        String check = failure.violation().check();
-        return check.startsWith("Deadlock") || check.equals("Hang") || failure.where() instanceof StackOverflowError;
+        FailureType type = FailureType.of(failure.violation());
+        return type == FailureType.DEADLOCK
+                || type == FailureType.HANG
+                || failure.where() instanceof DeadlockError
+                || failure.where() instanceof StackOverflowError;
     }
 
     /** Returns whether a named check failed, so that Ariadne created the exception only to record a stack. */
     private static boolean isNamed(SeedFailure failure) {
         StackTraceElement[] stack = failure.where().getStackTrace();
         return failure.where().getClass() == AssertionError.class
-                && !List.of("fail", "Hang", "Uncaught", "AssertionError")
-                        .contains(failure.violation().check())
+                && !isThrown(failure)
+                && !List.of(FailureType.EXPLICIT_FAILURE, FailureType.HANG, FailureType.UNCAUGHT)
+                        .contains(FailureType.of(failure.violation()))
                 && stack.length > 0
                 && Frames.isOfAriadne(stack[0]);
     }

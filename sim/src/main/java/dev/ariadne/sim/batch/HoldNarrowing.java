@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /**
@@ -59,6 +60,12 @@ final class HoldNarrowing {
             narrowing.narrowEach();
         }
         return narrowing.failed;
+    }
+
+    /** Narrows only the last hold of a plan. Returns nothing if that hold has no conflicting access. */
+    static Optional<RunResult> narrowLast(Runner runner, RunResult failed, Duration limit) {
+        HoldNarrowing narrowing = new HoldNarrowing(runner, failed, limit);
+        return narrowing.narrow(failed.plan().faults().size() - 1) ? Optional.of(narrowing.failed) : Optional.empty();
     }
 
     private void narrowEach() {

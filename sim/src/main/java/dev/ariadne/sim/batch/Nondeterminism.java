@@ -5,6 +5,7 @@ import dev.ariadne.sim.harness.DivergenceFinder;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Line;
 import dev.ariadne.sim.harness.Fingerprint;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
@@ -56,7 +57,9 @@ final class Nondeterminism {
                 "Hashes", first.trace().hashText() + " and " + second.trace().hashText()));
         lines.add(FailureReport.field(
                 "Replay",
-                runner.replay.with("sim.repeat", Long.toString(first.seed())).text()));
+                runner.replay
+                        .with(SimOption.REPEAT, Long.toString(first.seed()))
+                        .text()));
         throw new SimFailure(lines, null);
     }
 

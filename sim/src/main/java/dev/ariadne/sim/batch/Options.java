@@ -1,9 +1,12 @@
 package dev.ariadne.sim.batch;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.search.Inevitability;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -14,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +31,8 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
     private static final int INEVITABILITY_RUNS = 160;
 
     /** The flags whose names do not follow from those of their properties. */
-    private static final Map<String, String> FLAGS = Map.of("sim.threads", "--jobs", "sim.shrink", "--shrink-seconds");
+    private static final Map<String, String> FLAGS =
+            Map.of(SimOption.THREADS.property, "--jobs", SimOption.SHRINK.property, "--shrink-seconds");
 
     /** Creates the options of a test. */
     public Options(Function<String, Optional<String>> parameters) {
@@ -45,57 +50,62 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
     }
 
     /** Returns an option's name as the user writes it. */
-    String name(String name) {
-        return isCommandLine ? flag(name) : "-D" + name;
+    String name(SimOption option) {
+        return isCommandLine ? flag(option.property) : option.toString();
     }
 
-    static String variable(String name) {
-        return name.replaceAll("(?=[A-Z])|\\.", "_").toUpperCase(Locale.ROOT);
-    }
-
-    public Optional<String> get(String name) {
+    public Optional<String> get(SimOption option) {
         return isCommandLine
-                ? parameters.apply(flag(name))
-                : parameters.apply(name).or(() -> Optional.ofNullable(System.getenv(variable(name))));
+                ? parameters.apply(flag(option.property))
+                : parameters.apply(option.property).or(() -> Optional.ofNullable(System.getenv(option.variable())));
+    }
+
+    private Optional<String> get(SimOption option, SimOption.Type type) {
+        checkArgument(option.type == type, "%s has the type %s, not %s", option, option.type, type);
+        return get(option);
+    }
+
+    /** Returns whether an option selects the runs, so that no batch runs. */
+    public boolean isReplay() {
+        return Stream.of(SimOption.SEED, SimOption.PLAN, SimOption.REPEAT)
+                .anyMatch(option -> get(option).isPresent());
     }
 
     /** Returns the time for which a failure may be shrunk, which is zero if shrinking is off. */
     public Duration shrinkTime(boolean isOnByDefault) {
-        String value = get("sim.shrink").orElse(String.valueOf(isOnByDefault));
+        String value = get(SimOption.SHRINK).orElse(String.valueOf(isOnByDefault));
         if (value.matches("\\d{1,15}")) {
             return Duration.ofSeconds(Long.parseLong(value));
         }
-        return isTrue("sim.shrink", value, "a number of seconds, true or false") ? SHRINK_DEFAULT : Duration.ZERO;
+        return isTrue(SimOption.SHRINK, value, "a number of seconds, true or false") ? SHRINK_DEFAULT : Duration.ZERO;
     }
 
     /** Returns whether the search is guided. The argument is the test's own setting, which an option can override. */
     public boolean isGuided(boolean isDeclared) {
-        return isOn("sim.guided", isDeclared || get("sim.corpus").isPresent());
+        return isOn(SimOption.GUIDED, isDeclared || get(SimOption.CORPUS).isPresent());
     }
 
-    public boolean isOn(String name, boolean byDefault) {
-        return isTrue(name, get(name).orElse(String.valueOf(byDefault)), "true or false");
+    public boolean isOn(SimOption option, boolean byDefault) {
+        return isTrue(option, get(option, SimOption.Type.FLAG).orElse(String.valueOf(byDefault)), "true or false");
     }
 
     /** Returns the corpus of a test, or null if none is kept. */
     public @Nullable Corpus corpus(String test) {
-        Path folder = path("sim.corpus");
-        return folder == null ? null : new Corpus(name("sim.corpus"), folder.resolve(test));
+        Path folder = path(SimOption.CORPUS);
+        return folder == null ? null : new Corpus(name(SimOption.CORPUS), folder.resolve(test));
     }
 
     /** Returns the file for the hashes of a batch, or null. A build runs many tests, so its option names a folder with one file for each. */
-    @Nullable
-    Path hashFile(String test) {
-        Path path = path("sim.hashes");
+    public @Nullable Path hashFile(String test) {
+        Path path = path(SimOption.HASHES);
         return path == null || isCommandLine ? path : path.resolve(test + ".txt");
     }
 
-    @Nullable
-    Path path(String name) {
-        String path = get(name).orElse(null);
+    public @Nullable Path path(SimOption option) {
+        String path = get(option, SimOption.Type.PATH).orElse(null);
         if (path != null && !isCommandLine && List.of("", "true", "false").contains(path)) {
             throw new BadSettingException(
-                    "-D" + name + " must name a folder, as in -D" + name + "=" + name.substring("sim.".length()));
+                    option + " must name a folder, as in " + option + "=" + option.property.substring("sim.".length()));
         }
         return path == null ? null : resolve(path);
     }
@@ -105,41 +115,41 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
     }
 
     /** Reads the plan file that an option names. */
-    Plan plan(String name, String file) {
+    Plan plan(SimOption option, String file) {
         Path path = resolve(file);
         try {
             return PlanText.read(path);
         } catch (NoSuchFileException e) {
-            throw new BadSettingException(name(name) + ": there is no file " + path);
+            throw new BadSettingException(name(option) + ": there is no file " + path);
         } catch (IOException e) {
-            throw new BadSettingException(name(name) + ": cannot read " + path + ": " + e.getMessage());
+            throw new BadSettingException(name(option) + ": cannot read " + path + ": " + e.getMessage());
         }
     }
 
     /** Returns the number of runs that may be spent on finding out when a failure became inevitable, which is zero by default. */
     int inevitabilityRuns() {
-        String value = get("sim.inevitable").orElse("false");
+        String value = get(SimOption.INEVITABLE).orElse("false");
         if (value.matches("\\d{1,6}") && Integer.parseInt(value) >= Inevitability.RUNS_MIN) {
             return Integer.parseInt(value);
         }
         String expected = "true, false or a number of runs from " + Inevitability.RUNS_MIN + " to 999999";
-        return isTrue("sim.inevitable", value, expected) ? INEVITABILITY_RUNS : 0;
+        return isTrue(SimOption.INEVITABLE, value, expected) ? INEVITABILITY_RUNS : 0;
     }
 
     /** Returns the real time after which a batch starts no more runs. */
-    Duration time() {
-        return duration("sim.time", Search.UNLIMITED);
+    public Duration time() {
+        return duration(SimOption.TIME, Search.UNLIMITED);
     }
 
-    public Duration duration(String name, Duration byDefault) {
-        String text = get(name).orElse(null);
+    public Duration duration(SimOption option, Duration byDefault) {
+        String text = get(option, SimOption.Type.DURATION).orElse(null);
         if (text != null && !text.matches("\\d{1,9}[smh]")) {
             throw new BadSettingException(
-                    name(name) + " must be a duration such as 90s, 10m or 2h, not '" + text + "'");
+                    name(option) + " must be a duration such as 90s, 10m or 2h, not '" + text + "'");
         }
         Duration time = text == null ? byDefault : Duration.parse("PT" + text);
         if (time.isZero() && !isCommandLine) {
-            throw new BadSettingException(name(name) + " must be at least 1s");
+            throw new BadSettingException(name(option) + " must be at least 1s");
         }
         return time;
     }
@@ -147,34 +157,44 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
     /** Returns the number of concurrent runs. Under a debugger the default is one, so that a breakpoint does not alternate between seeds. */
     public int threads() {
         return number(
-                "sim.threads", 9_999, Jdwp.isLoaded() ? 1 : Runtime.getRuntime().availableProcessors());
+                SimOption.THREADS,
+                9_999,
+                Jdwp.isLoaded() ? 1 : Runtime.getRuntime().availableProcessors());
     }
 
-    public int number(String name, int max, int byDefault) {
-        String value = get(name).orElse(null);
+    public int holdMillis(int byDefault) {
+        return get(SimOption.HOLD_MILLIS).orElse("").equals("0") ? 0 : number(SimOption.HOLD_MILLIS, 60_000, byDefault);
+    }
+
+    /** Returns the real time after which a run is abandoned. */
+    public Duration hang(Duration byDefault) {
+        int seconds = number(SimOption.HANG_SECONDS, 86_400, 0);
+        return seconds == 0 ? byDefault : Duration.ofSeconds(seconds);
+    }
+
+    public int number(SimOption option, int max, int byDefault) {
+        String value = get(option, SimOption.Type.NUMBER).orElse(null);
         if (value != null && !(value.matches("[1-9]\\d{0,8}") && Integer.parseInt(value) <= max)) {
             throw new BadSettingException(
-                    name(name) + " must be a number from 1 to " + max + ", but is '" + value + "'");
+                    name(option) + " must be a number from 1 to " + max + ", but is '" + value + "'");
         }
         return value == null ? byDefault : Integer.parseInt(value);
     }
 
     public Shard shard() {
         try {
-            return parameters
-                    .apply(isCommandLine ? "--shard" : "sim.shard")
-                    .map(Shard::parse)
-                    .orElseGet(() -> Shard.of(System.getenv()));
+            return Shard.requested(get(SimOption.SHARD).orElse(""), System.getenv(), isCommandLine);
         } catch (IllegalArgumentException e) {
-            throw new BadSettingException(name("sim.shard") + ": " + e.getMessage());
+            throw new BadSettingException(name(SimOption.SHARD) + ": " + e.getMessage());
         }
     }
 
-    private boolean isTrue(String name, String value, String expected) {
+    private boolean isTrue(SimOption option, String value, String expected) {
         return switch (value) {
             case "", "true" -> true;
             case "false" -> false;
-            default -> throw new BadSettingException(name(name) + " must be " + expected + ", but is '" + value + "'");
+            default ->
+                throw new BadSettingException(name(option) + " must be " + expected + ", but is '" + value + "'");
         };
     }
 }

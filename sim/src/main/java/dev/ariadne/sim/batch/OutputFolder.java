@@ -2,6 +2,7 @@ package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,12 @@ import java.util.stream.Stream;
 public record OutputFolder(String test, Path folder, Path base) {
     /** Creates the folder of a test under {@code target/sim}. It holds the files of the last batch and of all replays since then. */
     public OutputFolder(String test) {
-        this(test, BuildTool.module().resolve("target").resolve("sim").resolve(test), BuildTool.top());
+        this(
+                test,
+                BuildTool.module()
+                        .resolve(SimOption.OUTPUT.value().orElse("target/sim"))
+                        .resolve(test),
+                BuildTool.top());
     }
 
     OutputFolder movedTo(Path other) {
@@ -58,7 +64,7 @@ public record OutputFolder(String test, Path folder, Path base) {
         write(folder.resolve(name), text);
     }
 
-    static void write(Path file, String text) {
+    public static void write(Path file, String text) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             // Unlike writeString, getBytes accepts unpaired surrogates.

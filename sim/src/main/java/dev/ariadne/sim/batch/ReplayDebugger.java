@@ -2,14 +2,12 @@ package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.nemesis.Plan;
-import java.util.List;
+import dev.ariadne.sim.option.SimOption;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the debugging options to one replay of a test, and checks that they have not changed the run. */
 public final class ReplayDebugger {
-    /** The options that this class applies. */
-    public static final List<String> OPTIONS = List.of("sim.stopAt", "sim.print", "sim.log");
 
     private final Runner runner;
     private final ReplayPrints prints;
@@ -21,7 +19,7 @@ public final class ReplayDebugger {
     public ReplayDebugger(Runner runner, Options options) {
         this.runner = runner;
         prints = new ReplayPrints(runner, options);
-        stop = options.get("sim.stopAt")
+        stop = options.get(SimOption.STOP_AT)
                 .filter(where -> Jdwp.isLoaded())
                 .map(where -> new ReplayStop(runner, where))
                 .orElse(null);

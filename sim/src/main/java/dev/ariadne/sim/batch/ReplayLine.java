@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.option.SimOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -20,7 +21,7 @@ public record ReplayLine(Function<Map<String, String>, String> format, Map<Strin
     }
 
     private static String text(Class<?> testClass, String method, Map<String, String> options) {
-        String launcher = System.getProperty("sim.command");
+        String launcher = SimOption.COMMAND.value().orElse(null);
         if (launcher != null) {
             return withSelection(launcher, System.getProperty("test") != null, nameOf(testClass) + "#" + method)
                     + BuildTool.MAVEN.properties(options);
@@ -41,17 +42,15 @@ public record ReplayLine(Function<Map<String, String>, String> format, Map<Strin
         return format.apply(options);
     }
 
-    public ReplayLine with(String option, String value) {
+    public ReplayLine with(SimOption option, String value) {
         Map<String, String> more = new LinkedHashMap<>(options);
-        more.put(option, value);
+        more.put(option.property, value);
         return new ReplayLine(format, more);
     }
 
-    /** Returns the class's name without its package, as Maven expects it. */
+    /** Returns the class's name without its package, unless another test class has the same name. Maven accepts both forms. */
     public static String nameOf(Class<?> testClass) {
-        return testClass
-                .getName()
-                .substring(testClass.getPackageName().length())
-                .replaceFirst("^\\.", "");
+        String name = testClass.getName().substring(testClass.getName().lastIndexOf('.') + 1);
+        return ClassNames.isAmbiguous(testClass, name) ? testClass.getName() : name;
     }
 }

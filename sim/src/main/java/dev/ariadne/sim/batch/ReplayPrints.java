@@ -3,6 +3,7 @@ package dev.ariadne.sim.batch;
 import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.debug.PrintRequest;
 import dev.ariadne.sim.debug.PrintingRun;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.Sentences;
 import java.io.IOException;
@@ -24,8 +25,8 @@ final class ReplayPrints {
     /** @throws BadSettingException if an option is malformed */
     ReplayPrints(Runner runner, Options options) {
         this.runner = runner;
-        requests = options.get("sim.print").map(ReplayPrints::requests).orElse(List.of());
-        logged = options.get("sim.log").map(ReplayPrints::prefixes).orElse(List.of());
+        requests = options.get(SimOption.PRINT).map(ReplayPrints::requests).orElse(List.of());
+        logged = options.get(SimOption.LOG).map(ReplayPrints::prefixes).orElse(List.of());
     }
 
     private static List<PrintRequest> requests(String text) {

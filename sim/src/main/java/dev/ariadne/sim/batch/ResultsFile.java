@@ -26,8 +26,8 @@ final class ResultsFile {
     private final Map<String, @Nullable Object> json = new LinkedHashMap<>();
     private final Map<FailureKind, FailureJson> failures = new LinkedHashMap<>();
 
-    /** The seeds of a batch: the first seed and the number of seeds of all shards, and the shard that ran. */
-    record Selection(long from, long count, Shard shard) {}
+    /** The seeds of a batch: the first seed and the number of seeds of all shards, the shard that ran, and the number of its seeds. */
+    record Selection(long from, long count, Shard shard, long inShard) {}
 
     /** @param copy the path of a second copy, or null */
     ResultsFile(Runner runner, Selection seeds, BatchResults results, @Nullable Path copy) {
@@ -64,7 +64,7 @@ final class ResultsFile {
         seeds.put("count", selection.count);
         seeds.put("shard", (long) selection.shard.index());
         seeds.put("shards", (long) selection.shard.count());
-        seeds.put("inShard", selection.shard.share(selection.count));
+        seeds.put("inShard", selection.inShard);
         return seeds;
     }
 

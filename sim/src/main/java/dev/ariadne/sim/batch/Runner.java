@@ -2,6 +2,7 @@ package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.world.Trace;
 import java.io.PrintWriter;
@@ -71,8 +72,8 @@ public abstract class Runner {
     public String command(RunResult run, @Nullable Path plans) {
         Plan plan = run.given();
         return plan == null
-                ? replay.with("sim.seed", Long.toString(run.seed())).text()
-                : replay.with("sim.plan", (plans == null ? folder : folder.movedTo(plans)).save(plan))
+                ? replay.with(SimOption.SEED, Long.toString(run.seed())).text()
+                : replay.with(SimOption.PLAN, (plans == null ? folder : folder.movedTo(plans)).save(plan))
                         .text();
     }
 

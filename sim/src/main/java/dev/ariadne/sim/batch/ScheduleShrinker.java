@@ -11,6 +11,7 @@ import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,20 +24,27 @@ final class ScheduleShrinker {
     private ScheduleShrinker() {}
 
     /**
-     * Shrinks the schedule. Returns an empty result if the failure has another explanation or needs no thread switch.
+     * Shrinks the schedule. Returns an empty result if the failure has another explanation or no race is found.
      *
      * @param traced a failing run whose faults have been shrunk and examined
+     * @param isFlaky whether other seeds pass although the run has no faults
      */
-    static Optional<PlanShrinker.Shrunk> shrink(Runner runner, TracedRun traced, Duration limit) {
+    static Optional<PlanShrinker.Shrunk> shrink(Runner runner, TracedRun traced, Duration limit, boolean isFlaky) {
         RunResult failed = traced.result();
         Sim sim = failed.sim();
         if (sim == null || failed.failure() == null || !mayBeRace(sim, traced.causes())) {
             return Optional.empty();
         }
         List<Plan> expansions = Switches.expansions(sim.plan(), sim.schedule().switches());
-        if (expansions.isEmpty()
-                || failsAlike(runner.run(sim.seed(), Switches.withOnly(sim.plan(), List.of())), failed)) {
+        if (expansions.isEmpty() && !isFlaky) {
             return Optional.empty();
+        }
+        RunResult undisturbed = runner.run(sim.seed(), Switches.withOnly(sim.plan(), List.of()));
+        if (failsAlike(undisturbed, failed)) {
+            return isFlaky
+                    ? LateThread.find(runner, undisturbed, limit)
+                            .map(run -> new PlanShrinker.Shrunk(run, true, Map.of()))
+                    : Optional.empty();
         }
         for (Plan plan : expansions) {
             RunResult planned = runner.run(sim.seed(), plan);

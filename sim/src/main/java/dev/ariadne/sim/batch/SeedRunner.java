@@ -18,6 +18,7 @@ public final class SeedRunner extends Runner {
     private final LongSeeds longSeeds;
     private final Simulation watched;
     private boolean isWarm;
+    private boolean showsProgress = true;
 
     public SeedRunner(SeededTest test, Budget budget, Duration hang, OutputFolder folder, ReplayLine replay) {
         super(folder, replay, hang);
@@ -25,6 +26,12 @@ public final class SeedRunner extends Runner {
         this.budget = budget;
         longSeeds = new LongSeeds(folder.test(), System::nanoTime, line -> System.out.println(line));
         watched = longSeeds.watching(test);
+    }
+
+    /** Turns off the lines about long seeds, for a caller that prints its own progress. */
+    public SeedRunner withoutProgress() {
+        showsProgress = false;
+        return this;
     }
 
     @Override
@@ -35,7 +42,9 @@ public final class SeedRunner extends Runner {
 
     @Override
     void poll() {
-        longSeeds.sample();
+        if (showsProgress) {
+            longSeeds.sample();
+        }
     }
 
     @Override

@@ -52,7 +52,7 @@ public record ShardResult(
 
     /** Returns the number of the shard's seeds that were not run. */
     public long missing() {
-        return shard.share(seeds()) - runs;
+        return Math.max(0, shard.share(seeds()) - runs); // every shard also runs all regression seeds
     }
 
     /** Returns the name of a shard's files without their extension. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.file;
 
+import com.google.common.collect.Streams;
 import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.FileTree.Opening;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * A real folder that one machine may change. The machine reads the real files, and copies a file to its own disk before the first change. The real
@@ -42,10 +44,18 @@ public final class ProjectFolder {
     /** Returns whether the machine sees the real file at a path in this folder. This method must run outside the simulation. */
     boolean isReal(Path path) {
         Path relative = root.relativize(path);
-        boolean isReport = relative.getNameCount() > 1
-                && BUILD_FOLDERS.contains(relative.getName(0).toString())
-                && REPORT_FOLDERS.contains(relative.getName(1).toString());
+        boolean isReport = IntStream.range(1, relative.getNameCount())
+                .anyMatch(at -> BUILD_FOLDERS.contains(relative.getName(at - 1).toString())
+                        && REPORT_FOLDERS.contains(relative.getName(at).toString())
+                        && !isSource(relative.subpath(0, at)));
         return !isReport && !copied.contains(path) && Files.exists(path);
+    }
+
+    /** Returns whether a folder that is named like a build folder is a package or a folder of resources instead. */
+    private static boolean isSource(Path folder) {
+        return Streams.stream(folder)
+                .map(Path::toString)
+                .anyMatch(name -> name.equals("src") || name.endsWith("classes"));
     }
 
     /** Copies a real file or directory to the disk, where it then replaces the real one. Its parent must exist on the disk. */

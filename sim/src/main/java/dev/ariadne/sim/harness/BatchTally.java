@@ -2,6 +2,7 @@ package dev.ariadne.sim.harness;
 
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Reached;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.nemesis.Effect;
@@ -30,7 +31,7 @@ public final class BatchTally {
         Throwable where = late != null && late.checks().where() instanceof SpinningError spinning ? spinning : stack;
         String detail = "still running after " + limit.toSeconds() + " s of real time"
                 + (where instanceof SpinningError ? ": " + where.getMessage() : "");
-        return new SeedFailure(seed, "", new Violation("Hang", 0, detail), where);
+        return new SeedFailure(seed, "", new Violation(FailureType.HANG.label, 0, detail), where);
     }
 
     /** @param sim null if the run hung */

@@ -96,6 +96,11 @@ public final class ParallelRuns<R> {
         new ParallelRuns<>(count, run, hang.toNanos(), listener).perform(threads);
     }
 
+    /** Returns an action that gives the current thread's run its whole time limit again. Any thread may call the action. */
+    public static Runnable timeLimitRenewal() {
+        return Thread.currentThread() instanceof ParallelRuns<?>.Worker worker ? worker::renewTimeLimit : () -> {};
+    }
+
     private void perform(int threads) {
         checkArgument(threads > 0, "threads must be positive, but is %s", threads);
         while (workers.size() < Math.min(threads, count)) {
@@ -182,6 +187,11 @@ public final class ParallelRuns<R> {
         Worker() {
             super("sim");
             setDaemon(true);
+        }
+
+        void renewTimeLimit() {
+            Task current = task;
+            task = current == null ? null : new Task(current.index(), clock.now());
         }
 
         /** Tries to end a hanging run. */

@@ -2,6 +2,8 @@ package dev.ariadne.sim.harness;
 
 import dev.ariadne.sim.Internal;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,6 +40,26 @@ public record Shard(int index, int count) {
                     "'" + text + "' is not a valid shard. Write 3/8 for the third of eight shards.");
         }
         return new Shard(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
+    }
+
+    /**
+     * Returns the shard that the user has requested. The variables of a CI service or a scheduler are not a request, because its jobs may run
+     * different tests or the same tests on different JDKs.
+     *
+     * @param option a shard such as {@code 3/8}, {@code auto} for the shard that the scheduler has assigned, or an empty string
+     * @param isCommand whether the process is one command, for which a Slurm array is a request
+     * @throws IllegalArgumentException if the option or the variables are invalid
+     */
+    public static Shard requested(String option, Map<String, String> environment, boolean isCommand) {
+        Map<String, String> scheduler = new TreeMap<>(environment);
+        String variable = Objects.toString(scheduler.remove("SIM_SHARD"), "");
+        String text = option.isEmpty() ? variable : option;
+        if (!text.isEmpty()) {
+            return text.equals("auto") ? of(scheduler) : parse(text);
+        }
+        boolean isRequested =
+                scheduler.containsKey("SIM_SHARDS") || (isCommand && scheduler.containsKey("SLURM_ARRAY_TASK_ID"));
+        return isRequested ? of(scheduler) : ALL;
     }
 
     /**

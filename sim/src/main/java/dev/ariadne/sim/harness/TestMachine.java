@@ -3,6 +3,7 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.ProcessHooks;
 import dev.ariadne.sim.machine.DriverCalls;
@@ -29,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class TestMachine {
-    /** The name of the violation with which {@link #reject} ends a run. */
-    public static final String NOT_SIMULATED = "Not simulated";
-
     private static final String KEY = "test machine";
     private static final long POLL_NANOS = 10_000_000;
 
@@ -46,6 +44,7 @@ public final class TestMachine {
     private final Map<Integer, InetSocketAddress> forwardedPorts = new TreeMap<>();
     private final Map<String, Function<List<String>, Process>> commands = new TreeMap<>();
     private int threadsAwaitingServers;
+    private volatile boolean usesDocker;
 
     /** Adds the machine "localhost" to a run. The caller starts the test on it, and the test calls {@link #enter} first. */
     public TestMachine(Sim sim, ClassLoader classes) {
@@ -152,8 +151,13 @@ public final class TestMachine {
         forwardedPorts.put(port, new InetSocketAddress(server.address(), serverPort));
     }
 
-    public boolean hasForwardedPorts() {
-        return !forwardedPorts.isEmpty();
+    /** Records that the test has used the simulated Docker. Such a test must not run outside the simulation. */
+    public void noteUseOfDocker() {
+        usesDocker = true;
+    }
+
+    public boolean usesDocker() {
+        return usesDocker;
     }
 
     /** Makes {@code ProcessBuilder} call a function instead of a program. The function receives the name and the arguments, on the calling thread. */
@@ -167,6 +171,11 @@ public final class TestMachine {
      * @param reason full sentences, which name the remedy if there is one
      */
     public Error reject(String reason) {
-        return SimThread.simulate(() -> sim.stop(NOT_SIMULATED, reason));
+        return SimThread.simulate(() -> stop(FailureType.NOT_SIMULATED, reason));
+    }
+
+    /** Ends the run with a violation. The driver must throw the result. */
+    public Error stop(FailureType type, String detail) {
+        return sim.stop(type.label, detail);
     }
 }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.harness;
 
 import dev.ariadne.sim.check.Checks;
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Innermost;
 import dev.ariadne.sim.machine.DeadlockError;
 import dev.ariadne.sim.machine.MachineFailure;
@@ -36,7 +37,7 @@ final class Uncaught implements SupervisorListener {
     public void bootFailed(SimProcess process, Throwable cause) {
         if (healed.getAsBoolean() || !(cause instanceof IOException)) {
             checks.violated(
-                    "Uncaught",
+                    FailureType.UNCAUGHT.label,
                     Innermost.behind("process " + process.id() + " failed to boot: " + cause, cause),
                     cause);
         }
@@ -46,10 +47,12 @@ final class Uncaught implements SupervisorListener {
     public void failed(SimProcess process, Throwable cause) {
         if (cause instanceof MachineFailure failure) {
             Throwable where = Objects.requireNonNull(failure.getCause());
-            String check =
-                    where instanceof DeadlockError ? "Deadlock" : where instanceof WayOutError ? "WayOut" : "Uncaught";
+            String check = where instanceof DeadlockError
+                    ? FailureType.DEADLOCK.label
+                    : where instanceof WayOutError ? FailureType.ESCAPE.label : FailureType.UNCAUGHT.label;
             checks.violated(check, String.valueOf(failure.getMessage()), where);
         }
-        checks.violated("Uncaught", Innermost.behind("process " + process.id() + ": " + cause, cause), cause);
+        checks.violated(
+                FailureType.UNCAUGHT.label, Innermost.behind("process " + process.id() + ": " + cause, cause), cause);
     }
 }

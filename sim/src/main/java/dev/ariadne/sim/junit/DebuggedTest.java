@@ -5,6 +5,7 @@ import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.batch.BadSettingException;
 import dev.ariadne.sim.batch.DebuggedJvm;
 import dev.ariadne.sim.batch.Options;
+import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -29,13 +30,10 @@ public final class DebuggedTest {
     /** Begins the line with which the debugged JVM reports that the stop has failed. */
     private static final String ERROR = "error in the debugged JVM: ";
 
-    private static final List<String> FORWARDED = List.of(
-            "sim.seed", "sim.faults", "sim.episodes", "sim.plan", "sim.stopAt", "sim.all", NestedJupiter.AUTODETECTION);
-
     private DebuggedTest() {}
 
     private static Optional<String> requested(Options options) {
-        return options.get("sim.stopAt").filter(where -> !Jdwp.isLoaded());
+        return options.get(SimOption.STOP_AT).filter(where -> !Jdwp.isLoaded());
     }
 
     /** Returns the entry that waits for the debugged JVM, if the options need one. */
@@ -61,11 +59,14 @@ public final class DebuggedTest {
 
     private static void launch(String id, Options options, String where) throws IOException, InterruptedException {
         Properties properties = (Properties) System.getProperties().clone();
-        for (String name : FORWARDED) {
-            options.get(name).ifPresent(value -> properties.setProperty(name, value));
+        for (SimOption option : SimOption.values()) {
+            options.get(option).ifPresent(value -> properties.setProperty(option.property, value));
         }
-        properties.setProperty("sim.shrink", "false");
-        int port = options.number("sim.debugPort", 65_535, 5005);
+        options.parameters()
+                .apply(NestedJupiter.AUTODETECTION)
+                .ifPresent(value -> properties.setProperty(NestedJupiter.AUTODETECTION, value));
+        properties.setProperty(SimOption.SHRINK.property, "false");
+        int port = options.number(SimOption.DEBUG_PORT, 65_535, 5005);
         Process child = DebuggedJvm.of(DebuggedTest.class.getName(), List.of(id), where, port)
                 .redirectErrorStream(true)
                 .start();

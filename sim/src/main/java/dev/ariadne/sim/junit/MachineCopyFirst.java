@@ -5,6 +5,7 @@ import dev.ariadne.sim.agent.Agent;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.batch.Options;
 import dev.ariadne.sim.machine.TestClasses;
+import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -34,8 +35,9 @@ public final class MachineCopyFirst implements LauncherDiscoveryListener {
             return;
         }
         Options options = new Options(request.getConfigurationParameters()::get);
-        boolean isReplay =
-                options.get("sim.seed").or(() -> options.get("sim.plan")).isPresent();
+        boolean isReplay = options.get(SimOption.SEED)
+                .or(() -> options.get(SimOption.PLAN))
+                .isPresent();
         Stream.concat(
                         request.getSelectorsByType(ClassSelector.class).stream().map(ClassSelector::getClassName),
                         request.getSelectorsByType(MethodSelector.class).stream()

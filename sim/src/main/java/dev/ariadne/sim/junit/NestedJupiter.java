@@ -2,6 +2,7 @@ package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.batch.BadSettingException;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class NestedJupiter {
     static final String AUTODETECTION = "junit.jupiter.extensions.autodetection.enabled";
 
     private static final ThreadLocal<Sim> CURRENT = new ThreadLocal<>();
-    private static final String IS_NESTED = "sim.nested";
+    private static final String IS_NESTED = SimOption.NESTED.property;
     private static final String ENGINE_SEGMENT = "[engine:junit-jupiter]";
 
     /** The outer execution has already evaluated JUnit's execution conditions, and it enforces timeouts in real time. */

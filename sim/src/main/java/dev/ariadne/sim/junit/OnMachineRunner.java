@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import dev.ariadne.sim.batch.BadSettingException;
 import dev.ariadne.sim.batch.Diagnosis;
 import dev.ariadne.sim.batch.FailureReport;
+import dev.ariadne.sim.batch.OptionCheck;
 import dev.ariadne.sim.batch.Options;
 import dev.ariadne.sim.batch.OutputFolder;
 import dev.ariadne.sim.batch.ReplayDebugger;
@@ -12,11 +13,13 @@ import dev.ariadne.sim.batch.RunResult;
 import dev.ariadne.sim.batch.SeedRunner;
 import dev.ariadne.sim.batch.SimFailure;
 import dev.ariadne.sim.batch.TracedRun;
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.TestClasses;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.story.Warnings;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -34,6 +38,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /** Runs the seeds of one {@link OnMachine} test. */
 final class OnMachineRunner {
     private final ExtensionContext context;
+    private final Options options;
+    private final ScheduleOptions schedule;
     private final OutputFolder folder;
     private final OnMachine settings;
     private final SeedRunner runner;
@@ -44,6 +50,9 @@ final class OnMachineRunner {
 
     OnMachineRunner(ExtensionContext context) {
         this.context = context;
+        options = new Options(context::getConfigurationParameter);
+        AnnotatedTests.begin(options, OptionCheck.TestKind.ON_MACHINE);
+        schedule = new ScheduleOptions(options);
         folder = TestEntries.folder(context);
         settings = nearest(context, OnMachine.class).orElseThrow();
         if (settings.seeds().length == 0 || settings.simulatedSecondsMax() <= 0 || settings.hangSeconds() <= 0) {
@@ -53,13 +62,18 @@ final class OnMachineRunner {
         long timeout = nearest(context, Timeout.class)
                 .map(limit -> limit.unit().toSeconds(limit.value()))
                 .orElse(0L);
-        Duration hang = Duration.ofSeconds(Math.min(Math.max(settings.hangSeconds(), timeout), Integer.MAX_VALUE / 10));
+        Duration hang = options.hang(
+                Duration.ofSeconds(Math.min(Math.max(settings.hangSeconds(), timeout), Integer.MAX_VALUE / 10)));
         Duration atMost = Duration.ofSeconds(settings.simulatedSecondsMax());
         Budget budget = new Budget(Budget.USUAL.events(), Math.max(Budget.USUAL.nanos(), atMost.toNanos()));
-        // The annotation lists the seeds, so the command needs only the options for debugging.
+        // The annotation lists the seeds, so the command omits the options that select a run.
         ReplayLine test = TestEntries.replayLine(context);
-        replay = new ReplayLine(
-                options -> test.format().apply(Maps.filterKeys(options, ReplayDebugger.OPTIONS::contains)), Map.of());
+        List<String> omitted = Stream.of(SimOption.values())
+                .filter(option -> option.scope == SimOption.Scope.REPLAY)
+                .map(option -> option.property)
+                .toList();
+        replay = schedule.addTo(new ReplayLine(
+                given -> test.format().apply(Maps.filterKeys(given, name -> !omitted.contains(name))), Map.of()));
         runner = new SeedRunner(sim -> simulate(sim, atMost), budget, hang, folder, replay);
     }
 
@@ -108,14 +122,12 @@ final class OnMachineRunner {
 
     /** Replays a seed for the debugging options, if there are any. */
     private void debug(long seed) {
-        Options options = new Options(context::getConfigurationParameter);
         DebuggedTest.run(NestedJupiter.idOf(context), options);
         new ReplayDebugger(runner, options).replay(seed, null);
     }
 
     private SimFailure diagnose(RunResult failed) {
-        return new Diagnosis(runner, Duration.ZERO, new Options(context::getConfigurationParameter))
-                .diagnose(failed, List.of());
+        return new Diagnosis(runner, Duration.ZERO, options).diagnose(failed, List.of());
     }
 
     /** Repeats the run of a test factory with a trace, and fails the dynamic tests that threw. */
@@ -124,7 +136,8 @@ final class OnMachineRunner {
         fields.addAll(TracedRun.saved(runner, sim.seed(), null, false, Long.toString(sim.seed()))
                 .files());
         return results.dynamicNodes(thrown -> {
-            Violation violation = new Violation("Uncaught", failure.violation().at(), thrown.toString());
+            Violation violation = new Violation(
+                    FailureType.UNCAUGHT.label, failure.violation().at(), thrown.toString());
             FailureReport report = new FailureReport(new SeedFailure(sim.seed(), "", violation, thrown));
             return RunResult.isAssumption(thrown)
                     ? thrown
@@ -135,7 +148,11 @@ final class OnMachineRunner {
     private void simulate(Sim sim, Duration atMost) {
         NestedResults results = new NestedResults(() -> {});
         latest = results;
-        TestClasses classes = TestClasses.of(context.getRequiredTestClass());
+        TestClasses classes = TestClasses.of(context.getRequiredTestClass(), schedule.interleavesFields);
+        schedule.applyTo(sim);
+        if (schedule.interleavesFields) {
+            sim.interleaveFields();
+        }
         sim.atEnd(classes::close);
         Thread.currentThread().setContextClassLoader(classes.loader()); // the batch created this thread
         MachineExecution.run(sim, context, classes, results, atMost);

@@ -27,6 +27,7 @@ final class SimTestRun implements SeededTest {
     private final Class<?> type;
     private final String method;
     private final boolean interleavesFields;
+    private final ScheduleOptions schedule;
     private final boolean detectsExtensions;
     private final boolean hasClassLifecycle;
     private final boolean hasManagedStatics;
@@ -44,7 +45,8 @@ final class SimTestRun implements SeededTest {
     /** An error in the test's declaration, which would make every seed fail. */
     private volatile @Nullable RuntimeException rejection;
 
-    SimTestRun(ExtensionContext context, boolean interleavesFields) {
+    SimTestRun(ExtensionContext context, boolean interleavesFields, ScheduleOptions schedule) {
+        this.schedule = schedule;
         this.context = context;
         this.interleavesFields = interleavesFields;
         type = context.getRequiredTestClass();
@@ -103,6 +105,7 @@ final class SimTestRun implements SeededTest {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         sim.atEnd(() -> thread.setContextClassLoader(before));
+        schedule.applyTo(sim);
         try {
             if (isOnMachine) {
                 runOnMachine(sim, isolate(sim));

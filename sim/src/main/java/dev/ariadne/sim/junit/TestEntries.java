@@ -1,6 +1,7 @@
 package dev.ariadne.sim.junit;
 
 import com.google.common.primitives.Longs;
+import dev.ariadne.sim.batch.OptionCheck;
 import dev.ariadne.sim.batch.Options;
 import dev.ariadne.sim.batch.OutputFolder;
 import dev.ariadne.sim.batch.ReplayLine;
@@ -54,14 +55,20 @@ final class TestEntries {
     static Stream<TestEntry> of(ExtensionContext context) {
         SimTest declared = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), SimTest.class)
                 .orElseThrow();
-        SimTestRun test = new SimTestRun(context, declared.interleaveFields());
+        Options options = new Options(context::getConfigurationParameter);
+        AnnotatedTests.begin(options, OptionCheck.TestKind.SIM_TEST);
+        ScheduleOptions schedule = new ScheduleOptions(options);
+        SimTestRun test = new SimTestRun(context, declared.interleaveFields() || schedule.interleavesFields, schedule);
         if (test.isIsolated()) {
             JvmOptionsHint.printOnce();
         }
-        Options options = new Options(context::getConfigurationParameter);
         Budget budget = new Budget(declared.eventsMax(), declared.simulatedSecondsMax() * 1_000_000_000);
         SeedRunner runner = new SeedRunner(
-                test, budget, Duration.ofSeconds(declared.hangSeconds()), folder(context), replayLine(context));
+                test,
+                budget,
+                options.hang(Duration.ofSeconds(declared.hangSeconds())),
+                folder(context),
+                schedule.addTo(replayLine(context)));
         TestParts all = new TestParts(runner, options, context.getRequiredTestClass());
         Supplier<SeedBatch.Settings> settings = () -> new SeedBatch.Settings(
                 declared.from(),

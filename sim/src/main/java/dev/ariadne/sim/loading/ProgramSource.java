@@ -6,6 +6,7 @@ import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.hook.ClassFileFinder;
 import dev.ariadne.sim.hook.ProgramLoaders;
 import dev.ariadne.sim.loading.ClassSource.ClassFile;
+import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -41,7 +42,7 @@ public final class ProgramSource {
     private final ClassSource classes;
     private final Map<Launched, ClassSource> launched = new ConcurrentHashMap<>();
     private final Map<String, CodeLocation> locations = new ConcurrentHashMap<>();
-    private final boolean reusesClasses = !"false".equals(System.getProperty("sim.reuseClasses"));
+    private final boolean reusesClasses = !SimOption.REUSE_CLASSES.value().equals(Optional.of("false"));
     private final ArrayDeque<ProgramSpace> idle = new ArrayDeque<>();
 
     /** The same program, rewritten for tests. */

@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkState;
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.Crash;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.socket.Routing;
 import dev.ariadne.sim.stack.NetworkStack;
@@ -493,7 +494,10 @@ public final class Machine {
 
     List<String> allowedNativeCode() {
         List<String> all = new ArrayList<>(allowedNativeCode);
-        all.addAll(Splitter.on(',').trimResults().omitEmptyStrings().splitToList(System.getProperty("sim.native", "")));
+        all.addAll(Splitter.on(',')
+                .trimResults()
+                .omitEmptyStrings()
+                .splitToList(SimOption.NATIVE.value().orElse("")));
         return all;
     }
 

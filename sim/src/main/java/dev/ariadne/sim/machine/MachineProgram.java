@@ -8,7 +8,6 @@ import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Host;
 import dev.ariadne.sim.process.Program;
 import dev.ariadne.sim.process.ThreadedHost;
-import dev.ariadne.sim.thread.ThreadOwner;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +18,8 @@ final class MachineProgram implements Program {
 
     /** The value of the local monotonic clock at the start of the run. The first boot sets it. */
     private long clockOrigin = Long.MIN_VALUE;
+
+    private long epochOfRun;
 
     private @Nullable MachineProcess last;
 
@@ -36,6 +37,7 @@ final class MachineProgram implements Program {
         ThreadedHost threaded = (ThreadedHost) host;
         if (clockOrigin == Long.MIN_VALUE) {
             clockOrigin = host.now() - threaded.worldNow();
+            epochOfRun = threaded.epochNanos();
             host.disk().follow(DiskRules.JOURNALED);
         }
         host.disk().tellTime(() -> epochNanos(host.now()) / 1_000_000);
@@ -59,9 +61,6 @@ final class MachineProgram implements Program {
 
     /** Converts a time of the local monotonic clock to wall clock time, in nanoseconds since the epoch. */
     long epochNanos(long nanoTime) {
-        return ThreadOwner.EPOCH_NANOS
-                + nanoTime
-                - clockOrigin
-                + machine.process().wallClockAhead();
+        return epochOfRun + nanoTime - clockOrigin + machine.process().wallClockAhead();
     }
 }

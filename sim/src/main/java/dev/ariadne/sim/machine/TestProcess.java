@@ -4,6 +4,8 @@ import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.file.ProjectFolder;
 import dev.ariadne.sim.loading.ProgramSource;
 import dev.ariadne.sim.loading.ProgramSpace;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.thread.Stacks;
 import java.util.List;
 
 /**
@@ -12,19 +14,30 @@ import java.util.List;
  *
  * @param testClass the name of the test class, which takes the place of the main class
  * @param task starts the test framework, and finds the test through the context class loader
- * @param project the working directory
+ * @param project the real folder that the process may use
  */
 @Internal
-public record TestProcess(String testClass, Task task, ProjectFolder project, int processors) implements Body {
+public record TestProcess(String testClass, Task task, ProjectFolder project, String workingDirectory, int processors)
+        implements Body {
     public void startOn(Machine machine) {
         machine.install(this);
         machine.start();
     }
 
-    /** Returns whether the latest process of a machine has started a second thread. */
-    public static boolean isConcurrent(Machine machine) {
+    /** Returns a number that grows whenever the latest process of a machine starts or runs a thread other than its main thread. */
+    public static long backgroundActivity(Machine machine) {
         MachineProcess process = machine.machines().lastProcess(machine.id());
-        return process != null && process.threads.started() > 1;
+        return process == null ? 0 : process.threads.backgroundActivity();
+    }
+
+    /** Returns a sentence about the source line that the main thread of a machine's latest process has reached, or an empty string. */
+    public static String placeOfMainThread(Machine machine) {
+        MachineProcess process = machine.machines().lastProcess(machine.id());
+        List<SimThread> threads = process == null ? List.of() : process.threads.alive();
+        return threads.isEmpty()
+                ? ""
+                : "Thread " + threads.get(0) + " is at "
+                        + Stacks.place(threads.get(0).thread()) + ".";
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.thread.Stacks;
 import java.net.URL;
 
@@ -11,10 +12,22 @@ public final class WayOutError extends Error {
             "Configure the program so that it does not make this call, or replace the calling"
                     + " component in the test. The compatibility page of Ariadne lists what is not simulated.";
 
+    private final String call;
+
     /** @param classes the loader of the program, used to find the library that made the call */
     WayOutError(String machine, String call, String remedy, ClassLoader classes) {
-        super(machine + " calls " + describe(call, new Throwable().getStackTrace(), classes)
-                + ", which is not simulated. " + remedy);
+        this(machine, describe(call, new Throwable().getStackTrace(), classes), remedy);
+    }
+
+    private WayOutError(String machine, String call, String remedy) {
+        super(machine + " calls " + call + ", which is not simulated. " + remedy);
+        this.call = call;
+    }
+
+    /** Returns the call with its source line. */
+    @Internal
+    public String call() {
+        return call;
     }
 
     /** Describes the call together with the JDK method through which the program reached it. */

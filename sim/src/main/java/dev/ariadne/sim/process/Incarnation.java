@@ -395,6 +395,11 @@ final class Incarnation implements ThreadedHost, Receiver {
         return cursor.isRunning() ? cursor.now() : supervisor.world.now();
     }
 
+    @Override
+    public long epochNanos() {
+        return supervisor.world.epochNanos();
+    }
+
     void enterActor(String name) {
         actor = name;
     }

@@ -1,12 +1,13 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.batch.BadSettingException;
-import dev.ariadne.sim.batch.ReplayLine;
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -23,26 +24,53 @@ import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.discovery.UniqueIdSelector;
 import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.support.descriptor.EngineDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 
-/** Asks all other engines for the tests of a request, and copies their trees below the root of {@link SuiteEngine}. */
+/** Asks the other engines for the tests of a request, and copies their trees below a root. */
 final class Discovery {
     private final EngineDiscoveryRequest request;
     private final TestDescriptor root;
+    private final Catalog catalog;
     private final Set<String> taken = new HashSet<>();
-    private final Session session = Session.current().orElseGet(Session::new);
 
-    Discovery(EngineDiscoveryRequest request, TestDescriptor root) {
+    /** Whether the project chooses the order of all Jupiter methods. Surefire's own choice and a random order do not count. */
+    private final boolean hasMethodOrder;
+
+    /** Whether the request includes a test with {@code @SimTest} or {@code @OnMachine}, which stays with its own engine. */
+    boolean hasAnnotatedTests;
+
+    /** The tests that were discovered so far. A test keeps its number and its position if it is discovered again. */
+    static final class Catalog {
+        private final Map<String, ExistingTest> byId = new HashMap<>();
+        private final Map<String, Integer> countsByName = new HashMap<>();
+    }
+
+    Discovery(EngineDiscoveryRequest request, TestDescriptor root, Catalog catalog) {
         this.request = request;
         this.root = root;
+        this.catalog = catalog;
+        hasMethodOrder = SuiteSettings.choosesOrder(request.getConfigurationParameters(), SuiteSettings.METHOD_ORDER);
+    }
+
+    /** Returns the tests that the selectors name, whatever the build has selected. */
+    static List<ExistingTest> find(List<DiscoverySelector> selectors, Map<String, String> parameters) {
+        EngineDescriptor root = new EngineDescriptor(UniqueId.forEngine(SuiteEngine.ID), SuiteEngine.ID);
+        LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectors)
+                .configurationParameters(parameters)
+                .build();
+        new Discovery(request, root, new Catalog()).run(List.of());
+        return TestNode.testsBelow(root);
     }
 
     /** Returns the original unique IDs of the tests that were copied. */
-    Set<String> run() {
+    Set<String> run(List<EngineFilter> engineFilters) {
         List<TestEngine> engines = ServiceLoader.load(TestEngine.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(engine -> !engine.getId().equals(SuiteEngine.ID))
@@ -52,12 +80,13 @@ final class Discovery {
                     + " Add one, such as junit-vintage-engine for JUnit 4.");
         }
         for (TestEngine engine : engines) {
-            TestPlan plan = Launchers.of(engine).discover(requestFor(engine));
-            for (TestIdentifier top : plan.getRoots()) {
-                plan.getChildren(top).forEach(child -> copy(engine, plan, child, root, null));
+            if (engineFilters.stream().allMatch(filter -> filter.apply(engine).included())) {
+                TestPlan plan = Launchers.of(engine).discover(requestFor(engine));
+                for (TestIdentifier top : plan.getRoots()) {
+                    plan.getChildren(top).forEach(child -> copy(engine, plan, child, root, null));
+                }
             }
         }
-        session.discovered.add(root);
         return taken;
     }
 
@@ -93,16 +122,13 @@ final class Discovery {
         TestSource source = original.getSource().orElse(null);
         Class<?> type = source instanceof ClassSource ofClass ? ofClass.getJavaClass() : outerClass;
         if (isSimulatedAlready(engine, source)) {
+            hasAnnotatedTests = true;
             return;
         }
         Set<TestIdentifier> children = plan.getChildren(original);
         if (children.isEmpty()) {
-            String method = source instanceof MethodSource ofMethod ? ofMethod.getMethodName() : "*";
             Class<?> owner = type == null ? engine.getClass() : type; // Cucumber's tests, for example, have no class
-            int number = session.numberOf(ReplayLine.nameOf(owner) + "#" + method, original.getUniqueId());
-            ExistingTest test =
-                    new ExistingTest(engine.getClass().getName(), original.getUniqueId(), owner, method, number);
-            parent.addChild(new TestNode(original, test));
+            parent.addChild(new TestNode(original, testOf(engine, original, owner)));
             taken.add(original.getUniqueId());
             return;
         }
@@ -112,6 +138,43 @@ final class Discovery {
             parent.addChild(container);
             taken.add(original.getUniqueId());
         }
+    }
+
+    private ExistingTest testOf(TestEngine engine, TestIdentifier original, Class<?> type) {
+        ExistingTest known = catalog.byId.get(original.getUniqueId());
+        if (known != null) {
+            return known;
+        }
+        String method = original.getSource().orElse(null) instanceof MethodSource source ? source.getMethodName() : "*";
+        UniqueId id = original.getUniqueIdObject();
+        boolean isMovable = switch (engine.getId()) {
+            case "junit-jupiter" -> !hasMethodOrder && !declaresOrder(type);
+            case "junit-vintage" -> id.getSegments().size() == 3 && !declaresOrder(type);
+            default -> false; // the tests of other engines can depend on each other in their own ways
+        };
+        ExistingTest test = new ExistingTest(
+                engine.getClass().getName(),
+                original.getUniqueId(),
+                type,
+                method,
+                catalog.countsByName.merge(type.getName() + "#" + method, 1, Integer::sum),
+                UniqueId.forEngine(engine.getId())
+                        .append(id.getSegments().get(1))
+                        .toString(),
+                catalog.byId.size(),
+                isMovable);
+        catalog.byId.put(test.id(), test);
+        return test;
+    }
+
+    private static boolean declaresOrder(Class<?> type) {
+        boolean declares = Stream.of(type.getAnnotations())
+                .flatMap(each -> Stream.concat(
+                        Stream.of(each), Stream.of(each.annotationType().getAnnotations())))
+                .anyMatch(each -> each.annotationType()
+                        .getSimpleName()
+                        .matches("TestMethodOrder|TestClassOrder|FixMethodOrder|OrderWith"));
+        return declares || (type.getEnclosingClass() != null && declaresOrder(type.getEnclosingClass()));
     }
 
     private static boolean isSimulatedAlready(TestEngine engine, @Nullable TestSource source) {

@@ -1,294 +1,231 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.batch.Diagnosis;
-import dev.ariadne.sim.batch.FailureKind;
-import dev.ariadne.sim.batch.FailureReport;
-import dev.ariadne.sim.batch.RunResult;
-import dev.ariadne.sim.batch.Search;
+import dev.ariadne.sim.batch.OutputFolder;
+import dev.ariadne.sim.batch.ReplayLine;
 import dev.ariadne.sim.batch.Seeds;
-import dev.ariadne.sim.batch.SimFailure;
-import dev.ariadne.sim.batch.TestParts;
-import dev.ariadne.sim.batch.TracedRun;
-import dev.ariadne.sim.harness.TestMachine;
-import dev.ariadne.sim.hook.RealServerFence;
-import dev.ariadne.sim.junit.DebuggedTest;
-import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.search.FailureRate;
-import dev.ariadne.sim.story.Abbreviation;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.suite.SimulatedTest.Observation;
-import dev.ariadne.sim.suite.Verdict.Kind;
+import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.harness.FairClock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
-import org.junit.platform.engine.DiscoverySelector;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Runs the seeds of one test, and decides whether a failure is the fault of the test or of the simulation. */
+/** Runs the tests of one JVM on machines, and collects the {@link Evidence} on each. */
 final class Examination {
-    /** A test counts as failing on every seed after this many failures and no success. */
-    private static final int FAILURES_FOR_EVERY_SEED = 5;
+    /** A test counts as failing on every seed after this many failures, and one more without holds. */
+    static final int FAILURES_FOR_EVERY_SEED = 5;
 
-    /** The runs with one intensity. */
-    private static final class Series {
-        final SimulatedTest simulation;
-        long runs;
-        long failures;
-        long lastSeed;
+    private static final int SEEDS_FOR_RARE_PASS = 40;
+    private static final Duration TIME_FOR_RARE_PASS = Duration.ofSeconds(5);
 
-        Series(SimulatedTest simulation) {
-            this.simulation = simulation;
-        }
-    }
+    final SuiteSettings settings;
 
-    private record Failed(
-            Series series, RunResult run, @Nullable Execution execution) {}
+    /** All tests in the order of the build, with the conditions of the build. */
+    final Setup ofBuild;
 
-    private final ExistingTest test;
-    private final SuiteSettings settings;
-    private final Map<Intensity, Series> series = new LinkedHashMap<>();
-    private @Nullable Execution passed;
-    private @Nullable Failed failed;
-    private @Nullable String obstacle;
-    private boolean isConcurrent;
-    private boolean hasContainers;
+    private final Map<String, Evidence> evidence = new LinkedHashMap<>();
 
-    Examination(ExistingTest test, SuiteSettings settings) {
-        this.test = test;
+    /** The lines for {@code -Dsim.hashes}, by the first class of their runs. */
+    private final Map<String, StringBuilder> hashes = new TreeMap<>();
+
+    private final long deadline;
+    private long runs;
+
+    Examination(List<ExistingTest> tests, SuiteSettings settings) {
         this.settings = settings;
+        ofBuild = new Setup(tests, settings.conditions, settings.intensity);
+        tests.forEach(test -> evidence.put(test.id(), new Evidence(test)));
+        deadline = System.nanoTime() + settings.options.time().toNanos();
     }
 
-    /** Runs the first seed, and the other seeds of the settings if they can make a difference. */
-    void runUsualSeeds() {
-        seriesOf(settings.intensity).simulation.folder.clear();
-        run(settings.intensity, settings.seeds.subList(0, 1), () -> false);
-        if (settings.mode != Mode.HUNT && (isConcurrent || settings.hasExplicitSeeds)) {
-            run(settings.intensity, settings.seeds.subList(1, settings.seeds.size()), () -> false);
+    void run() {
+        settings.progress.setPhase("the first seed");
+        runFirstSeed();
+        settings.progress.setPhase("further seeds");
+        for (List<ExistingTest> unit : units()) {
+            runFurtherSeeds(unit);
+            repeatFailures(unit);
         }
+        for (Evidence each : evidence.values()) {
+            if (each.endsRuns()) {
+                repeatFailures(List.of(each.test));
+            }
+        }
+        if (settings.isSearch()) {
+            new Hunt(this).run();
+        }
+        hashes.forEach((name, lines) ->
+                OutputFolder.write(Objects.requireNonNull(settings.options.hashFile(name)), lines.toString()));
     }
 
-    /** Returns whether more seeds may still find a failure of this test. */
-    boolean deservesMoreSeeds() {
-        return canRun() && failed == null && (isConcurrent || settings.mode == Mode.REPRODUCE);
+    Evidence of(ExistingTest test) {
+        return Objects.requireNonNull(evidence.get(test.id()));
     }
 
-    boolean hasFailed() {
-        return failed != null;
+    Collection<Evidence> all() {
+        return evidence.values();
     }
 
     long runs() {
-        return series.values().stream().mapToLong(each -> each.runs).sum();
+        return runs;
     }
 
-    /** Runs seeds that have not run with the given intensity. */
-    void runMore(Intensity intensity, int count, BooleanSupplier isOver) {
-        Series own = seriesOf(intensity);
-        run(intensity, Seeds.range(own.runs == 0 ? settings.seeds.get(0) : own.lastSeed + 1, count), isOver);
+    boolean isLate() {
+        return System.nanoTime() - deadline > 0;
     }
 
-    private boolean canRun() {
-        return obstacle == null && (passed == null || passed.skipReason() == null || failed != null);
-    }
-
-    private Series seriesOf(Intensity intensity) {
-        return series.computeIfAbsent(intensity, any -> new Series(new SimulatedTest(test, intensity, settings)));
-    }
-
-    private void run(Intensity intensity, List<Long> seeds, BooleanSupplier isOver) {
-        Series own = seriesOf(intensity);
-        if (canRun()) {
-            int threads = test.needsJvmAlone() ? 1 : settings.options.threads();
-            Search.ofSeeds(own.simulation.runner, seeds, threads, run -> {
-                add(own, run);
-                return canRun() && !failsOnEverySeed() && !isOver.getAsBoolean();
+    /** Runs all tests in one process, as the build does. If a test ends the run, the remaining tests continue in a new process. */
+    private void runFirstSeed() {
+        List<ExistingTest> remaining = ofBuild.tests;
+        while (!remaining.isEmpty()) {
+            Setup setup = ofBuild.with(settings.firstProcessOf(remaining));
+            String firstGroup = remaining.get(0).group();
+            run(setup, settings.seeds.subList(0, 1), attempts -> {
+                Attempt last = attempts.get(attempts.size() - 1);
+                // A thread of an earlier class may have caused the obstacle, so this class starts again in its own
+                // process.
+                boolean startsAgain = last.hasObstacle()
+                        && !last.test().group().equals(firstGroup)
+                        && attempts.stream()
+                                .anyMatch(attempt -> attempt.test().group().equals(firstGroup));
+                attempts.stream()
+                        .filter(attempt -> !(startsAgain
+                                && attempt.test().group().equals(last.test().group())))
+                        .forEach(this::add);
+                return false;
             });
+            remaining = remaining.stream().filter(test -> of(test).runs == 0).toList();
         }
     }
 
-    private void add(Series own, RunResult run) {
-        own.runs++;
-        own.lastSeed = run.seed();
-        Observation seen = own.simulation.observationOf(run);
-        Execution execution = seen == null ? null : seen.execution;
-        hasContainers |= seen != null && seen.hasContainers;
-        isConcurrent |= seen != null && seen.isConcurrent;
-        if (run.failure() == null) {
-            passed = passed == null ? execution : passed;
-        } else if (obstacleIn(run) != null) {
-            obstacle = obstacleIn(run);
+    /** Returns the tests that run together on further seeds: those of a class, or those of all classes that can share a Spring context. */
+    List<List<ExistingTest>> units() {
+        List<List<ExistingTest>> units = new ArrayList<>();
+        List<ExistingTest> ofSpring = new ArrayList<>();
+        List<ExistingTest> runnable = runnable();
+        if (settings.hasOrder) {
+            units.add(runnable);
         } else {
-            failed = failed == null ? new Failed(own, run, execution) : failed;
-            own.failures += run.failsLike(failed.run()) || passed == null ? 1 : 0;
+            for (List<ExistingTest> group : ExistingTest.groupsOf(runnable)) {
+                if (group.get(0).usesSpring() && !settings.separatesClasses) {
+                    ofSpring.addAll(group);
+                } else {
+                    units.add(group);
+                }
+            }
+            units.add(ofSpring);
         }
+        units.removeIf(List::isEmpty);
+        return units;
     }
 
-    /** Returns why a failed run says nothing about the test, or null if the failure may be the test's own. */
-    private @Nullable String obstacleIn(RunResult run) {
-        String detail = run.violation().detail();
-        String cause = switch (run.violation().check()) {
-            case "WayOut" -> detail.replaceFirst("^localhost", "It").replaceFirst("(?s)(is not simulated\\.).*", "$1");
-            case TestMachine.NOT_SIMULATED, "Server unavailable", "Server failed", "Server stuck" -> detail;
-            case "Hang" ->
-                "It took more than " + settings.hang.toSeconds()
-                        + " s of real time; -Dsim.hangSeconds raises that limit.";
-            case "Budget" -> "It exceeded the limits of a run: " + detail;
-            case SimulatedTest.IS_FOUND -> "Its engine does not execute it when it is selected alone.";
-            case SimulatedTest.DOES_NOT_EXIT -> "It calls System.exit.";
-            default -> null;
+    /** Returns the tests that do not end a run early, in the order of the build. */
+    List<ExistingTest> runnable() {
+        return ofBuild.tests.stream().filter(test -> !of(test).endsRuns()).toList();
+    }
+
+    boolean isConcurrent(List<ExistingTest> tests) {
+        return tests.stream().map(this::of).anyMatch(each -> each.isConcurrent && each.isOpen());
+    }
+
+    private void runFurtherSeeds(List<ExistingTest> unit) {
+        if (settings.mode == Mode.HUNT || isLate() || !(settings.hasExplicitSeeds || isConcurrent(unit))) {
+            return;
+        }
+        run(ofBuild.with(unit), settings.furtherSeeds, attempts -> {
+            attempts.forEach(this::add);
+            // In the first run, the threads may have belonged to an earlier class.
+            if (attempts.stream().noneMatch(attempt -> attempt.execution().isConcurrent || attempt.endedRun())) {
+                unit.forEach(test -> of(test).isConcurrent = false);
+                return settings.hasExplicitSeeds && isUndecided(unit);
+            }
+            return isUndecided(unit);
+        });
+    }
+
+    private boolean isUndecided(List<ExistingTest> unit) {
+        return !isLate()
+                && !unit.stream()
+                        .map(this::of)
+                        .allMatch(each -> each.obstacle != null
+                                || (each.hasOnlyFailed() && each.failures >= FAILURES_FOR_EVERY_SEED));
+    }
+
+    /** Finds out whether the tests that have only failed so far fail on every seed. */
+    private void repeatFailures(List<ExistingTest> unit) {
+        List<Evidence> failed = unit.stream()
+                .map(this::of)
+                .filter(each -> each.hasOnlyFailed() && each.obstacle == null)
+                .toList();
+        if (failed.isEmpty()) {
+            return;
+        }
+        Set<String> groups = failed.stream().map(each -> each.test.group()).collect(Collectors.toSet());
+        Setup setup = ofBuild.with(unit.stream()
+                .filter(test -> settings.hasOrder || groups.contains(test.group()))
+                .toList());
+        Predicate<List<Attempt>> untilAllPass = attempts -> {
+            attempts.forEach(this::add);
+            return failed.stream().anyMatch(Evidence::hasOnlyFailed);
         };
-        return cause == null ? null : cause + " (seed " + run.seed() + ")";
+        long tried = failed.stream().mapToLong(each -> each.failures).min().orElseThrow();
+        // Each further hang would take the whole time limit again.
+        boolean hangs = failed.stream()
+                .anyMatch(each -> Objects.requireNonNull(each.failed).type() == FailureType.HANG);
+        long seed = settings.seeds.get(0);
+        if (tried < FAILURES_FOR_EVERY_SEED && !hangs) {
+            run(setup, Seeds.range(seed + tried, FAILURES_FOR_EVERY_SEED - tried), untilAllPass);
+        }
+        if (failed.stream().anyMatch(Evidence::hasOnlyFailed)) {
+            run(setup.with(Intensity.CALM), List.of(seed + FAILURES_FOR_EVERY_SEED), untilAllPass);
+        }
     }
 
-    private boolean failsOnEverySeed() {
-        return passed == null && runs() >= FAILURES_FOR_EVERY_SEED;
-    }
-
-    /** Returns the result of the runs so far. To explain a failure, this method performs further runs. */
-    Verdict conclude() {
-        if (failed != null && passed == null) {
-            if (!failsOnEverySeed()) {
-                runMore(
-                        failed.series().simulation.intensity,
-                        FAILURES_FOR_EVERY_SEED - (int) runs(),
-                        () -> passed != null);
+    /** Tries more seeds of tests that have only failed. A race can fail on most seeds, and still pass on a plain JVM. */
+    void lookForPassingSeeds(List<ExistingTest> tests) {
+        Set<String> groups = tests.stream().map(ExistingTest::group).collect(Collectors.toSet());
+        for (List<ExistingTest> unit : units()) {
+            List<ExistingTest> wanted = unit.stream()
+                    .filter(test -> settings.hasOrder || groups.contains(test.group()))
+                    .toList();
+            FairClock clock = new FairClock();
+            if (!wanted.isEmpty()) {
+                run(
+                        ofBuild.with(wanted),
+                        Seeds.range(settings.seeds.get(0) + FAILURES_FOR_EVERY_SEED + 1, SEEDS_FOR_RARE_PASS),
+                        attempts -> {
+                            attempts.stream()
+                                    .filter(attempt -> tests.contains(attempt.test()))
+                                    .forEach(this::add);
+                            return clock.update() < TIME_FOR_RARE_PASS.toNanos()
+                                    && wanted.stream()
+                                            .anyMatch(test -> tests.contains(test) && of(test).hasOnlyFailed());
+                        });
             }
-            if (passed == null) {
-                runMore(Intensity.CALM, 1, () -> true);
+        }
+    }
+
+    void add(Attempt attempt) {
+        of(attempt.test()).add(attempt);
+    }
+
+    /** Runs seeds until the listener returns false. The listener receives the results of each run. */
+    void run(Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
+        SimulatedTests simulation = new SimulatedTests(setup, null, settings);
+        simulation.runSeeds(seeds, run -> {
+            runs++;
+            if (settings.savesHashes) {
+                hashes.computeIfAbsent(ReplayLine.nameOf(setup.tests.get(0).type()), any -> new StringBuilder())
+                        .append(run.seed() + " " + run.trace().hashText() + "\n");
             }
-        }
-        if (failed != null && passed != null) {
-            return explain(failed);
-        } else if (obstacle != null) {
-            return verdict(Kind.NOT_SIMULATED, obstacle, null, null);
-        } else if (failed != null) {
-            return compareWithRealJvm(failed);
-        }
-        String skipReason = Objects.requireNonNull(passed).skipReason();
-        return verdict(skipReason == null ? Kind.PASSED : Kind.SKIPPED, Objects.toString(skipReason, ""), null, passed);
-    }
-
-    private Verdict explain(Failed first) {
-        Series own = first.series();
-        FailureRate rate = new FailureRate(own.failures, own.runs);
-        String seeds = own.failures + " of " + own.runs + " failed; " + rate.advice();
-        Diagnosis diagnosis = new Diagnosis(own.simulation.runner, settings.options.shrinkTime(true), settings.options);
-        SimFailure failure = diagnosis.ofBatch(
-                first.run(),
-                List.of(
-                        FailureReport.field("Seeds", seeds),
-                        FailureReport.field("Verify", own.simulation.command("sim.seeds", rate.seedsToConfirmFix()))));
-        TracedRun shown = diagnosis.shownRun();
-        if (shown == null || shown.result().failure() == null) {
-            String reason = "Seed " + first.run().seed() + " failed, but its repetition passed: " + headline(first);
-            return verdict(Kind.NOT_SIMULATED, reason, null, null);
-        }
-        boolean isRace = !Switches.of(shown.result().plan()).isEmpty();
-        long delay = isRace ? NeededDelay.millis(own.simulation.runner, shown.result()) : 0;
-        Optional<String> race = shown.race().map(Cause::summary);
-        String reason = headline(first);
-        Kind kind = isRace ? Kind.RACE : Kind.SEED;
-        if (delay > Intensity.USUAL.holdMillis()) {
-            kind = Kind.DELAY;
-            reason = "Fails if delayed by " + delay + " ms: " + reason;
-            failure = failure.withLine(
-                    race.isPresent() ? 1 : 0, "The test fails if a thread is delayed by " + delay + " ms.");
-        }
-        if (race.isPresent()) {
-            reason = race.get() + " " + reason + ".";
-        } else if (!shown.causes().isEmpty()) {
-            reason += ". " + shown.causes().get(0).summary();
-        }
-        String page = first.run().seed() + ".html";
-        return new Verdict(test.name(), kind, own.runs, own.failures, reason, failure, first.execution(), page);
-    }
-
-    /** Executes a test that fails on every seed without a simulation, first alone and then with the other tests of its class. */
-    private Verdict compareWithRealJvm(Failed first) {
-        String replay =
-                first.series().simulation.command("sim.seed", first.run().seed());
-        Optional<String> server = OutsideServers.neededBy(
-                Objects.requireNonNull(first.run().failure()).where());
-        if (hasContainers) {
-            String reason =
-                    "It fails on every seed with simulated containers: " + describe(first) + ". Replay: " + replay;
-            return verdict(Kind.NOT_SIMULATED, reason, null, null);
-        } else if (server.isPresent()) {
-            return verdict(Kind.NOT_SIMULATED, "It needs " + server.get() + ".", null, null);
-        }
-        try (RealServerFence fence = RealServerFence.open()) {
-            Execution alone = executeOnRealJvm(DiscoverySelectors.selectUniqueId(test.id()));
-            if (alone.failure() == null) {
-                String reason = "It fails on every seed, but passes on the real JVM: " + describe(first) + ". Replay: "
-                        + replay;
-                return verdict(Kind.NOT_SIMULATED, reason, null, null);
-            } else if (!fence.blocked().isEmpty()) {
-                String reason = "It fails on every seed: " + describe(first) + ". On the real JVM, it tries to use "
-                        + String.join(" and ", fence.blocked()) + ".";
-                return verdict(Kind.NOT_SIMULATED, reason, null, null);
-            }
-            Execution together = executeOnRealJvm(DiscoverySelectors.selectClass(test.type()));
-            return together.wasFound() && together.failure() == null
-                    ? verdict(
-                            Kind.NOT_SIMULATED,
-                            "It passes only after other tests of its class, even on the real JVM.",
-                            null,
-                            null)
-                    : verdict(Kind.FAILED, "It also fails on the real JVM: " + headline(first), alone.failure(), alone);
-        }
-    }
-
-    private Execution executeOnRealJvm(DiscoverySelector tests) {
-        Execution execution = new Execution(test);
-        try {
-            Launchers.execute(test.engineClass(), tests, settings.parameters, execution);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Cannot create the test engine " + test.engineClass(), e);
-        }
-        return execution;
-    }
-
-    private static String headline(Failed failed) {
-        return FailureKind.headline(Objects.requireNonNull(failed.run().failure()));
-    }
-
-    /** Returns the headline with the start of the exception's message. */
-    private static String describe(Failed failed) {
-        String message = failed.run().violation().detail().replaceFirst("^localhost, thread .*?: ", "");
-        return headline(failed) + " (" + Abbreviation.middle(message.replaceAll("\\s+", " "), 160) + ")";
-    }
-
-    /** Performs the runs that the options select, such as the seed of a replay line. */
-    Verdict replay() {
-        Series own = seriesOf(settings.intensity);
-        DebuggedTest.run(test.id(), settings.options);
-        try {
-            new TestParts(own.simulation.runner, settings.options, test.type())
-                    .list(
-                            () -> {
-                                throw new IllegalStateException("a replay runs no batch");
-                            },
-                            List.of())
-                    .forEach(part -> {
-                        own.runs++;
-                        part.body().run();
-                    });
-        } catch (SimFailure failure) {
-            own.failures++;
-            String reason =
-                    String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
-            return verdict(Kind.SEED, reason, failure, own.simulation.latestExecution());
-        }
-        passed = own.simulation.latestExecution();
-        return conclude();
-    }
-
-    private Verdict verdict(Kind kind, String reason, @Nullable Throwable failure, @Nullable Execution execution) {
-        long failures =
-                series.values().stream().mapToLong(each -> each.failures).sum();
-        return new Verdict(test.name(), kind, runs(), failures, reason, failure, execution, "");
+            return listener.test(simulation.attemptsOf(run));
+        });
     }
 }

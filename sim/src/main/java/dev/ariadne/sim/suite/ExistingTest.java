@@ -1,16 +1,36 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.batch.ReplayLine;
+import java.lang.annotation.Annotation;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A test that one run executes, together with the set-up of its class and the tests that it registers dynamically.
+ * A test of another engine, together with the tests that it registers dynamically.
  *
  * @param engineClass the class of the engine that executes the test
  * @param id the test's unique ID in that engine
  * @param method an asterisk if the test is not a method
  * @param number counts the tests with the same class and method, from 1
+ * @param group the unique ID of the outermost container, which is usually the test's class
+ * @param position grows in the order in which the engine runs its tests
+ * @param isMovable whether the test's author has left the order within the group open
  */
-record ExistingTest(String engineClass, String id, Class<?> type, String method, int number) {
+record ExistingTest(
+        String engineClass,
+        String id,
+        Class<?> type,
+        String method,
+        int number,
+        String group,
+        int position,
+        boolean isMovable) {
+    private static final int META_ANNOTATIONS_MAX = 3;
+
     /** Returns the name that reports and folders use. */
     String name() {
         return ReplayLine.nameOf(type)
@@ -18,8 +38,51 @@ record ExistingTest(String engineClass, String id, Class<?> type, String method,
                 + (number == 1 ? "" : "." + number);
     }
 
+    /** Returns the name that options and the file of accepted tests use. It has no spaces or commas. */
+    String key() {
+        return type.getName() + "#" + method.replaceAll("[\\s,]", "_") + (number == 1 ? "" : "." + number);
+    }
+
     /** Returns whether the runs of this test must not overlap. jqwik keeps the state of a property in static fields that machines share. */
     boolean needsJvmAlone() {
         return engineClass.startsWith("net.jqwik.");
+    }
+
+    boolean isOfJupiter() {
+        return engineClass.startsWith("org.junit.jupiter.");
+    }
+
+    boolean isOfVintage() {
+        return engineClass.startsWith("org.junit.vintage.");
+    }
+
+    /** Returns whether the test uses Spring's TestContext framework, which shares its contexts between classes. */
+    boolean usesSpring() {
+        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
+                .anyMatch(each -> mentionsSpring(each, 0));
+    }
+
+    private static boolean mentionsSpring(Class<?> annotated, int depth) {
+        return depth < META_ANNOTATIONS_MAX
+                && Stream.of(annotated.getAnnotations())
+                        .anyMatch(each -> each.toString().contains("org.springframework.")
+                                || mentionsSpring(each.annotationType(), depth + 1));
+    }
+
+    /** Returns whether an annotation disables the test on every JVM. */
+    boolean isAlwaysDisabled() {
+        Stream<Annotation> ofMethod = Stream.of(type.getDeclaredMethods())
+                .filter(each -> each.getName().equals(method) && number == 1)
+                .flatMap(each -> Stream.of(each.getAnnotations()));
+        return Stream.concat(ofMethod, Stream.of(type.getDeclaredAnnotations()))
+                .map(each -> each.annotationType().getName())
+                .anyMatch(name -> name.equals("org.junit.jupiter.api.Disabled") || name.equals("org.junit.Ignore"));
+    }
+
+    /** Returns the tests of each group, in the order of the groups' first tests. */
+    static List<List<ExistingTest>> groupsOf(Collection<ExistingTest> tests) {
+        return List.copyOf(tests.stream()
+                .collect(Collectors.groupingBy(ExistingTest::group, LinkedHashMap::new, Collectors.toList()))
+                .values());
     }
 }

@@ -1,11 +1,24 @@
 package dev.ariadne.sim.suite;
 
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
+import dev.ariadne.sim.batch.Seeds;
 import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.world.Mixer;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
-/** Spends a CPU budget on the tests that have not failed yet. Each round gives all of them the same number of new seeds. */
+/**
+ * Spends a CPU budget on the tests that have not failed yet. Each round tries other orders, zones, locales and dates, and gives all concurrent
+ * classes the same number of new schedules. Every run has a new seed, and therefore new random numbers.
+ */
 final class Hunt {
     private static final int FIRST_SEEDS = 8;
     private static final int SEEDS_MAX = 512;
@@ -13,64 +26,155 @@ final class Hunt {
     /** The longest holds begin in the round with this many seeds, or after a third of the budget. */
     private static final int LAST_RESORT_SEEDS = 64;
 
-    private static final Duration PROGRESS_EVERY = Duration.ofSeconds(15);
+    /** A hunt of tests without threads ends after the round with this many seeds, even if it has budget left. */
+    private static final int SEQUENTIAL_SEEDS_MAX = 128;
 
-    private final Collection<Examination> tests;
+    /** Each shard has its own range of seeds. */
+    private static final long SEEDS_PER_SHARD = 1_000_000;
+
+    /** How long before midnight, or before another notable instant, the runs of successive rounds begin. */
+    private static final List<Duration> LEAD_TIMES = List.of(
+            Duration.ofMillis(500),
+            Duration.ofMinutes(30),
+            Duration.ofMillis(5),
+            Duration.ofSeconds(20),
+            Duration.ofMillis(50));
+
+    private final Examination examination;
     private final SuiteSettings settings;
     private final Duration start = cpuTime();
-    private Duration reported = Duration.ZERO;
+    private final long firstSeed;
 
-    Hunt(Collection<Examination> tests, SuiteSettings settings) {
-        this.tests = tests;
-        this.settings = settings;
+    /** The next seed for each intensity. All classes use the same seeds. */
+    private final Map<Intensity, Long> nextSeeds = new HashMap<>();
+
+    /** The setups of the schedule search, by their intensities and first tests, so that the evidence adds up their runs. */
+    private final Table<Intensity, String, Setup> setups = HashBasedTable.create();
+
+    private long nextVariation;
+
+    Hunt(Examination examination) {
+        this.examination = examination;
+        settings = examination.settings;
+        firstSeed = settings.seeds.get(0) + (settings.shard.index() - 1) * SEEDS_PER_SHARD;
+        nextSeeds.put(settings.intensity, firstSeed + (settings.mode == Mode.HUNT ? 1 : settings.seeds.size()));
+        nextVariation = firstSeed + 1;
     }
 
     void run() {
-        // Every test runs once, even if that exceeds the budget.
-        for (Examination test : tests) {
-            test.runUsualSeeds();
-            showProgress();
-        }
-        for (int seeds = FIRST_SEEDS; !isOver(); seeds = Math.min(2 * seeds, SEEDS_MAX)) {
-            runRound(settings.mode == Mode.HUNT ? Intensity.HUNT : Intensity.REPRODUCE, seeds);
+        for (int round = 0, seeds = FIRST_SEEDS; !isOver(seeds); round++, seeds = Math.min(2 * seeds, SEEDS_MAX)) {
+            // Each half of the search may take only a part of the budget in one round, so that a large suite gets both.
+            boolean hasOneTest = examination.ofBuild.tests.size() == 1;
+            vary(round, hasOneTest && hasConcurrentTests() ? 0 : seeds, limit(3));
+            searchSchedules(settings.mode == Mode.HUNT ? Intensity.HUNT : Intensity.REPRODUCE, seeds);
             boolean isLate =
                     seeds >= LAST_RESORT_SEEDS || spent().multipliedBy(3).compareTo(settings.cpuBudget) >= 0;
             if (settings.mode == Mode.REPRODUCE && isLate) {
-                runRound(Intensity.LAST_RESORT, seeds);
+                searchSchedules(Intensity.LAST_RESORT, seeds);
             }
         }
     }
 
-    private void runRound(List<Intensity> intensities, int seeds) {
+    /** Returns a condition that holds once the given fraction of the budget is spent from now on, if there are schedules to search too. */
+    private BooleanSupplier limit(int divisor) {
+        Duration end = spent().plus(settings.cpuBudget.dividedBy(hasConcurrentTests() ? divisor : 1));
+        return () -> isSpent() || spent().compareTo(end) >= 0;
+    }
+
+    private void vary(int round, int seeds, BooleanSupplier isOver) {
+        Setup calm = examination.ofBuild.with(examination.runnable()).with(Intensity.CALM);
+        List<Setup> variations = new ArrayList<>();
+        List<Conditions> conditions = round == 0 ? calm.conditions.otherZonesAndLocales() : List.of();
+        for (int index = 0; index < Math.max(seeds, conditions.size()); index++) {
+            if (round == 0 && index == 0 && seeds > 0) {
+                variations.add(calm.with(reordered(calm.tests, Collections::reverse)));
+            } else if (index < seeds) {
+                Random random = new Random(Mixer.mix(firstSeed + 31L * seeds + 1_000_003L * round + index));
+                variations.add(calm.with(reordered(calm.tests, list -> Collections.shuffle(list, random))));
+            }
+            if (index < conditions.size()) {
+                variations.add(calm.with(conditions.get(index)));
+            }
+        }
+        if (round < LEAD_TIMES.size()) {
+            // Only the tests at the start of a run see the notable instant pass, so each class gets its own run.
+            for (Conditions date : calm.conditions.otherDates(LEAD_TIMES.get(round))) {
+                examination.units().forEach(unit -> variations.add(new Setup(unit, date, Intensity.CALM)));
+            }
+        }
+        for (Setup variation : settings.separatesClasses ? byClass(variations) : variations) {
+            if (!isOver.getAsBoolean()
+                    && variation.tests.stream().map(examination::of).anyMatch(Evidence::isOpen)) {
+                run(variation, List.of(nextVariation++), true);
+            }
+        }
+    }
+
+    private static List<Setup> byClass(List<Setup> setups) {
+        return setups.stream()
+                .flatMap(setup -> ExistingTest.groupsOf(setup.tests).stream().map(setup::with))
+                .toList();
+    }
+
+    /** Rearranges the classes, and the methods of each class that declares no order. */
+    private List<ExistingTest> reordered(List<ExistingTest> tests, Consumer<List<?>> rearrange) {
+        List<List<ExistingTest>> groups = new ArrayList<>(ExistingTest.groupsOf(tests));
+        if (!settings.hasClassOrder) {
+            rearrange.accept(groups);
+        }
+        groups.stream()
+                .filter(group -> group.stream().allMatch(ExistingTest::isMovable))
+                .forEach(rearrange);
+        return groups.stream().flatMap(List::stream).toList();
+    }
+
+    private void searchSchedules(List<Intensity> intensities, int count) {
         for (Intensity intensity : intensities) {
-            for (Examination test : tests) {
-                if (test.deservesMoreSeeds() && !isSpent()) {
-                    test.runMore(intensity, seeds, this::isSpent);
+            long from = nextSeeds.getOrDefault(intensity, firstSeed);
+            nextSeeds.put(intensity, from + count);
+            for (List<ExistingTest> unit : examination.units()) {
+                if (examination.isConcurrent(unit) && !isSpent()) {
+                    Setup setup = setups.get(intensity, unit.get(0).id());
+                    if (setup == null || setup.tests.size() != unit.size()) {
+                        setup = examination.ofBuild.with(unit).with(intensity);
+                        setups.put(intensity, unit.get(0).id(), setup);
+                    }
+                    run(setup, Seeds.range(from, count), false);
                 }
             }
         }
     }
 
-    private boolean isOver() {
-        return isSpent() || tests.stream().noneMatch(Examination::deservesMoreSeeds);
+    private void run(Setup setup, List<Long> seeds, boolean isVariation) {
+        examination.run(setup, seeds, attempts -> {
+            for (Attempt attempt : attempts) {
+                // A variation can only add a failure. It must not hide one, or take a verdict away because of an
+                // obstacle.
+                if (!isVariation || (examination.of(attempt.test()).isOpen() && !attempt.hasObstacle())) {
+                    examination.add(attempt);
+                }
+            }
+            return !isSpent();
+        });
+    }
+
+    private boolean hasConcurrentTests() {
+        return examination.isConcurrent(examination.ofBuild.tests);
+    }
+
+    private boolean isOver(int seeds) {
+        return isSpent()
+                || examination.all().stream().noneMatch(Evidence::isOpen)
+                || (seeds > SEQUENTIAL_SEEDS_MAX && !hasConcurrentTests());
     }
 
     private boolean isSpent() {
-        showProgress();
-        return spent().compareTo(settings.cpuBudget) >= 0;
-    }
-
-    private void showProgress() {
         Duration spent = spent();
-        if (spent.minus(reported).compareTo(PROGRESS_EVERY) >= 0) {
-            reported = spent;
-            System.out.println(
-                    "Ariadne: " + spent.toSeconds() + " of " + settings.cpuBudget.toSeconds() + " CPU-seconds, "
-                            + Sentences.count(
-                                    tests.stream().mapToLong(Examination::runs).sum(), "run") + ", "
-                            + tests.stream().filter(Examination::hasFailed).count() + " of "
-                            + Sentences.count(tests.size(), "test") + " failed");
-        }
+        settings.progress.setPhase(spent.toSeconds() + " of " + settings.cpuBudget.toSeconds() + " CPU-seconds, "
+                + Sentences.count(examination.runs(), "run") + ", "
+                + examination.all().stream().filter(each -> each.failed != null).count() + " of "
+                + Sentences.count(examination.all().size(), "test") + " failed");
+        return spent.compareTo(settings.cpuBudget) >= 0 || examination.isLate();
     }
 
     private Duration spent() {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.batch.ReplayLine;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.option.SimOption;
 import java.time.Duration;
 import java.util.List;
 
@@ -65,10 +66,11 @@ record Intensity(int holdMillis, boolean interleavesFields, boolean lags, boolea
 
     /** Adds the options that select this intensity to a command. */
     ReplayLine addTo(ReplayLine command) {
-        ReplayLine held =
-                holdMillis == USUAL.holdMillis ? command : command.with("sim.holdMillis", Integer.toString(holdMillis));
-        ReplayLine lagging = lags ? held.with("sim.lag", "true") : held;
-        ReplayLine waking = wakesUp ? lagging.with("sim.wakeUps", "true") : lagging;
-        return interleavesFields ? waking.with("sim.fields", "true") : waking;
+        ReplayLine held = holdMillis == USUAL.holdMillis
+                ? command
+                : command.with(SimOption.HOLD_MILLIS, Integer.toString(holdMillis));
+        ReplayLine lagging = lags ? held.with(SimOption.LAG, "true") : held;
+        ReplayLine waking = wakesUp ? lagging.with(SimOption.WAKE_UPS, "true") : lagging;
+        return interleavesFields ? waking.with(SimOption.FIELDS, "true") : waking;
     }
 }

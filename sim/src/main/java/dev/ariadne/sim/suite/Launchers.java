@@ -1,45 +1,128 @@
 package dev.ariadne.sim.suite;
 
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.platform.engine.DiscoverySelector;
+import java.util.Objects;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestEngine;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.LauncherSession;
+import org.junit.platform.launcher.LauncherSessionListener;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** Creates JUnit launchers that use only the given engines, and none of the build's listeners and filters. */
+/** Creates JUnit launchers that use only the given engines and listeners. */
 final class Launchers {
+    /** The tests that one call of a launcher executes. */
+    record Request(String engineClass, List<String> ids) implements Serializable {}
+
     private Launchers() {}
 
-    static Launcher of(TestEngine engine) {
-        return LauncherFactory.create(LauncherConfig.builder()
+    private static LauncherConfig.Builder bare() {
+        return LauncherConfig.builder()
                 .enableTestEngineAutoRegistration(false)
                 .enableLauncherSessionListenerAutoRegistration(false)
                 .enableLauncherDiscoveryListenerAutoRegistration(false)
                 .enablePostDiscoveryFilterAutoRegistration(false)
-                .enableTestExecutionListenerAutoRegistration(false)
-                .addTestEngines(engine)
-                .build());
+                .enableTestExecutionListenerAutoRegistration(false);
     }
 
-    /** Executes tests on the current thread, with an engine and test classes from the context class loader. */
+    static Launcher of(TestEngine engine) {
+        return LauncherFactory.create(bare().addTestEngines(engine).build());
+    }
+
+    /**
+     * Returns the classes of the listeners that may set up the tests: all session listeners, and the project's own execution listeners. The
+     * execution listeners of libraries write reports, and they receive the verdicts from the build's launcher.
+     */
+    static List<String> setUpListeners() {
+        Stream<Class<?>> ofExecution = typesOf(TestExecutionListener.class)
+                .filter(type -> String.valueOf(
+                                type.getResource("/" + type.getName().replace('.', '/') + ".class"))
+                        .startsWith("file:"));
+        return Stream.concat(typesOf(LauncherSessionListener.class), ofExecution)
+                .map(Class::getName)
+                .filter(name -> !name.startsWith("dev.ariadne.sim.") && !name.startsWith("org.junit."))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<Class<?>> typesOf(Class<?> service) {
+        return ServiceLoader.load(service).stream().map(ServiceLoader.Provider::type);
+    }
+
+    /**
+     * Divides tests into as few requests as keep their order. Only Jupiter follows the order of a request within a class. JUnit 4 gets a request
+     * for each class, as it does from Surefire, because its discovery already runs code of the tests.
+     */
+    static List<Request> requestsFor(List<ExistingTest> tests) {
+        List<Request> requests = new ArrayList<>();
+        ExistingTest previous = null;
+        for (ExistingTest test : tests) {
+            if (previous == null
+                    || !previous.engineClass().equals(test.engineClass())
+                    || (test.isOfVintage()
+                            && (!previous.group().equals(test.group()) || test.position() <= previous.position()))) {
+                requests.add(new Request(test.engineClass(), new ArrayList<>()));
+            }
+            requests.get(requests.size() - 1).ids().add(test.id());
+            previous = test;
+        }
+        return requests;
+    }
+
+    /** Executes tests in one session on the current thread, with engines, listeners and test classes from the context class loader. */
     static void execute(
-            String engineClass, DiscoverySelector tests, Map<String, String> parameters, TestExecutionListener listener)
+            List<Request> requests,
+            List<String> setUpListeners,
+            Map<String, String> parameters,
+            TestExecutionListener listener)
             throws ReflectiveOperationException {
-        TestEngine engine = Class.forName(
-                        engineClass, true, Thread.currentThread().getContextClassLoader())
-                .asSubclass(TestEngine.class)
+        LauncherConfig.Builder config = bare();
+        Map<String, String> engineIds = new LinkedHashMap<>();
+        for (Request request : requests) {
+            if (!engineIds.containsKey(request.engineClass())) {
+                TestEngine engine = (TestEngine) create(request.engineClass());
+                engineIds.put(request.engineClass(), engine.getId());
+                config.addTestEngines(engine);
+            }
+        }
+        for (String name : setUpListeners) {
+            Object setUp = create(name);
+            if (setUp instanceof LauncherSessionListener ofSession) {
+                config.addLauncherSessionListeners(ofSession);
+            }
+            if (setUp instanceof TestExecutionListener ofExecution) {
+                config.addTestExecutionListeners(ofExecution);
+            }
+        }
+        try (LauncherSession session = LauncherFactory.openSession(config.build())) {
+            for (Request request : requests) {
+                LauncherDiscoveryRequestBuilder builder =
+                        LauncherDiscoveryRequestBuilder.request().configurationParameters(parameters);
+                for (String id : request.ids()) {
+                    builder.selectors(DiscoverySelectors.selectUniqueId(id));
+                }
+                if (engineIds.size() > 1) {
+                    builder.filters(
+                            EngineFilter.includeEngines(Objects.requireNonNull(engineIds.get(request.engineClass()))));
+                }
+                session.getLauncher().execute(builder.build(), listener);
+            }
+        }
+    }
+
+    private static Object create(String className) throws ReflectiveOperationException {
+        return Class.forName(className, true, Thread.currentThread().getContextClassLoader())
                 .getConstructor()
                 .newInstance();
-        of(engine)
-                .execute(
-                        LauncherDiscoveryRequestBuilder.request()
-                                .selectors(List.of(tests))
-                                .configurationParameters(parameters)
-                                .build(),
-                        listener);
     }
 }

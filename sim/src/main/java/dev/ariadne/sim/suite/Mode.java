@@ -2,6 +2,7 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.batch.BadSettingException;
 import dev.ariadne.sim.batch.Options;
+import dev.ariadne.sim.option.SimOption;
 
 /** The values of {@code -Dsim.all}. */
 enum Mode {
@@ -20,7 +21,7 @@ enum Mode {
     REPRODUCE;
 
     static Mode of(Options options) {
-        String value = options.get("sim.all").orElse("false");
+        String value = options.get(SimOption.ALL).orElse("false");
         return switch (value) {
             case "false" -> OFF;
             case "", "true" -> SEEDS;

@@ -1,6 +1,9 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.batch.BadSettingException;
 import dev.ariadne.sim.batch.Options;
+import java.util.List;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.EngineDiscoveryRequest;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.ExecutionRequest;
@@ -8,6 +11,7 @@ import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.discovery.UniqueIdSelector;
 import org.junit.platform.engine.support.descriptor.EngineDescriptor;
 
 /**
@@ -27,22 +31,45 @@ public final class SuiteEngine implements TestEngine {
 
     @Override
     public TestDescriptor discover(EngineDiscoveryRequest request, UniqueId id) {
-        EngineDescriptor root = new EngineDescriptor(id, "Ariadne");
         boolean isInSuite = id.getSegments().size() > 1; // this engine has already taken over the whole suite
-        if (!isInSuite && Mode.of(new Options(request.getConfigurationParameters()::get)) != Mode.OFF) {
-            TakenTestFilter.take(new Discovery(request, root).run());
+        boolean isOn = !isInSuite && Mode.of(new Options(request.getConfigurationParameters()::get)) != Mode.OFF;
+        List<DiscoverySelector> selectors = request.getSelectorsByType(DiscoverySelector.class);
+        Root root = new Root(id, isOn, selectors.stream().allMatch(UniqueIdSelector.class::isInstance));
+        if (isOn) {
+            Session session = Session.current().orElseGet(Session::new);
+            Discovery discovery = new Discovery(request, root, session.catalog);
+            TakenTestFilter.take(discovery.run(TakenTestFilter.engineFilters()));
+            session.discovered.add(root);
+            session.hasAnnotatedTests |= discovery.hasAnnotatedTests;
         }
         return root;
     }
 
     @Override
     public void execute(ExecutionRequest request) {
-        TestDescriptor root = request.getRootTestDescriptor();
+        Root root = (Root) request.getRootTestDescriptor();
         EngineExecutionListener listener = request.getEngineExecutionListener();
         listener.executionStarted(root);
-        if (!root.getChildren().isEmpty()) {
-            new SuiteRun(new SuiteSettings(request.getConfigurationParameters()), listener).execute(root);
+        try {
+            if (root.isOn) {
+                new SuiteRun(new SuiteSettings(request.getConfigurationParameters()), listener)
+                        .execute(root, root.selectsIds);
+            }
+            listener.executionFinished(root, TestExecutionResult.successful());
+        } catch (BadSettingException e) { // the launcher would hide the message behind one of its own
+            listener.executionFinished(root, TestExecutionResult.failed(e));
         }
-        listener.executionFinished(root, TestExecutionResult.successful());
+    }
+
+    /** The root of the tests, with the facts about their request that the execution needs. */
+    private static final class Root extends EngineDescriptor {
+        final boolean isOn;
+        final boolean selectsIds;
+
+        Root(UniqueId id, boolean isOn, boolean selectsIds) {
+            super(id, "Ariadne");
+            this.isOn = isOn;
+            this.selectsIds = selectsIds;
+        }
     }
 }

@@ -1,11 +1,26 @@
 package dev.ariadne.sim.suite;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.agent.Agent;
+import dev.ariadne.sim.batch.OptionCheck;
+import dev.ariadne.sim.batch.OutputFolder;
+import dev.ariadne.sim.batch.SimFailure;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.suite.Execution.Dynamic;
+import dev.ariadne.sim.summary.AcceptedTests;
+import dev.ariadne.sim.summary.BuildReport;
+import dev.ariadne.sim.summary.Outcome;
+import dev.ariadne.sim.summary.TestResult;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.TestDescriptor;
@@ -14,6 +29,9 @@ import org.opentest4j.TestAbortedException;
 
 /** Examines the selected tests, and reports their verdicts to the JUnit Platform. */
 final class SuiteRun {
+    /** The failures that this JVM has reported. A build tool that runs a failed test again may do so in a new session. */
+    private static final Map<String, Verdict> FAILURES = new ConcurrentHashMap<>();
+
     private final SuiteSettings settings;
     private final EngineExecutionListener listener;
     private final Session session = Session.current().orElseGet(Session::new);
@@ -23,30 +41,95 @@ final class SuiteRun {
         this.listener = listener;
     }
 
-    void execute(TestDescriptor root) {
+    /** @param isRerun whether the request selects its tests by their IDs, as build tools do when they repeat failed tests */
+    void execute(TestDescriptor root, boolean isRerun) {
         Agent.install(); // an unsupported platform fails the suite once, instead of every test
-        if (settings.isSearch() && !session.hasHunted) {
-            session.hasHunted = true;
-            session.discovered.add(root);
-            hunt();
+        OptionCheck.check(settings.options, OptionCheck.TestKind.EXISTING);
+        session.settings = settings;
+        if (isRerun) {
+            TestNode.testsBelow(root).stream()
+                    .filter(test -> FAILURES.containsKey(test.id()))
+                    .forEach(test ->
+                            session.verdicts.putIfAbsent(test.id(), Objects.requireNonNull(FAILURES.get(test.id()))));
+        }
+        if (TestNode.testsBelow(root).stream().anyMatch(test -> !session.verdicts.containsKey(test.id()))) {
+            List<ExistingTest> tests = session.unexaminedTests(root);
+            session.verdicts.putAll(
+                    settings.isReplay ? replay(tests) : settings.progress.showDuring(() -> examine(tests)));
         }
         executeChildren(root);
         if (Session.current().isEmpty()) {
-            session.summary.publish();
+            session.publish();
         }
     }
 
-    private void hunt() {
-        Map<ExistingTest, Examination> tests = new LinkedHashMap<>();
-        for (TestDescriptor root : session.discovered) {
-            root.accept(descriptor -> {
-                if (descriptor instanceof TestNode node && node.test != null) {
-                    tests.computeIfAbsent(node.test, test -> new Examination(test, settings));
-                }
-            });
+    private List<ExistingTest> order() {
+        return settings.options
+                .get(SimOption.ORDER)
+                .map(value -> TestOrder.read(value, settings.parameters))
+                .orElse(List.of());
+    }
+
+    private Map<String, Verdict> replay(List<ExistingTest> tests) {
+        List<ExistingTest> order = order();
+        Map<String, Verdict> verdicts = new HashMap<>();
+        for (ExistingTest test : tests) {
+            Verdict verdict = Replay.of(test, order, settings);
+            verdicts.put(test.id(), verdict);
+            session.results.add(resultOf(test, verdict, 1, verdict.failure() == null ? 0 : 1));
         }
-        new Hunt(tests.values(), settings).run();
-        session.hunted.putAll(tests);
+        return verdicts;
+    }
+
+    private Map<String, Verdict> examine(List<ExistingTest> selected) {
+        Map<String, ExistingTest> tests = new LinkedHashMap<>();
+        Stream.concat(order().stream(), selected.stream()).forEach(test -> tests.putIfAbsent(test.id(), test));
+        selected.forEach(test -> new OutputFolder(test.name()).clear());
+        Examination examination = new Examination(List.copyOf(tests.values()), settings);
+        examination.run();
+        Map<String, Verdict> verdicts = Verdicts.of(examination);
+        for (ExistingTest test : selected) {
+            Evidence evidence = examination.of(test);
+            session.results.add(
+                    resultOf(test, Objects.requireNonNull(verdicts.get(test.id())), evidence.runs, evidence.failures));
+        }
+        if (session.mustFailForLackOfSimulation()) {
+            verdicts.compute(
+                    selected.get(0).id(),
+                    (id, any) -> new Verdict(
+                            Outcome.FAILED,
+                            false,
+                            "",
+                            null,
+                            new Verdict.Failure(
+                                    new SimFailure(
+                                            List.of(BuildReport.NOTHING_SIMULATED + " The summary says why."), null),
+                                    "",
+                                    "",
+                                    null)));
+        }
+        return verdicts;
+    }
+
+    private boolean isAccepted(ExistingTest test, Verdict verdict) {
+        return verdict.outcome().canBeAccepted()
+                && (settings.accepts || settings.accepted.accepts(test.key(), verdict.outcome()));
+    }
+
+    private TestResult resultOf(ExistingTest test, Verdict verdict, long runs, long failedRuns) {
+        Verdict.Failure failure = verdict.failure();
+        return new TestResult(
+                test.key(),
+                test.name(),
+                verdict.outcome(),
+                verdict.isSimulated(),
+                isAccepted(test, verdict),
+                runs,
+                failedRuns,
+                verdict.reason(),
+                failure == null ? "" : failure.message(),
+                failure == null ? "" : failure.replay(),
+                failure == null ? "" : Objects.toString(failure.page(), ""));
     }
 
     private void executeChildren(TestDescriptor parent) {
@@ -57,52 +140,55 @@ final class SuiteRun {
                 executeChildren(child);
                 listener.executionFinished(child, TestExecutionResult.successful());
             } else {
-                Verdict verdict = examine(test);
-                if (!settings.isReplay) {
-                    session.summary.add(verdict);
-                }
-                report(child, test, verdict);
+                report(child, test, Objects.requireNonNull(session.verdicts.get(test.id())));
             }
         }
-    }
-
-    private Verdict examine(ExistingTest test) {
-        Examination examination = session.hunted.remove(test);
-        if (examination == null) {
-            examination = new Examination(test, settings);
-            if (settings.isReplay) {
-                return examination.replay();
-            }
-            examination.runUsualSeeds();
-        }
-        return examination.conclude();
     }
 
     private void report(TestDescriptor node, ExistingTest test, Verdict verdict) {
-        List<Dynamic> dynamic =
-                verdict.execution() == null ? List.of() : verdict.execution().dynamic();
-        reportDynamic(node, test.id(), dynamic, verdict.failure());
-        boolean isReported = dynamic.stream().anyMatch(each -> each.hasFailed);
-        String skipReason = switch (verdict.kind()) {
-            case SKIPPED -> verdict.reason();
-            case NOT_SIMULATED -> "Not simulated. " + verdict.reason();
-            default -> null;
-        };
-        listener.executionFinished(node, result(isReported ? null : verdict.failure(), skipReason));
+        Throwable failure = verdict.failure() == null ? null : verdict.failure().thrown();
+        if (failure != null && isAccepted(test, verdict)) {
+            listener.executionFinished(
+                    node, result(null, "Accepted in " + AcceptedTests.FILE + ". " + verdict.reason()));
+            return;
+        } else if (failure != null) {
+            FAILURES.put(test.id(), verdict);
+        }
+        Collection<Dynamic> dynamic = verdict.execution() == null
+                ? List.of()
+                : verdict.execution().dynamic.values();
+        Dynamic firstFailed = dynamic.stream()
+                .filter(each -> each.failure != null)
+                .findFirst()
+                .orElse(null);
+        // The first failed invocation gets the report, and the others keep their own exceptions.
+        Function<Dynamic, TestExecutionResult> results = each -> result(
+                each.failure == null || failure == null ? null : each == firstFailed ? failure : each.failure,
+                each.skipReason);
+        reportDynamic(
+                node,
+                test.id(),
+                Multimaps.index(dynamic, each -> each.original.getParentId().orElse("")),
+                results);
+        listener.executionFinished(
+                node,
+                result(
+                        firstFailed == null ? failure : null,
+                        verdict.outcome() == Outcome.SKIPPED ? verdict.reason() : null));
     }
 
-    private void reportDynamic(TestDescriptor parent, String parentId, List<Dynamic> all, @Nullable Throwable failure) {
-        for (Dynamic each : all) {
-            if (each.original.getParentId().equals(Optional.of(parentId))) {
-                TestNode node = new TestNode(each.original, null);
-                parent.addChild(node);
-                listener.dynamicTestRegistered(node);
-                listener.executionStarted(node);
-                if (node.isContainer()) {
-                    reportDynamic(node, each.original.getUniqueId(), all, failure);
-                }
-                listener.executionFinished(node, result(each.hasFailed ? failure : null, each.skipReason));
-            }
+    private void reportDynamic(
+            TestDescriptor parent,
+            String parentId,
+            ListMultimap<String, Dynamic> byParent,
+            Function<Dynamic, TestExecutionResult> results) {
+        for (Dynamic each : byParent.get(parentId)) {
+            TestNode node = new TestNode(each.original, null);
+            parent.addChild(node);
+            listener.dynamicTestRegistered(node);
+            listener.executionStarted(node);
+            reportDynamic(node, each.original.getUniqueId(), byParent, results);
+            listener.executionFinished(node, results.apply(each));
         }
     }
 

@@ -1,20 +1,30 @@
 package dev.ariadne.sim.suite;
 
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.batch.BuildTool;
 import dev.ariadne.sim.batch.Options;
 import dev.ariadne.sim.batch.Seeds;
+import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.summary.AcceptedTests;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.platform.engine.ConfigurationParameters;
 
 /** The options of one execution of the suite. The constructor rejects invalid values before any test runs. */
 final class SuiteSettings {
+    static final String METHOD_ORDER = "junit.jupiter.testmethod.order.default";
+    private static final String CLASS_ORDER = "junit.jupiter.testclass.order.default";
+
     private static final int USUAL_PROCESSORS = 4;
     private static final int USUAL_SEEDS = 10;
+    private static final Duration USUAL_HANG = Duration.ofMinutes(3);
 
     /** A suite can have many failures, so each gets less time than the failure of a single test. */
     private static final String USUAL_SHRINK_SECONDS = "20";
@@ -22,10 +32,16 @@ final class SuiteSettings {
     final Options options;
     final Mode mode;
     final Intensity intensity;
+    final Conditions conditionsOfBuild = Conditions.ofBuild();
+    final Conditions conditions;
     final int processors;
     final Duration hang;
     final Duration cpuBudget;
+    final Shard shard;
     final List<Long> seeds;
+
+    /** This shard's part of the seeds after the first. Every shard runs the first seed, which gives each test a verdict. */
+    final List<Long> furtherSeeds;
 
     /** Whether tests with a single thread run all seeds too. */
     final boolean hasExplicitSeeds;
@@ -33,7 +49,24 @@ final class SuiteSettings {
     /** Whether an option selects the runs, so that nothing is searched. */
     final boolean isReplay;
 
+    /** Whether an option lists tests that must always run together. */
+    final boolean hasOrder;
+
+    /** Whether the project chooses the order of its classes. */
+    final boolean hasClassOrder;
+
+    /** The order in which Surefire executes the classes, if it differs from the order of their discovery. */
+    final Optional<Comparator<ExistingTest>> classOrder;
+
+    /** Whether the build gives each class its own JVM, so that no two classes may share a process. */
+    final boolean separatesClasses;
+
+    final boolean savesHashes;
+    final boolean accepts;
+    final AcceptedTests accepted = new AcceptedTests(BuildTool.top());
     final BuildContext build = BuildContext.ofThisJvm();
+    final List<String> setUpListeners = Launchers.setUpListeners();
+    final Progress progress = new Progress();
 
     /** The configuration parameters for the tests' own engines. */
     final Map<String, String> parameters = new TreeMap<>();
@@ -41,41 +74,91 @@ final class SuiteSettings {
     SuiteSettings(ConfigurationParameters given) {
         Options plain = new Options(given::get);
         mode = Mode.of(plain);
-        isReplay = Stream.of("sim.seed", "sim.plan", "sim.repeat")
-                .anyMatch(name -> plain.get(name).isPresent());
-        boolean shrinksBriefly = !isReplay && mode != Mode.REPRODUCE;
-        options = new Options(name -> plain.get(name)
-                .or(() ->
-                        Optional.of(USUAL_SHRINK_SECONDS).filter(any -> shrinksBriefly && name.equals("sim.shrink"))));
-        Intensity usual = mode == Mode.FAST ? Intensity.CALM : Intensity.USUAL;
+        isReplay = plain.isReplay();
+        boolean shrinksBriefly = !isReplay
+                && mode != Mode.REPRODUCE
+                && plain.get(SimOption.SHRINK).isEmpty();
+        options = new Options(name -> shrinksBriefly && name.equals(SimOption.SHRINK.property)
+                ? Optional.of(USUAL_SHRINK_SECONDS)
+                : given.get(name));
         intensity = new Intensity(
-                options.get("sim.holdMillis").orElse("").equals("0")
-                        ? 0
-                        : options.number("sim.holdMillis", 60_000, usual.holdMillis()),
-                options.isOn("sim.fields", false),
-                options.isOn("sim.lag", false),
-                options.isOn("sim.wakeUps", false));
-        processors = options.number("sim.processors", 64, USUAL_PROCESSORS);
-        hang = Duration.ofSeconds(options.number("sim.hangSeconds", 86_400, 180));
-        cpuBudget = options.duration("sim.cpu", Duration.ofMinutes(5));
-        Optional<String> requested = options.get("sim.seeds");
-        hasExplicitSeeds = requested.isPresent();
-        seeds = requested
-                .map(text -> Seeds.parseMany("-Dsim.seeds", text, 1))
-                .orElseGet(() -> Seeds.range(1, mode == Mode.FAST ? 1 : USUAL_SEEDS));
-        if (options.get("sim.cpu").isPresent() && mode != Mode.HUNT && mode != Mode.REPRODUCE) {
+                options.holdMillis((mode == Mode.FAST ? Intensity.CALM : Intensity.USUAL).holdMillis()),
+                options.isOn(SimOption.FIELDS, false),
+                options.isOn(SimOption.LAG, false),
+                options.isOn(SimOption.WAKE_UPS, false));
+        conditions = (isReplay ? new Conditions(null, null, null) : conditionsOfBuild).with(options);
+        processors = options.number(SimOption.PROCESSORS, 64, USUAL_PROCESSORS);
+        hang = options.hang(USUAL_HANG);
+        cpuBudget = options.duration(SimOption.CPU, Duration.ofMinutes(5));
+        if (options.get(SimOption.CPU).isPresent() && mode != Mode.HUNT && mode != Mode.REPRODUCE) {
             throw new BadSettingException(
                     "-Dsim.cpu limits a search; use it only with -Dsim.all=hunt or -Dsim.all=reproduce");
         }
-        for (String name : given.keySet()) {
+        Optional<String> requested = options.get(SimOption.SEEDS);
+        hasExplicitSeeds = requested.isPresent();
+        seeds = requested
+                .map(text -> Seeds.parseMany(SimOption.SEEDS.toString(), text, 1))
+                .orElseGet(() -> Seeds.range(1, mode == Mode.FAST ? 1 : USUAL_SEEDS));
+        shard = options.shard();
+        int begin = 1 + (int) shard.before(seeds.size() - 1);
+        furtherSeeds = seeds.subList(begin, begin + (int) shard.share(seeds.size() - 1));
+        hasOrder = options.get(SimOption.ORDER).isPresent();
+        hasClassOrder = choosesOrder(given, CLASS_ORDER);
+        Comparator<ExistingTest> alphabetical = Comparator.comparing(ExistingTest::group);
+        classOrder = given.get(CLASS_ORDER)
+                .filter(name -> name.matches(".*\\$(ClassName|ReverseClassOrder)"))
+                .map(name -> name.endsWith("ClassName") ? alphabetical : alphabetical.reversed());
+        separatesClasses = options.isOn(SimOption.PROCESS_PER_CLASS, false);
+        savesHashes = options.path(SimOption.HASHES) != null;
+        var unused = options.path(SimOption.RESULTS);
+        accepts = options.isOn(SimOption.ACCEPT, false);
+        copyParameters(given);
+    }
+
+    /** Returns whether a parameter names an orderer of the project's choice, as opposed to a random one or one that Surefire sets. */
+    static boolean choosesOrder(ConfigurationParameters given, String name) {
+        return given.get(name)
+                .filter(value -> !value.isBlank() && !value.matches("org\\.apache\\.maven\\..*|.*\\$Random"))
+                .isPresent();
+    }
+
+    private void copyParameters(ConfigurationParameters given) {
+        for (String name : namesOf(given)) {
             if (name.matches("(junit|testng|jqwik|spock|kotest|cucumber)\\..*")) {
                 given.get(name).ifPresent(value -> parameters.put(name, value));
             }
         }
-        parameters.put("sim.all", "false");
+        // The orderers have already sorted the discovered tests, and each run lists its tests in the order that it
+        // needs.
+        parameters.computeIfPresent(METHOD_ORDER, (name, value) -> "");
+        parameters.computeIfPresent(CLASS_ORDER, (name, value) -> "");
+        parameters.put(SimOption.ALL.property, "false");
         parameters.put("junit.jupiter.execution.parallel.enabled", "false");
         parameters.put("junit.platform.output.capture.stdout", "false");
         parameters.put("junit.platform.output.capture.stderr", "false");
+        parameters.computeIfPresent("junit.vintage.execution.parallel.enabled", (name, value) -> "false");
+    }
+
+    private static Set<String> namesOf(ConfigurationParameters given) {
+        try {
+            return given.keySet();
+        } catch (NoSuchMethodError e) {
+            // JUnit Platform 1.8 cannot list its parameters. The engines read junit-platform.properties themselves.
+            return Sets.union(
+                    System.getProperties().stringPropertyNames(),
+                    Set.of(
+                            METHOD_ORDER,
+                            CLASS_ORDER,
+                            "junit.jupiter.extensions.autodetection.enabled",
+                            "junit.jupiter.testinstance.lifecycle.default",
+                            "junit.jupiter.conditions.deactivate",
+                            "junit.jupiter.execution.timeout.default"));
+        }
+    }
+
+    /** Returns the first tests of a list that the build would run in one JVM. */
+    List<ExistingTest> firstProcessOf(List<ExistingTest> tests) {
+        return separatesClasses ? ExistingTest.groupsOf(tests).get(0) : tests;
     }
 
     /** Returns whether a CPU budget decides how many seeds run. */
@@ -85,9 +168,12 @@ final class SuiteSettings {
 
     /** Returns the options that a replay needs in order to use the same machine. */
     Map<String, String> replayOptions() {
-        Map<String, String> all = new TreeMap<>(Map.of("sim.all", "true"));
+        Map<String, String> all = new TreeMap<>(Map.of(SimOption.ALL.property, "true"));
         if (processors != USUAL_PROCESSORS) {
-            all.put("sim.processors", Integer.toString(processors));
+            all.put(SimOption.PROCESSORS.property, Integer.toString(processors));
+        }
+        if (!hang.equals(USUAL_HANG)) {
+            all.put(SimOption.HANG_SECONDS.property, Long.toString(hang.toSeconds()));
         }
         return all;
     }

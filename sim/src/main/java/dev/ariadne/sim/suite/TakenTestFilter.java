@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.UniqueId;
+import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.PostDiscoveryFilter;
@@ -21,6 +22,9 @@ public final class TakenTestFilter implements PostDiscoveryFilter, LauncherDisco
     /** The unique IDs of the tests that the current discovery has taken over. */
     private static final ThreadLocal<Set<String>> TAKEN = ThreadLocal.withInitial(Set::of);
 
+    /** The engine filters of the current discovery, which an engine's own request does not reveal. */
+    private static final ThreadLocal<List<EngineFilter>> ENGINE_FILTERS = ThreadLocal.withInitial(List::of);
+
     /** Called by the service loader. */
     public TakenTestFilter() {}
 
@@ -28,9 +32,14 @@ public final class TakenTestFilter implements PostDiscoveryFilter, LauncherDisco
         TAKEN.set(ids);
     }
 
+    static List<EngineFilter> engineFilters() {
+        return ENGINE_FILTERS.get();
+    }
+
     /** Rejects a request whose tests would silently run without a simulation. */
     @Override
     public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+        ENGINE_FILTERS.set(request.getEngineFilters());
         if (Mode.of(new Options(request.getConfigurationParameters()::get)) != Mode.OFF
                 && request.getEngineFilters().stream()
                         .anyMatch(filter -> filter.apply(new SuiteEngine()).excluded())) {
@@ -42,6 +51,7 @@ public final class TakenTestFilter implements PostDiscoveryFilter, LauncherDisco
     @Override
     public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
         TAKEN.remove();
+        ENGINE_FILTERS.remove();
     }
 
     @Override

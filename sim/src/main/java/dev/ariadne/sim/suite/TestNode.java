@@ -1,18 +1,21 @@
 package dev.ariadne.sim.suite;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 import org.junit.platform.launcher.TestIdentifier;
+import org.objectweb.asm.Type;
 
 /** A copy of another engine's test or container. Build tools and their filters see the original's name, source and tags. */
 final class TestNode extends AbstractTestDescriptor {
     private final TestIdentifier original;
 
-    /** The test that one run executes, or null if this node only groups tests or was registered during a run. */
+    /** The test, or null if this node only groups tests or was registered during a run. */
     final @Nullable ExistingTest test;
 
     TestNode(TestIdentifier original, @Nullable ExistingTest test) {
@@ -32,6 +35,17 @@ final class TestNode extends AbstractTestDescriptor {
         return segments.size() > 1 && segments.get(0).getValue().equals(SuiteEngine.ID)
                 ? append(UniqueId.forEngine(segments.get(1).getValue()), segments.subList(2, segments.size()))
                 : id;
+    }
+
+    /** Returns the tests below a node, in the order of their execution. */
+    static List<ExistingTest> testsBelow(TestDescriptor root) {
+        List<ExistingTest> tests = new ArrayList<>();
+        root.accept(descriptor -> {
+            if (descriptor instanceof TestNode node && node.test != null) {
+                tests.add(node.test);
+            }
+        });
+        return tests;
     }
 
     private static UniqueId append(UniqueId start, List<UniqueId.Segment> segments) {

@@ -1,40 +1,43 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.summary.Outcome;
+import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of all runs of one test.
+ * The conclusion from all runs of one test.
  *
- * @param reason one line for the summary; empty if the test passed
- * @param failure the exception that fails the build, or null
+ * @param reason the explanation for the summary; empty if the test passed
  * @param execution the execution whose dynamic tests are reported, or null
- * @param page the file name of the failing run's page in the test's folder, or an empty string
+ * @param failure null unless the outcome is a failure
  */
 record Verdict(
-        String test,
-        Kind kind,
-        long runs,
-        long failedRuns,
+        Outcome outcome,
+        boolean isSimulated,
         String reason,
-        @Nullable Throwable failure,
         @Nullable Execution execution,
-        String page) {
+        @Nullable Failure failure) {
+    /**
+     * @param thrown the exception that fails the build
+     * @param message the message of the test's own exception, in one line
+     * @param replay the command that repeats the failure, or an empty string
+     * @param page the page of the failing run, or null
+     */
+    record Failure(
+            Throwable thrown,
+            String message,
+            String replay,
+            @Nullable Path page) {}
 
-    /** The order is that of the summary. */
-    enum Kind {
-        RACE("Races: the test fails with certain thread switches"),
-        SEED("Other flaky tests: the test fails on some seeds, but needs no known thread switch"),
-        DELAY("Timing assumptions: the test fails if a thread is delayed"),
-        FAILED("Failures that do not depend on the seed"),
-        NOT_SIMULATED("Not simulated: the test is reported as skipped"),
-        SKIPPED(""),
-        PASSED("");
-
-        /** Empty if the summary only counts these tests. */
-        final String heading;
-
-        Kind(String heading) {
-            this.heading = heading;
-        }
+    /** Returns the verdict on a test that has passed or was skipped on a machine. */
+    static Verdict ofPassed(Execution execution) {
+        String skipReason = execution.skipReason;
+        return new Verdict(
+                skipReason == null ? Outcome.PASSED : Outcome.SKIPPED,
+                skipReason == null,
+                Objects.toString(skipReason, ""),
+                execution,
+                null);
     }
 }

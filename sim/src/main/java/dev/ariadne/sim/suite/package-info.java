@@ -1,6 +1,7 @@
 /**
  * Runs a project's existing tests on machines when {@code -Dsim.all} is set. {@link dev.ariadne.sim.suite.SuiteEngine} takes the tests over from
- * their own engines, and an {@link dev.ariadne.sim.suite.Examination} runs the seeds of each test and classifies their results.
+ * their own engines, and an {@link dev.ariadne.sim.suite.Examination} runs them on machines. {@link dev.ariadne.sim.suite.Verdicts} classifies the
+ * results, and consults a {@link dev.ariadne.sim.suite.PlainJvm} where the simulation has no verdict.
  */
 @Internal
 @NullMarked

@@ -92,7 +92,7 @@ public final class ActivityRecorder implements ActivityLog {
             return;
         }
         String clock = isWallClock ? "wall clock" : "monotonic clock";
-        long error = value - host.worldNow() - (isWallClock ? ThreadOwner.EPOCH_NANOS : clockOffset);
+        long error = value - host.worldNow() - (isWallClock ? host.epochNanos() : clockOffset);
         long change = error - clockErrors.getOrDefault(clock + reader.line(), 0L);
         if (Math.abs(change) >= CLOCK_CHANGE_MIN_NANOS) {
             clockErrors.put(clock + reader.line(), error);

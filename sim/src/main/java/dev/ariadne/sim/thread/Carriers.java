@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.hook.Baton;
 import dev.ariadne.sim.hook.Continuations;
+import dev.ariadne.sim.option.SimOption;
 import java.util.ArrayDeque;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +32,8 @@ final class Carriers {
 
     /** Returns whether to use carriers. A debugger needs the program's own threads instead, and JDWP aborts the JVM if it meets a carried thread. */
     private static boolean areWanted() {
-        return !Jdwp.isLoaded() && Boolean.parseBoolean(System.getProperty("sim.continuations", "true"));
+        return !Jdwp.isLoaded()
+                && Boolean.parseBoolean(SimOption.CONTINUATIONS.value().orElse("true"));
     }
 
     boolean areUsed() {

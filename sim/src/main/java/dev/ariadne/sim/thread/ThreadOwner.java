@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The process that owns a set of threads. It provides all services that are unrelated to threading. */
 public interface ThreadOwner {
-    /** The start of 2026, which is the wall clock time at which every run begins. */
-    long EPOCH_NANOS = 1_767_225_600_000_000_000L;
-
     /** Returns the process's name for messages about its threads. */
     String name();
 

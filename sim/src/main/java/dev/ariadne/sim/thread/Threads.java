@@ -95,6 +95,7 @@ public final class Threads {
 
     private long lastReading = Long.MIN_VALUE;
     private int started;
+    private long backgroundTurns;
     private int peak;
 
     /** The time of the local monotonic clock at which the process started. */
@@ -174,6 +175,11 @@ public final class Threads {
         return started;
     }
 
+    /** Returns a number that grows whenever a thread other than the first one is started or runs. */
+    public long backgroundActivity() {
+        return Math.max(0, started - 1) + backgroundTurns;
+    }
+
     int peak() {
         return peak;
     }
@@ -249,6 +255,7 @@ public final class Threads {
         readings = 0;
         verify(running == null, "%s runs, %s cannot", running, next);
         running = next;
+        backgroundTurns += next.number() == 1 ? 0 : 1;
         next.computation.useProcessor(SLICE_NANOS);
         if (next.takesTurn()) {
             relay.turn(next);

@@ -28,6 +28,9 @@ public final class World {
         STEPS,
     }
 
+    /** The start of 2026, in nanoseconds since the epoch. */
+    private static final long USUAL_EPOCH_NANOS = 1_767_225_600_000_000_000L;
+
     private final long seed;
     private final Trace trace;
     private final List<Reseed> reseeds;
@@ -42,6 +45,7 @@ public final class World {
     private long now;
 
     private long steps;
+    private long epochNanos = USUAL_EPOCH_NANOS;
 
     /** The number of the latest episode that has begun, or 0. */
     private int episode;
@@ -94,6 +98,18 @@ public final class World {
 
     public long seed() {
         return seed;
+    }
+
+    /** Returns the wall clock time at which the run begins, in nanoseconds since the epoch. */
+    @Internal
+    public long epochNanos() {
+        return epochNanos;
+    }
+
+    /** Sets the wall clock time at which the run begins. No process may have started. */
+    @Internal
+    public void beginAt(long epochNanos) {
+        this.epochNanos = epochNanos;
     }
 
     public long now() {

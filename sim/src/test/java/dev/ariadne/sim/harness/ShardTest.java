@@ -42,6 +42,24 @@ class ShardTest {
     }
 
     @Test
+    void seeds_are_split_only_on_request() {
+        Map<String, String> circle = Map.of("CIRCLE_NODE_INDEX", "2", "CIRCLE_NODE_TOTAL", "8");
+        assertThat(Shard.requested("", circle, false)).isEqualTo(Shard.ALL);
+        assertThat(Shard.requested("", circle, true)).isEqualTo(Shard.ALL);
+        assertThat(Shard.requested("auto", circle, false)).isEqualTo(new Shard(3, 8));
+        assertThat(Shard.requested("", Map.of("SIM_SHARD", "auto", "CI_NODE_INDEX", "3", "CI_NODE_TOTAL", "8"), true))
+                .isEqualTo(new Shard(3, 8));
+        assertThat(Shard.requested("1/2", Map.of("SIM_SHARD", "3/8"), false)).isEqualTo(new Shard(1, 2));
+        assertThat(Shard.requested("", Map.of("JOB_COMPLETION_INDEX", "2", "SIM_SHARDS", "8"), false))
+                .isEqualTo(new Shard(3, 8));
+
+        Map<String, String> slurm =
+                Map.of("SLURM_ARRAY_TASK_ID", "3", "SLURM_ARRAY_TASK_MIN", "1", "SLURM_ARRAY_TASK_COUNT", "8");
+        assertThat(Shard.requested("", slurm, true)).isEqualTo(new Shard(3, 8));
+        assertThat(Shard.requested("", slurm, false)).isEqualTo(Shard.ALL);
+    }
+
+    @Test
     void error_names_the_missing_or_invalid_shard_setting() {
         assertThatThrownBy(() -> Shard.of(Map.of("JOB_COMPLETION_INDEX", "2")))
                 .hasMessage(

@@ -79,8 +79,8 @@ public final class CampaignCommand extends BaseCommand implements Callable<Integ
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            description = "Split the batches into N shards and run shard I (default: from SIM_SHARD or the job"
-                    + " scheduler's environment).")
+            description =
+                    "Split the batches into N shards and run shard I, or with 'auto' the shard that the job scheduler has assigned (default: from SIM_SHARD, SIM_SHARDS or a Slurm array).")
     @SuppressWarnings("UnusedVariable") // read through Options
     private @Nullable String shardAsked;
 

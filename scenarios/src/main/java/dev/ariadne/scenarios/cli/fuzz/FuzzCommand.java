@@ -114,8 +114,8 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            description = "Split the seeds into N shards and run shard I (default: from SIM_SHARD or the job "
-                    + "scheduler's environment).")
+            description =
+                    "Split the seeds into N shards and run shard I, or with 'auto' the shard that the job scheduler has assigned (default: from SIM_SHARD, SIM_SHARDS or a Slurm array).")
     private @Nullable String shardAsked;
 
     @Option(

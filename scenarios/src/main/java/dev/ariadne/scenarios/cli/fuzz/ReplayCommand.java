@@ -22,6 +22,7 @@ import dev.ariadne.sim.batch.TracedRun;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.search.Inevitability;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -204,7 +205,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
             String again = kept == null
                     ? runner.command(run, null)
                     : Reproduction.of(List.of())
-                            .with("sim.plan", kept.toString())
+                            .with(SimOption.PLAN, kept.toString())
                             .text();
             out.println("again: " + again);
             traced.page().withReplay(again);

@@ -164,7 +164,7 @@ public final class Agent {
     }
 
     /** Appending to the boot class path ends the sharing of application classes, so a JVM that has an archive starts with the hooks there. */
-    private static void addHooks(Instrumentation instrumentation) throws IOException {
+    static void addHooks(Instrumentation instrumentation) throws IOException {
         if (ClassLoader.getPlatformClassLoader().getResource(Rules.HOOKS + "Gone.class") == null) {
             Path hooks = AgentJars.hooks();
             hooks.toFile().deleteOnExit();

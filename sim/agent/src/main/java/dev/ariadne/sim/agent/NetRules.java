@@ -90,7 +90,6 @@ final class NetRules {
         rules.answer(net + "serverSocket(" + family + ")" + DESCRIPTOR, "SocketHooks.serverSocket");
         rules.answer(net + "bind(" + family + DESCRIPTOR + "Ljava/net/InetAddress;I)V", "SocketHooks.bind");
         rules.answer(net + "connect(" + family + DESCRIPTOR + "Ljava/net/InetAddress;I)I", "SocketHooks.connect");
-        rules.enter(net + "connect(" + family + DESCRIPTOR + "Ljava/net/InetAddress;I)I", "RealServerFence.connects");
         rules.answer(net + "localAddress(" + DESCRIPTOR + ")" + address, "SocketHooks.localAddress");
         rules.answer(net + "remoteAddress(" + DESCRIPTOR + ")" + address, "SocketHooks.remoteAddress");
         rules.answer(
@@ -170,8 +169,6 @@ final class NetRules {
         }) {
             rules.answer(CH + "UnixDomainSockets." + method, "UnixSocketHooks." + Rules.nameOf(method));
         }
-        rules.enter(CH + "UnixDomainSockets.bind(" + DESCRIPTOR + path + ")V", "RealServerFence.binds");
-        rules.enter(CH + "UnixDomainSockets.connect(" + DESCRIPTOR + path + ")I", "RealServerFence.connects");
         rules.answer("java/net/UnixDomainSocketAddress.of(" + path + ")" + address, "UnixSocketHooks.address");
         rules.read(CH + "UnixDomainSockets.UNNAMED", "UnixSocketHooks.unnamed");
         rules.read(CH + "UnixDomainSockets$UnnamedHolder.UNNAMED", "UnixSocketHooks.unnamed");

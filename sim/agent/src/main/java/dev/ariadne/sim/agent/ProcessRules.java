@@ -30,7 +30,6 @@ final class ProcessRules {
     private static void operatingSystem(Rules rules) {
         String start = "java/lang/ProcessImpl.start([Ljava/lang/String;Ljava/util/Map;Ljava/lang/String;"
                 + "[Ljava/lang/ProcessBuilder$Redirect;Z)Ljava/lang/Process;";
-        rules.enter(start, "RealServerFence.starts");
         rules.answer(start, "ProcessHooks.start");
         rules.answer("java/lang/ProcessEnvironment.environment()Ljava/util/Map;", "ProcessHooks.environment");
         rules.answer("java/lang/ProcessHandle.current()Ljava/lang/ProcessHandle;", "ProcessHooks.current");

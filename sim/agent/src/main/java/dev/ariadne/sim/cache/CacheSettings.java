@@ -1,5 +1,6 @@
 package dev.ariadne.sim.cache;
 
+import dev.ariadne.sim.option.SimOption;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -21,11 +22,11 @@ public record CacheSettings(Path folder, boolean isDefault, long limitBytes) {
     public static @Nullable CacheSettings of(
             Function<String, @Nullable String> properties, Function<String, @Nullable String> environment)
             throws UnusableCacheException {
-        String folder = either(properties.apply("sim.cache"), environment.apply("SIM_CACHE"));
+        String folder = valueOf(SimOption.CACHE, properties, environment);
         if ("false".equals(folder)) {
             return null;
         }
-        long limit = megabytes(either(properties.apply("sim.cacheSize"), environment.apply("SIM_CACHE_SIZE"))) << 20;
+        long limit = megabytes(valueOf(SimOption.CACHE_SIZE, properties, environment)) << 20;
         try {
             if (folder != null && !folder.isEmpty() && !folder.equals("true")) {
                 return new CacheSettings(Path.of(folder).toAbsolutePath(), false, limit);
@@ -39,6 +40,13 @@ public record CacheSettings(Path folder, boolean isDefault, long limitBytes) {
             throw new UnusableCacheException(
                     "'" + e.getInput() + "' is not a valid path. Name another folder with -Dsim.cache.");
         }
+    }
+
+    private static @Nullable String valueOf(
+            SimOption option,
+            Function<String, @Nullable String> properties,
+            Function<String, @Nullable String> environment) {
+        return either(properties.apply(option.property), environment.apply(option.variable()));
     }
 
     private static @Nullable String either(@Nullable String first, @Nullable String second) {

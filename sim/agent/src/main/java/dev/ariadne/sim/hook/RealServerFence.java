@@ -1,109 +1,64 @@
 package dev.ariadne.sim.hook;
 
-import java.io.FileDescriptor;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.net.ProtocolFamily;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /**
- * Keeps a test on the real JVM away from real servers. While the fence is open, real threads can connect only to the ports and Unix sockets that this
- * JVM has bound since then, and can start no program except {@code java}. The threads that the test has started remain fenced in afterwards.
+ * Keeps the tests on a plain JVM away from real servers. They can connect only to the ports and Unix sockets that their JVM has bound, and can
+ * start no program except {@code java}.
  */
-public final class RealServerFence implements AutoCloseable {
-    private static final InheritableThreadLocal<@Nullable RealServerFence> inherited = new InheritableThreadLocal<>();
-    private static volatile @Nullable RealServerFence active;
-
+public final class RealServerFence {
     /** The port numbers and the paths of Unix sockets. */
-    private final Set<Object> own = ConcurrentHashMap.newKeySet();
+    private static final Set<Object> OWN = ConcurrentHashMap.newKeySet();
 
-    private final Set<String> blocked = Collections.synchronizedSet(new LinkedHashSet<>());
+    private static volatile Consumer<String> listener = target -> {};
 
     private RealServerFence() {}
 
-    public static RealServerFence open() {
-        RealServerFence fence = new RealServerFence();
-        inherited.set(fence);
-        active = fence;
-        return fence;
+    /** Sets the listener that receives a description of each blocked server or program. */
+    public static void onBlocked(Consumer<String> newListener) {
+        listener = newListener;
     }
 
-    @Override
-    public void close() {
-        inherited.remove();
-        active = null;
-    }
-
-    /** Describes the servers and programs that the fence has blocked, in the order of their first use. */
-    public List<String> blocked() {
-        return List.copyOf(blocked);
-    }
-
-    private static @Nullable RealServerFence current() {
-        if (Guest.of(Thread.currentThread()) != null) {
-            return null;
-        }
-        RealServerFence fence = active;
-        return fence != null ? fence : inherited.get();
-    }
-
-    private String block(String target) {
-        blocked.add(target);
+    private static String block(String target) {
+        listener.accept(target);
         return "Ariadne does not let this test use " + target;
     }
 
-    // Hooks.
+    public static void listens(int port) {
+        OWN.add(port);
+    }
 
-    static void listens(FileDescriptor socket) throws Throwable {
-        RealServerFence fence = current();
-        if (fence != null) {
-            fence.own.add((int) Native.of("sun.nio.ch.Net", "localPort", int.class, FileDescriptor.class)
-                    .invokeExact(socket));
+    public static void binds(Path path) {
+        OWN.add(path);
+    }
+
+    public static void connects(InetAddress address, int port) throws IOException {
+        if (!(OWN.contains(port) && isLocal(address))) {
+            throw new ConnectException(block("the server at " + address.getHostAddress() + ":" + port));
         }
     }
 
-    public static void binds(FileDescriptor socket, Path path) {
-        RealServerFence fence = current();
-        if (fence != null) {
-            fence.own.add(path);
+    public static void connects(Path path) throws IOException {
+        if (!OWN.contains(path)) {
+            throw new ConnectException(block("the server at " + path));
         }
     }
 
-    public static void connects(ProtocolFamily family, FileDescriptor socket, InetAddress address, int port)
-            throws IOException {
-        RealServerFence fence = current();
-        if (fence != null && !(fence.own.contains(port) && isLocal(address))) {
-            throw new ConnectException(fence.block("the server at " + address.getHostAddress() + ":" + port));
+    public static void starts(String[] command) throws IOException {
+        if (!command[0].matches("(.*[/\\\\])?java(\\.exe)?")) { // Mockito starts a JVM to attach its agent
+            throw new IOException(block("the program " + command[0]));
         }
     }
 
-    public static void connects(FileDescriptor socket, Path path) throws IOException {
-        RealServerFence fence = current();
-        if (fence != null && !fence.own.contains(path)) {
-            throw new ConnectException(fence.block("the server at " + path));
-        }
-    }
-
-    public static void starts(
-            String[] command,
-            @Nullable Map<String, String> environment,
-            @Nullable String directory,
-            ProcessBuilder.Redirect @Nullable [] redirects,
-            boolean mergesErrors)
-            throws IOException {
-        RealServerFence fence = current();
-        if (fence != null && !("/" + command[0]).endsWith("/java")) { // Mockito starts a JVM to attach its agent
-            throw new IOException(fence.block("the program " + command[0]));
-        }
+    public static void looksForDocker() {
+        throw new IllegalStateException(block("Docker"));
     }
 
     private static boolean isLocal(InetAddress address) throws IOException {

@@ -91,7 +91,6 @@ public final class SocketHooks {
     public static void listen(FileDescriptor socket, int backlog) throws Throwable {
         if (!Guest.isHere()) {
             LISTEN.invokeExact(socket, backlog);
-            RealServerFence.listens(socket);
             return;
         }
         try (SystemCall call = new SystemCall()) {

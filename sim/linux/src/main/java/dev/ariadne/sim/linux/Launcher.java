@@ -2,6 +2,7 @@ package dev.ariadne.sim.linux;
 
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.linux.kernel.Kernel;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.thread.SimThread;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Objects;
 /** The main class of a machine that runs a Linux program. */
 final class Launcher {
     /** The machine's system property that holds the path of the program. */
-    static final String PROGRAM_PROPERTY = "sim.linux.program";
+    static final String PROGRAM_PROPERTY = SimOption.LINUX_PROGRAM.property;
 
     private Launcher() {}
 

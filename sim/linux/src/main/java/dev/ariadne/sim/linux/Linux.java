@@ -4,6 +4,7 @@ import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.linux.tracer.Tracer;
 import dev.ariadne.sim.linux.tracer.TracerException;
 import dev.ariadne.sim.machine.JavaProgram;
+import dev.ariadne.sim.option.SimOption;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ public final class Linux {
 
     static Optional<Path> find(String command) {
         return RealWorld.call(() -> {
-            String folders = System.getProperty(PATH_PROPERTY, "") + File.pathSeparator
+            String folders = SimOption.LINUX_PATH.value().orElse("") + File.pathSeparator
                     + Objects.requireNonNullElse(System.getenv("PATH"), "") + File.pathSeparator + "/usr/sbin";
             Stream<Path> candidates = command.contains("/")
                     ? Stream.of(Path.of(command))

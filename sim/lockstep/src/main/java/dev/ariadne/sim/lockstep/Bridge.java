@@ -69,7 +69,7 @@ public final class Bridge<S extends RealServer> {
         this.port = port;
         String key = "%016x".formatted(keys.incrementAndGet());
         machine = sim.server(name, Relay.class, key).readyOnPort(port);
-        setClocks(sim.world().now(), 1_000 * START_EPOCH_MICROS + sim.world().now());
+        setClocks(sim.world().now(), sim.world().epochNanos() + sim.world().now());
         server = factory.apply(this);
         Services.notReadyWhile(machine, () -> isRunning && server.isRecovering(currentMonotonicNanos() / 1_000));
         open.put(key, this);

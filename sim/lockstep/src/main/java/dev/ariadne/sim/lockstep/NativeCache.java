@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.attribute.PosixFilePermission.GROUP_WRITE;
 import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 
+import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ import java.util.zip.CRC32C;
  */
 final class NativeCache {
     /** The system property that overrides the folder. */
-    static final String PROPERTY = "sim.servers.cache";
+    static final String PROPERTY = SimOption.SERVERS_CACHE.property;
 
     /** Writes a compiled file. */
     interface Compilation {
@@ -42,7 +43,7 @@ final class NativeCache {
 
     /** Opens the folder that the system property names, or else the first default folder that can be created. */
     static NativeCache open() throws IOException {
-        String configured = System.getProperty(PROPERTY, "");
+        String configured = SimOption.SERVERS_CACHE.value().orElse("");
         if (!configured.isEmpty()) {
             return open(List.of(Path.of(configured).toAbsolutePath()));
         }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.lockstep;
 
+import dev.ariadne.sim.check.FailureType;
 import java.io.IOException;
 
 /** Reports that a real server cannot continue. The message is complete enough to be shown to the user. */
@@ -9,18 +10,18 @@ public final class ServerException extends IOException {
     /** The reasons, each with the name of the violation that ends the run. */
     public enum Reason {
         /** A program that the server needs is not installed. */
-        UNAVAILABLE("Server unavailable"),
+        UNAVAILABLE(FailureType.SERVER_UNAVAILABLE),
         /** A client made a request that cannot be deterministic. */
-        NOT_SIMULATED("Not simulated"),
+        NOT_SIMULATED(FailureType.NOT_SIMULATED),
         /** The {@link Watchdog} expired. */
-        STUCK("Server stuck"),
+        STUCK(FailureType.SERVER_STUCK),
         /** A process exited, or could not start. */
-        FAILED("Server failed");
+        FAILED(FailureType.SERVER_FAILED);
 
         final String violation;
 
-        Reason(String violation) {
-            this.violation = violation;
+        Reason(FailureType type) {
+            violation = type.label;
         }
     }
 

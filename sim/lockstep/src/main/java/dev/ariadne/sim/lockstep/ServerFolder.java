@@ -2,6 +2,7 @@ package dev.ariadne.sim.lockstep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ariadne.sim.option.SimOption;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class ServerFolder implements Closeable {
     /** The system property that overrides where the folders are created. */
-    static final String PARENT_PROPERTY = "sim.servers.folder";
+    static final String PARENT_PROPERTY = SimOption.SERVERS_FOLDER.property;
 
     private static final Path MEMORY = Path.of("/dev/shm");
 
@@ -70,7 +71,7 @@ public final class ServerFolder implements Closeable {
     }
 
     private static Path configuredOr(String otherwise) {
-        return Path.of(System.getProperty(PARENT_PROPERTY, otherwise)).toAbsolutePath();
+        return Path.of(SimOption.SERVERS_FOLDER.value().orElse(otherwise)).toAbsolutePath();
     }
 
     /** Copies a library to a temporary folder, because the server's user may be unable to read the cache. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.lockstep;
 
+import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
@@ -8,7 +9,7 @@ import java.util.function.Supplier;
 /** Limits the real time of one wait for a real server. No simulated time passes during such a wait, so no simulated timeout can end it. */
 public final class Watchdog {
     /** The system property that holds the limit in seconds. */
-    public static final String PROPERTY = "sim.servers.timeout";
+    public static final String PROPERTY = SimOption.SERVERS_TIMEOUT.property;
 
     private static final long DEFAULT_SECONDS = 30;
 
@@ -23,7 +24,7 @@ public final class Watchdog {
 
     /** Returns the limit. */
     public static long limitSeconds() {
-        String text = System.getProperty(PROPERTY, Long.toString(DEFAULT_SECONDS));
+        String text = SimOption.SERVERS_TIMEOUT.value().orElse(Long.toString(DEFAULT_SECONDS));
         if (!text.matches("[1-9]\\d{0,5}")) {
             throw new IllegalArgumentException(
                     "-D" + PROPERTY + " must be a positive number of seconds, but is '" + text + "'.");

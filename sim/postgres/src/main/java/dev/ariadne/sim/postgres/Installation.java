@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ariadne.sim.lockstep.NativeCode;
 import dev.ariadne.sim.lockstep.ServerException;
+import dev.ariadne.sim.option.SimOption;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  * @param bin the folder that contains {@code postgres} and {@code initdb}
  */
 record Installation(Path bin, int majorVersion) {
-    static final String PROPERTY = "sim.postgres";
+    static final String PROPERTY = SimOption.POSTGRES.property;
 
     private static final int VERSION_MIN = 15;
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
@@ -36,7 +37,7 @@ record Installation(Path bin, int majorVersion) {
     /** Returns the installation that the system property names, or else the default one of this computer. */
     static synchronized Installation find() throws IOException {
         NativeCode.requireLinux();
-        String setting = System.getProperty(PROPERTY, "");
+        String setting = SimOption.POSTGRES.value().orElse("");
         Installation installation = found.get(setting);
         if (installation == null) {
             installation = in(setting.isEmpty() ? defaultBin() : configuredBin(setting));

@@ -4,6 +4,7 @@ import static dev.ariadne.sim.lockstep.ServerException.unavailable;
 
 import dev.ariadne.sim.lockstep.NativeCode;
 import dev.ariadne.sim.lockstep.ServerException;
+import dev.ariadne.sim.option.SimOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -11,13 +12,13 @@ import java.util.Optional;
 /** Finds the executable of Redis or Valkey. */
 final class ServerProgram {
     /** The system property that holds the executable's path, or its name on the {@code PATH}. */
-    static final String PROPERTY = "sim.redis";
+    static final String PROPERTY = SimOption.REDIS.property;
 
     private ServerProgram() {}
 
     static Path find() throws ServerException {
         NativeCode.requireLinux();
-        return find(System.getProperty(PROPERTY, ""));
+        return find(SimOption.REDIS.value().orElse(""));
     }
 
     /** @param configured the value of the property, or an empty string */

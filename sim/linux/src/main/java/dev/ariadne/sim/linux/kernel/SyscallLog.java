@@ -3,6 +3,7 @@ package dev.ariadne.sim.linux.kernel;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ariadne.sim.linux.tracer.Stop;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.process.ThreadedHost;
 import java.io.IOException;
 import java.util.regex.Pattern;
@@ -10,7 +11,8 @@ import java.util.stream.LongStream;
 
 /** Adds each system call to a run's detailed trace, or to standard error if {@code -Dsim.linux.calls} is set. Neither changes the run. */
 final class SyscallLog {
-    private static final boolean PRINTS = Boolean.getBoolean("sim.linux.calls");
+    private static final boolean PRINTS =
+            Boolean.parseBoolean(SimOption.LINUX_CALLS.value().orElse("false"));
 
     /** The calls whose first argument is a path. In the calls whose names contain "at", it is the second. */
     private static final Pattern WITH_PATH =

@@ -1,0 +1,116 @@
+package dev.ariadne.maven;
+
+import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.batch.BuildTool;
+import dev.ariadne.sim.batch.MavenCommand;
+import dev.ariadne.sim.batch.Options;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.summary.BuildReport;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.maven.execution.ExecutionListener;
+import org.apache.maven.execution.MavenExecutionRequest;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.plugin.MojoFailureException;
+import org.jspecify.annotations.Nullable;
+
+/** The state that the modules of one build share. It listens for the end of the build, and then reports on all modules together. */
+final class ReactorBuild implements InvocationHandler {
+    /** The folder of the outermost project. */
+    final Path top;
+
+    /** The folder in which the test JVMs save their results. */
+    final Path results;
+
+    final Options options;
+    private final MavenSession session;
+    private final @Nullable ExecutionListener next;
+
+    private ReactorBuild(MavenSession session) {
+        this.session = session;
+        next = session.getRequest().getExecutionListener();
+        options = new Options(
+                name -> Optional.ofNullable(session.getUserProperties().getProperty(name)));
+        top = BuildTool.outermostPom(session.getRequest()
+                .getPom()
+                .getAbsoluteFile()
+                .getParentFile()
+                .toPath()
+                .normalize());
+        try {
+            results = Files.createTempDirectory("ariadne-build");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static ReactorBuild of(MavenSession session) {
+        synchronized (ReactorBuild.class) {
+            MavenExecutionRequest request = session.getRequest();
+            return (ReactorBuild) request.getData().computeIfAbsent(ReactorBuild.class.getName(), any -> {
+                ReactorBuild build = new ReactorBuild(session);
+                request.setExecutionListener((ExecutionListener) Proxy.newProxyInstance(
+                        ExecutionListener.class.getClassLoader(), new Class<?>[] {ExecutionListener.class}, build));
+                return build;
+            });
+        }
+    }
+
+    /** Returns the user's profiles and properties, each after a space. */
+    String repeatedArguments() {
+        MavenExecutionRequest request = session.getRequest();
+        List<String> arguments = new ArrayList<>();
+        request.getActiveProfiles().forEach(profile -> arguments.add("-P" + profile));
+        request.getInactiveProfiles().forEach(profile -> arguments.add("-P!" + profile));
+        for (String name : new TreeSet<>(session.getUserProperties().stringPropertyNames())) {
+            arguments.add("-D" + name + "=" + session.getUserProperties().getProperty(name));
+        }
+        StringBuilder text = new StringBuilder();
+        if (!request.getPom().getName().equals("pom.xml")) {
+            text.append(" -f "
+                    + BuildTool.quoted(top.relativize(request.getPom().toPath().toAbsolutePath())
+                            .toString()));
+        }
+        MavenCommand.repeatedArguments(arguments)
+                .forEach(argument -> text.append(' ').append(argument));
+        return text.toString();
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments)
+            throws ReflectiveOperationException {
+        if (method.getName().equals("sessionEnded")) {
+            report();
+        }
+        return next == null ? null : method.invoke(next, arguments);
+    }
+
+    private void report() {
+        boolean hasFailed = session.getResult().hasExceptions();
+        boolean isWholeBuild = !hasFailed
+                && session.getRequest().getSelectedProjects().isEmpty()
+                && session.getTopLevelProject().getBasedir().toPath().equals(top)
+                && Stream.of("test", "it.test", "groups", SimOption.EXECUTION.property)
+                        .noneMatch(session.getUserProperties()::containsKey);
+        try {
+            BuildReport.Ending ending =
+                    BuildReport.finish(results, top, top.resolve("target/sim"), isWholeBuild, options);
+            System.out.print(ending.text());
+            if (!ending.hasSimulated() && !hasFailed) {
+                session.getResult().addException(new MojoFailureException(BuildReport.NOTHING_SIMULATED));
+            }
+        } catch (BadSettingException e) {
+            session.getResult().addException(new MojoFailureException(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.batch.OptionCheck;
+import dev.ariadne.sim.batch.Options;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Counts the tests with {@link SimTest} or {@link OnMachine} that this JVM has run. A build that has only such tests has simulated something. */
+@Internal
+public final class AnnotatedTests {
+    private static final AtomicInteger BEGUN = new AtomicInteger();
+
+    private AnnotatedTests() {}
+
+    /** Counts a test, and checks the options for it. */
+    static void begin(Options options, OptionCheck.TestKind kind) {
+        OptionCheck.check(options, kind);
+        BEGUN.incrementAndGet();
+    }
+
+    public static int count() {
+        return BEGUN.get();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.batch.FailureKind;
+import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.machine.WayOutError;
+import dev.ariadne.sim.story.Abbreviation;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of one test in one run.
+ *
+ * @param failure the test's exception, or the violation that ended the run during the test; null if the test passed or was skipped
+ * @param endedRun whether the run ended during the test
+ * @param usesDocker whether the process has used the simulated Docker
+ */
+record Attempt(
+        Setup setup,
+        long seed,
+        Execution execution,
+        @Nullable SeedFailure failure,
+        boolean endedRun,
+        boolean usesDocker) {
+    private static final int MESSAGE_LENGTH_MAX = 200;
+
+    ExistingTest test() {
+        return execution.test;
+    }
+
+    /** Returns the failure of an attempt that has failed. */
+    SeedFailure cause() {
+        return Objects.requireNonNull(failure);
+    }
+
+    FailureType type() {
+        return failure == null ? FailureType.OTHER : FailureType.of(failure.violation());
+    }
+
+    /** Returns whether the simulator lacks something that the test needs, so that this attempt says nothing about the test. */
+    boolean hasObstacle() {
+        return type().isLimitOfSimulator();
+    }
+
+    boolean doesNotEnd() {
+        return type() == FailureType.HANG || type() == FailureType.BUDGET;
+    }
+
+    boolean failsLike(Attempt other) {
+        return failure != null && FailureKind.of(failure).isAlike(FailureKind.of(other.cause()));
+    }
+
+    String headline() {
+        return FailureKind.headline(cause());
+    }
+
+    /** Returns the start and the end of the failure's message, in one line. */
+    String message() {
+        return oneLine(cause().violation().detail());
+    }
+
+    static String oneLine(String text) {
+        return Abbreviation.middle(text.strip().replaceAll("\\s+", " "), MESSAGE_LENGTH_MAX);
+    }
+
+    /** Describes the obstacle in full sentences. */
+    String obstacle() {
+        String text = cause().where() instanceof WayOutError escape
+                ? "It calls " + escape.call() + ", which is not simulated."
+                : cause().violation().detail().strip().replaceAll("\\s+", " ");
+        return text + " (seed " + seed + ")";
+    }
+}

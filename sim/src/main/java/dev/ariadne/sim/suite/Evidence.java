@@ -1,0 +1,83 @@
+package dev.ariadne.sim.suite;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The results of one test in all runs of a search. */
+final class Evidence {
+    /** The numbers of runs with one setup. */
+    static final class Tally {
+        long runs;
+        long failures;
+    }
+
+    final ExistingTest test;
+    private final Map<Setup, Tally> tallies = new LinkedHashMap<>();
+
+    /** The first attempt in which the test passed or was skipped. */
+    @Nullable
+    Attempt passed;
+
+    /** The first attempt in which the test failed. */
+    @Nullable
+    Attempt failed;
+
+    /** The first attempt that says nothing about the test. */
+    @Nullable
+    Attempt obstacle;
+
+    /** Whether the test failed in its first run, which has the order and the conditions of the build. */
+    boolean failedFirst;
+
+    boolean isConcurrent;
+
+    /** Whether the process of the latest attempt has used the simulated Docker. */
+    boolean usesDocker;
+
+    long runs;
+    long failures;
+
+    Evidence(ExistingTest test) {
+        this.test = test;
+    }
+
+    void add(Attempt attempt) {
+        runs++;
+        usesDocker = attempt.usesDocker();
+        isConcurrent |= attempt.execution().isConcurrent;
+        if (attempt.hasObstacle()) {
+            obstacle = obstacle == null ? attempt : obstacle;
+            return;
+        }
+        Tally tally = tallies.computeIfAbsent(attempt.setup(), any -> new Tally());
+        tally.runs++;
+        if (attempt.failure() == null) {
+            passed = passed == null ? attempt : passed;
+        } else {
+            failedFirst |= runs == 1;
+            failed = failed == null ? attempt : failed;
+            failures++;
+            tally.failures += attempt.failsLike(failed) ? 1 : 0;
+        }
+    }
+
+    Tally tallyOf(Setup setup) {
+        return tallies.getOrDefault(setup, new Tally());
+    }
+
+    /** Returns whether the test has failed in all runs that say something about it. */
+    boolean hasOnlyFailed() {
+        return failed != null && passed == null;
+    }
+
+    /** Returns whether the test would end a run with other tests early. */
+    boolean endsRuns() {
+        return obstacle != null || (failed != null && failed.endedRun());
+    }
+
+    /** Returns whether more runs may still find the first failure of this test. */
+    boolean isOpen() {
+        return failed == null && obstacle == null && passed != null && passed.execution().skipReason == null;
+    }
+}

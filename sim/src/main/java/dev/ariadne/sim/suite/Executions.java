@@ -1,0 +1,165 @@
+package dev.ariadne.sim.suite;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+
+/** Records how one process executes a list of tests. Some engines execute more tests than they were asked for, and their results are ignored. */
+final class Executions implements TestExecutionListener {
+    private final List<ExistingTest> tests;
+    private final NavigableMap<String, Execution> byId = new TreeMap<>();
+    private final LongSupplier backgroundActivity;
+    private final Consumer<ExistingTest> onProgress;
+
+    /** The IDs of the tests and containers that have started and not finished, apart from engines and dynamic nodes. */
+    private final List<String> open = new ArrayList<>();
+
+    /** The executions that have ended, in order. */
+    private final List<Execution> ended = new ArrayList<>();
+
+    private final Set<String> blocked = new LinkedHashSet<>();
+    private long activitySoFar;
+
+    /** @param onProgress receives the current test whenever a test or a container of tests starts or finishes */
+    Executions(List<ExistingTest> tests, LongSupplier backgroundActivity, Consumer<ExistingTest> onProgress) {
+        this.tests = tests;
+        this.backgroundActivity = backgroundActivity;
+        this.onProgress = onProgress;
+        tests.forEach(test -> byId.put(test.id(), new Execution(test)));
+    }
+
+    @Override
+    public synchronized void dynamicTestRegistered(TestIdentifier node) {
+        Execution owner = ownerOf(node);
+        if (owner != null) {
+            owner.dynamic.put(node.getUniqueId(), new Execution.Dynamic(node));
+        }
+    }
+
+    @Override
+    public synchronized void executionStarted(TestIdentifier node) {
+        Collection<Execution> enclosed = enclosedBy(node.getUniqueId());
+        if (!enclosed.isEmpty() && node.getParentId().isPresent()) {
+            open.add(node.getUniqueId());
+            onProgress.accept(enclosed.iterator().next().test);
+        }
+    }
+
+    @Override
+    public synchronized void executionSkipped(TestIdentifier node, String reason) {
+        end(node, null, Objects.toString(reason, ""));
+    }
+
+    @Override
+    public synchronized void executionFinished(TestIdentifier node, TestExecutionResult result) {
+        Throwable thrown = result.getThrowable().orElse(null);
+        switch (result.getStatus()) {
+            case SUCCESSFUL -> end(node, null, null);
+            case ABORTED -> end(node, null, thrown == null ? "" : Objects.toString(thrown.getMessage(), ""));
+            case FAILED ->
+                end(node, thrown == null ? new AssertionError(node.getDisplayName() + " failed") : thrown, null);
+        }
+    }
+
+    private void end(TestIdentifier node, @Nullable Throwable failure, @Nullable String skipReason) {
+        String id = node.getUniqueId();
+        Execution owner = ownerOf(node);
+        Execution.Dynamic dynamic = owner == null ? null : owner.dynamic.get(id);
+        if (owner != null && dynamic != null) {
+            dynamic.failure = failure;
+            dynamic.skipReason = skipReason;
+            owner.failure = owner.failure == null ? failure : owner.failure;
+            return;
+        }
+        open.remove(id);
+        for (Execution execution : enclosedBy(id)) {
+            if (failure != null && execution.failure == null) {
+                execution.failure = failure;
+                execution.blocked = List.copyOf(blocked);
+            }
+            if (!execution.hasEnded
+                    && (failure != null
+                            || skipReason != null
+                            || execution.test.id().equals(id))) {
+                long activity = backgroundActivity.getAsLong();
+                execution.hasEnded = true;
+                execution.skipReason = skipReason;
+                execution.isConcurrent = activity != activitySoFar;
+                execution.blocked = List.copyOf(blocked);
+                activitySoFar = activity;
+                ended.add(execution);
+                onProgress.accept(execution.test);
+            }
+        }
+    }
+
+    /** Records that a plain JVM has kept the tests from using a server or a program. */
+    synchronized void noteBlocked(String target) {
+        blocked.add(target);
+    }
+
+    synchronized List<String> blocked() {
+        return List.copyOf(blocked);
+    }
+
+    /** Returns the execution of the test that has registered a dynamic node, or null if the node is not below a test. */
+    private @Nullable Execution ownerOf(TestIdentifier node) {
+        String id = node.getUniqueId();
+        for (int end = id.lastIndexOf('/'); end > 0; end = id.lastIndexOf('/', end - 1)) {
+            Execution owner = byId.get(id.substring(0, end));
+            if (owner != null) {
+                return owner;
+            }
+        }
+        return null;
+    }
+
+    private Collection<Execution> enclosedBy(String id) {
+        Execution own = byId.get(id);
+        return own != null
+                ? List.of(own)
+                : byId.subMap(id + "/", id + (char) ('/' + 1)).values();
+    }
+
+    synchronized Execution of(ExistingTest test) {
+        return Objects.requireNonNull(byId.get(test.id()));
+    }
+
+    synchronized List<Execution> ended() {
+        return List.copyOf(ended);
+    }
+
+    synchronized int endedCount() {
+        return ended.size();
+    }
+
+    synchronized List<ExistingTest> notEnded() {
+        return tests.stream().filter(test -> !of(test).hasEnded).toList();
+    }
+
+    /**
+     * Returns the tests that are responsible if the process stops now: the running test, or the tests whose set-up is in progress, or during a
+     * clean-up the test that ran last.
+     */
+    synchronized List<ExistingTest> inProgress() {
+        List<ExistingTest> waiting = notEnded();
+        String container = !open.isEmpty()
+                ? open.get(open.size() - 1)
+                : waiting.isEmpty() ? "" : waiting.get(0).group();
+        List<ExistingTest> inside = waiting.stream()
+                .filter(test -> (test.id() + "/").startsWith(container + "/"))
+                .toList();
+        return inside.isEmpty() ? List.of(ended.get(ended.size() - 1).test) : inside;
+    }
+}

@@ -1,0 +1,262 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.batch.Diagnosis;
+import dev.ariadne.sim.batch.FailureReport;
+import dev.ariadne.sim.batch.RunResult;
+import dev.ariadne.sim.batch.SimFailure;
+import dev.ariadne.sim.batch.TracedRun;
+import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.search.FailureRate;
+import dev.ariadne.sim.story.Cause;
+import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.summary.Outcome;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds out by experiment why a test that has passed on a machine has also failed: because of the seed, the conditions or the earlier tests. */
+final class FailureAnalysis {
+    private static final int NAMED_MAX = 3;
+
+    /**
+     * @param order the tests with which the failure occurs on every seed in the order of the build, or an empty list. A plain JVM can confirm such a
+     *     failure.
+     */
+    record Finding(Verdict verdict, List<ExistingTest> order) {}
+
+    private final Evidence evidence;
+    private final Attempt first;
+    private final ExistingTest test;
+    private final SuiteSettings settings;
+    private final Trials trials;
+
+    FailureAnalysis(Evidence evidence, SuiteSettings settings) {
+        this.evidence = evidence;
+        this.settings = settings;
+        first = withUsualConditions(Objects.requireNonNull(evidence.failed), settings);
+        test = evidence.test;
+        trials = new Trials(first, settings);
+    }
+
+    /** Returns the same failure with the conditions of the settings, if the variation in which it occurred does not matter. */
+    private static Attempt withUsualConditions(Attempt failed, SuiteSettings settings) {
+        if (failed.setup().conditions.equals(settings.conditions) || failed.doesNotEnd()) {
+            return failed;
+        }
+        Attempt usual = new Trials(failed, settings).once(failed.setup().with(settings.conditions));
+        return usual != null && usual.failsLike(failed) ? usual : failed;
+    }
+
+    /** Returns nothing if no run repeats the failure. */
+    Optional<Finding> run() {
+        if (first.doesNotEnd()) { // each failing experiment would take until a limit is reached
+            Setup alone = first.setup().with(List.of(test));
+            boolean isolates =
+                    first.type() == FailureType.BUDGET && first.setup().tests.size() > 1 && trials.fails(alone);
+            return Optional.of(new Finding(withoutExperiments(isolates ? alone : first.setup()), List.of()));
+        }
+        Trials.Sample alone = null;
+        for (Setup context : contexts()) {
+            Trials.Sample sample = sample(context);
+            alone = alone == null ? sample : alone;
+            if (sample.dependsOnSeed()) {
+                return ofSeed(sample);
+            } else if (sample.alwaysFails()) {
+                Optional<Verdict> ofConditions = ofConditions(context, settings.conditions);
+                if (ofConditions.isPresent()) {
+                    return ofConditions.map(verdict -> new Finding(verdict, List.of()));
+                } else if (!alone.alwaysFails()) {
+                    return Optional.of(ofPollution(context));
+                }
+            }
+        }
+        return alone != null && alone.alwaysFails() ? ofMissingSetUp(alone.setup) : Optional.empty();
+    }
+
+    /** Returns the test alone, with its class, and with all tests of the failing run. */
+    private List<Setup> contexts() {
+        List<ExistingTest> all = first.setup().tests;
+        List<ExistingTest> ofClass =
+                all.stream().filter(other -> other.group().equals(test.group())).toList();
+        return Stream.of(List.of(test), ofClass, all)
+                .distinct()
+                .map(tests -> tests.size() == all.size()
+                        ? first.setup()
+                        : first.setup().with(tests))
+                .toList();
+    }
+
+    private Trials.Sample sample(Setup context) {
+        Evidence.Tally tally = evidence.tallyOf(context);
+        if (tally.failures == 0 || tally.failures == tally.runs) {
+            return trials.sample(context, evidence.isConcurrent || first.endedRun());
+        }
+        Trials.Sample known = new Trials.Sample(context);
+        known.runs = tally.runs;
+        known.failures = tally.failures;
+        known.hasPassed = true;
+        known.failed = first;
+        return known;
+    }
+
+    /** Returns the verdict on a flaky test whose failure needs no explanation, or is too slow for one. */
+    Verdict withoutExperiments() {
+        return withoutExperiments(first.setup());
+    }
+
+    private Verdict withoutExperiments(Setup setup) {
+        String replay = new SimulatedTests(setup, test, settings).command(SimOption.SEED, first.seed());
+        SimFailure report = new SimFailure(
+                new FailureReport(first.cause())
+                        .fields(List.of(FailureReport.field("Replay", replay)))
+                        .lines(),
+                first.cause().where());
+        String advice = first.type() == FailureType.HANG
+                ? " If the test only needs more time, raise " + SimOption.HANG_SECONDS + "."
+                : "";
+        return new Verdict(
+                first.doesNotEnd() ? Outcome.HANG : Outcome.SEED,
+                true,
+                first.headline() + "." + advice,
+                first.execution(),
+                new Verdict.Failure(report, first.message(), replay, null));
+    }
+
+    private Optional<Finding> ofSeed(Trials.Sample sample) {
+        Attempt failed = Objects.requireNonNull(sample.failed);
+        SimulatedTests simulation = new SimulatedTests(sample.setup, test, settings);
+        FailureRate rate = new FailureRate(sample.failures, sample.runs);
+        Diagnosis diagnosis = new Diagnosis(simulation.runner, settings.options.shrinkTime(true), settings.options);
+        if (failed.execution().isConcurrent && !failed.endedRun()) {
+            diagnosis.ofFlakyTest();
+        }
+        RunResult run = simulation.runner.run(failed.seed(), null);
+        if (run.failure() == null) {
+            return Optional.empty();
+        }
+        SimFailure report = diagnosis.ofBatch(
+                run,
+                List.of(
+                        FailureReport.field(
+                                "Seeds", sample.failures + " of " + sample.runs + " failed; " + rate.advice()),
+                        FailureReport.field("Verify", simulation.command(SimOption.SEEDS, rate.seedsToConfirmFix()))));
+        TracedRun shown = diagnosis.shownRun();
+        if (shown == null || shown.result().failure() == null) {
+            return Optional.of(new Finding(withoutExperiments(), List.of()));
+        }
+        boolean isRace = !Switches.of(shown.result().plan()).isEmpty();
+        long delay = isRace ? NeededDelay.millis(simulation.runner, shown.result()) : 0;
+        Optional<String> race = shown.race().map(Cause::summary);
+        String reason = failed.headline();
+        Outcome outcome = isRace ? Outcome.RACE : Outcome.SEED;
+        if (delay > Intensity.USUAL.holdMillis()) {
+            outcome = Outcome.DELAY;
+            reason = "Fails if delayed by " + delay + " ms: " + reason;
+            report = report.withLine(
+                    race.isPresent() ? 1 : 0, "The test fails if a thread is delayed by " + delay + " ms.");
+        }
+        if (race.isPresent()) {
+            reason = race.get() + " " + reason + ".";
+        } else if (!isRace && !failed.endedRun() && !failed.execution().isConcurrent) {
+            String cause = "No other thread runs, so the test depends on random numbers or on identity hash codes.";
+            reason = cause + " " + reason + ".";
+            report = report.withLine(0, cause);
+        } else {
+            reason += "."
+                    + (shown.causes().isEmpty()
+                            ? ""
+                            : " " + shown.causes().get(0).summary());
+        }
+        if (!sample.setup.conditions.equals(settings.conditions)) {
+            String cause = "This seed fails only " + sample.setup.conditions.describeAgainst(settings.conditions) + ".";
+            reason = cause + " " + reason;
+            report = report.withLine(0, cause);
+        }
+        return Optional.of(new Finding(verdict(outcome, reason, failed, simulation, diagnosis, report), List.of()));
+    }
+
+    /** Returns a verdict if the test passes with the reference conditions. */
+    Optional<Verdict> ofConditions(Setup failing, Conditions reference) {
+        return Optional.ofNullable(trials.neededConditions(failing, reference))
+                .map(needed -> diagnosed(Outcome.CONDITIONS, failing.with(needed), describe(needed, reference)));
+    }
+
+    static String describe(Conditions needed, Conditions reference) {
+        return "The test fails " + needed.describeAgainst(reference) + ", and passes "
+                + reference.describeAgainst(needed) + ".";
+    }
+
+    private Finding ofPollution(Setup failing) {
+        Setup order = trials.shrink(failing, trials::fails);
+        boolean repeatsSetUp = Launchers.requestsFor(order.tests).size()
+                > ExistingTest.groupsOf(order.tests).size();
+        if (repeatsSetUp && trials.fails(order.with(List.of(test, test)))) {
+            // JUnit 4 needs two executions of the class for this order, and the class cannot be set up twice.
+            return new Finding(
+                    Verdict.ofPassed(Objects.requireNonNull(evidence.passed).execution()), List.of());
+        }
+        return new Finding(
+                diagnosed(Outcome.ORDER, order, describePollution(order, test)),
+                evidence.failedFirst ? order.tests : List.of());
+    }
+
+    static String describePollution(Setup order, ExistingTest test) {
+        return "The test fails after " + others(order, test) + ", and passes alone.";
+    }
+
+    /** Explains a test that fails alone on every seed, although it has passed with other tests. */
+    private Optional<Finding> ofMissingSetUp(Setup alone) {
+        Attempt passed = Objects.requireNonNull(evidence.passed);
+        Trials.Sample usual = trials.sample(passed.setup(), false);
+        if (usual.failed != null || evidence.failedFirst) {
+            return usual.dependsOnSeed() ? ofSeed(usual) : Optional.of(new Finding(withoutExperiments(), List.of()));
+        } else if (!settings.isSearch()) {
+            return Optional.of(
+                    new Finding(Verdict.ofPassed(passed.execution()), List.of())); // only a search varies the order
+        }
+        String cause = "The test fails alone, and passes after "
+                + others(trials.shrink(passed.setup(), trials::passes), test) + ".";
+        return Optional.of(new Finding(diagnosed(Outcome.ORDER, alone, cause), List.of()));
+    }
+
+    private static String others(Setup order, ExistingTest test) {
+        List<String> names = order.tests.stream()
+                .filter(other -> !other.equals(test))
+                .map(ExistingTest::name)
+                .toList();
+        return names.size() > NAMED_MAX
+                ? Sentences.count(names.size(), "other test") + ", which the replay lists"
+                : String.join(" and ", names);
+    }
+
+    /** Reports a failure that occurs on every seed, and whose cause is known. */
+    private Verdict diagnosed(Outcome outcome, Setup setup, String cause) {
+        SimulatedTests simulation = new SimulatedTests(setup, test, settings);
+        RunResult run = simulation.runner.run(first.seed(), null);
+        if (run.failure() == null) {
+            return withoutExperiments();
+        }
+        Diagnosis diagnosis = new Diagnosis(simulation.runner, Duration.ZERO, settings.options);
+        SimFailure report = diagnosis.ofBatch(run, List.of()).withLine(0, cause);
+        return verdict(outcome, cause + " " + first.headline() + ".", first, simulation, diagnosis, report);
+    }
+
+    private Verdict verdict(
+            Outcome outcome,
+            String reason,
+            Attempt failed,
+            SimulatedTests simulation,
+            Diagnosis diagnosis,
+            SimFailure report) {
+        String replay = diagnosis.shownCommand().orElseGet(() -> simulation.command(SimOption.SEED, failed.seed()));
+        Path page =
+                diagnosis.shownRun() == null ? null : simulation.folder.folder().resolve(failed.seed() + ".html");
+        return new Verdict(
+                outcome, true, reason, failed.execution(), new Verdict.Failure(report, failed.message(), replay, page));
+    }
+}

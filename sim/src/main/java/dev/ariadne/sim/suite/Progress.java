@@ -1,0 +1,62 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.batch.BuildTool;
+import dev.ariadne.sim.option.SimOption;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.Charset;
+import java.time.Duration;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Prints what the examination is doing at regular intervals, so that a slow test never leaves the build silent. */
+final class Progress {
+    private static final Duration INTERVAL = Duration.ofSeconds(15);
+
+    private volatile String phase = "";
+    private volatile @Nullable ExistingTest current;
+
+    /**
+     * Prints a line on the build's console. Build tools capture {@code System.out} as the output of the current test, and may hide it, but they
+     * show the real error stream of a test JVM.
+     */
+    static void print(String text) {
+        if (SimOption.ALL.value().isPresent() && BuildTool.current() != BuildTool.IDE) {
+            new PrintStream(new FileOutputStream(FileDescriptor.err), true, Charset.defaultCharset()).println(text);
+        } else {
+            System.out.println(text);
+        }
+    }
+
+    void setPhase(String description) {
+        phase = description;
+    }
+
+    void setCurrentTest(ExistingTest test) {
+        current = test;
+    }
+
+    /** Performs work, and prints its progress meanwhile. */
+    <T> T showDuring(Supplier<T> work) {
+        long start = System.nanoTime();
+        Timer timer = new Timer("Ariadne progress", true);
+        TimerTask report = new TimerTask() {
+            @Override
+            public void run() {
+                ExistingTest test = current;
+                print("Ariadne, after "
+                        + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s: " + phase
+                        + (test == null ? "" : "; running " + test.name()));
+            }
+        };
+        timer.schedule(report, INTERVAL.toMillis(), INTERVAL.toMillis());
+        try {
+            return work.get();
+        } finally {
+            timer.cancel();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.batch.SimFailure;
+import dev.ariadne.sim.batch.TestParts;
+import dev.ariadne.sim.junit.DebuggedTest;
+import dev.ariadne.sim.summary.Outcome;
+import java.util.List;
+
+/** Performs the runs of one test that the options select, such as the seed of a replay line. */
+final class Replay {
+    private Replay() {}
+
+    /** @param order the tests of {@code -Dsim.order}; the test runs alone unless they include it */
+    static Verdict of(ExistingTest selected, List<ExistingTest> order, SuiteSettings settings) {
+        ExistingTest test = order.stream()
+                .filter(other -> other.id().equals(selected.id()))
+                .findFirst()
+                .orElse(selected);
+        Setup setup = new Setup(order.contains(test) ? order : List.of(test), settings.conditions, settings.intensity);
+        SimulatedTests simulation = new SimulatedTests(setup, test, settings);
+        DebuggedTest.run(test.id(), settings.options);
+        try {
+            new TestParts(simulation.runner, settings.options, test.type())
+                    .list(
+                            () -> {
+                                throw new IllegalStateException("a replay runs no batch");
+                            },
+                            List.of())
+                    .forEach(part -> part.body().run());
+        } catch (SimFailure failure) {
+            String reason =
+                    String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+            return new Verdict(
+                    Outcome.FAILED,
+                    true,
+                    reason,
+                    simulation.anyExecutionOf(test).orElse(null),
+                    new Verdict.Failure(failure, "", "", null));
+        }
+        return Verdict.ofPassed(simulation.anyExecutionOf(test).orElseThrow());
+    }
+}

@@ -1,0 +1,245 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.batch.OutputFolder;
+import dev.ariadne.sim.batch.ReplayLine;
+import dev.ariadne.sim.batch.RunResult;
+import dev.ariadne.sim.batch.Search;
+import dev.ariadne.sim.batch.SeedRunner;
+import dev.ariadne.sim.batch.SeededTest;
+import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.ParallelRuns;
+import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.TestMachine;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.TestProcess;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.story.Sentences;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The simulation that executes existing tests with their own engines, in one process on one machine. As on a real JVM, a failed test does not end
+ * the process.
+ */
+final class SimulatedTests implements SeededTest {
+    private static final Duration LONGEST_TEST = Duration.ofMinutes(30);
+
+    /** Each test has its own limits, so the run has none. */
+    private static final Budget UNLIMITED = new Budget(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2);
+
+    final SeedRunner runner;
+    final OutputFolder folder;
+    private final Setup setup;
+    private final @Nullable ExistingTest target;
+    private final SuiteSettings settings;
+    private final ReplayLine replay;
+    private final ClassLoader classes = Thread.currentThread().getContextClassLoader();
+
+    /** The latest run of each seed, until {@link #attemptsOf} takes it. */
+    private final Map<Long, Run> runs = new ConcurrentHashMap<>();
+
+    /** @param target the test whose failure is a failure of the run, or null if the caller reads the results of all tests */
+    SimulatedTests(Setup setup, @Nullable ExistingTest target, SuiteSettings settings) {
+        this.setup = setup;
+        this.target = target;
+        this.settings = settings;
+        ExistingTest named = target == null ? setup.tests.get(0) : target;
+        folder = new OutputFolder(named.name());
+        replay = new ReplayLine(options -> replayLine(named, options), Map.of());
+        runner = new SeedRunner(this, UNLIMITED, settings.hang, folder, replay).withoutProgress();
+    }
+
+    private String replayLine(ExistingTest test, Map<String, String> options) {
+        ReplayLine line =
+                new ReplayLine(ReplayLine.ofTest(test.type(), test.method()).format(), settings.replayOptions());
+        line = setup.intensity.addTo(setup.conditions.addTo(line));
+        if (setup.tests.size() > 1) {
+            line = line.with(SimOption.ORDER, TestOrder.write(setup.tests, folder));
+        }
+        Map<String, String> all = new LinkedHashMap<>(line.options());
+        all.putAll(options);
+        return line.format().apply(all);
+    }
+
+    /** Returns the command that runs the target in this simulation with one more option. */
+    String command(SimOption option, long value) {
+        return replay.with(option, Long.toString(value)).text();
+    }
+
+    @Override
+    public boolean isIsolated() {
+        return true;
+    }
+
+    @Override
+    public void run(Sim sim) {
+        Run run = new Run(sim);
+        runs.put(sim.seed(), run);
+        run.perform();
+    }
+
+    /** Runs seeds until the listener returns false. */
+    void runSeeds(List<Long> seeds, Predicate<RunResult> listener) {
+        int threads = setup.tests.stream().anyMatch(ExistingTest::needsJvmAlone) ? 1 : settings.options.threads();
+        Search.ofSeeds(runner, seeds, threads, listener);
+    }
+
+    /** Returns the results of the tests that a run has reached, in the order of their execution. */
+    List<Attempt> attemptsOf(RunResult result) {
+        Run run = Objects.requireNonNull(runs.remove(result.seed()));
+        boolean usesDocker = run.usesDocker.getAsBoolean();
+        SeedFailure ending = run.isOver ? null : result.failure();
+        List<ExistingTest> stopped = run.isOver ? List.of() : run.executions.inProgress();
+        if (run.isOver && run.hasExecutedAll) {
+            stopped = run.executions.notEnded();
+            String reason = "Its engine does not execute it when it is selected by its ID.";
+            ending = new SeedFailure(
+                    result.seed(),
+                    "",
+                    new Violation(FailureType.NOT_SIMULATED.label, 0, reason),
+                    new AssertionError(reason));
+        }
+        List<Attempt> attempts = new ArrayList<>();
+        for (Execution execution : run.executions.ended()) {
+            Throwable thrown = execution.failure;
+            SeedFailure failure = thrown == null
+                    ? null
+                    : new SeedFailure(
+                            result.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, thrown.toString()), thrown);
+            if (!stopped.contains(execution.test)) {
+                attempts.add(new Attempt(setup, result.seed(), execution, failure, false, usesDocker));
+            }
+        }
+        for (ExistingTest test : stopped) {
+            attempts.add(new Attempt(
+                    setup, result.seed(), run.executions.of(test), Objects.requireNonNull(ending), true, usesDocker));
+        }
+        return attempts;
+    }
+
+    /** Returns the target's execution in a run that {@link #attemptsOf} has not taken, if there is one. */
+    Optional<Execution> anyExecutionOf(ExistingTest test) {
+        return runs.values().stream()
+                .map(run -> run.executions.of(test))
+                .max(Comparator.comparing(execution -> execution.failure != null));
+    }
+
+    /** The state of one run. */
+    private final class Run {
+        private final Sim sim;
+        private final Runnable renewTimeLimit = ParallelRuns.timeLimitRenewal();
+        final Executions executions = new Executions(setup.tests, this::backgroundActivity, this::progress);
+        private @Nullable Machine machine;
+        volatile BooleanSupplier usesDocker = () -> false;
+
+        /** The simulated time and the number of events when the current test began. */
+        private long startNanos;
+
+        private long startSteps;
+
+        /** Whether the target has failed, and the tests of another class have begun. */
+        private boolean isPastFailedTarget;
+
+        volatile boolean hasExecutedAll;
+
+        /** Whether the run has ended between tests, and not because of a violation during a test. */
+        volatile boolean isOver;
+
+        Run(Sim sim) {
+            this.sim = sim;
+        }
+
+        private long backgroundActivity() {
+            return TestProcess.backgroundActivity(Objects.requireNonNull(machine));
+        }
+
+        /** Gives each test the limits, and the chance of holds, that it would have in a run of its own. */
+        private void progress(ExistingTest current) {
+            renewTimeLimit.run();
+            startNanos = sim.world().now();
+            startSteps = sim.world().steps();
+            settings.progress.setCurrentTest(current);
+            if (setup.tests.size() > 1) {
+                sim.schedule().restart();
+            }
+            isPastFailedTarget |=
+                    target != null && !current.group().equals(target.group()) && executions.of(target).failure != null;
+        }
+
+        void perform() {
+            setup.intensity.applyTo(sim);
+            sim.schedule().chargeMockCalls();
+            setup.tests.forEach(test -> sim.schedule().declareOwn(test.type().getName()));
+            TestMachine host = new TestMachine(sim, classes);
+            usesDocker = host::usesDocker;
+            Machine own = host.machine();
+            machine = own;
+            settings.build.applyTo(own);
+            setup.conditions.applyTo(sim, own);
+            List<Launchers.Request> requests = Launchers.requestsFor(setup.tests);
+            settings.build
+                    .processFor(setup.tests.get(0).type(), () -> execute(host, requests), settings.processors)
+                    .startOn(own);
+
+            BooleanSupplier hasEnded = () ->
+                    hasExecutedAll || isPastFailedTarget || own.exitStatus().isPresent();
+            while (!hasEnded.getAsBoolean()) {
+                Duration left = LONGEST_TEST.minusNanos(sim.world().now() - startNanos);
+                if (left.isNegative() || left.isZero() || hasTooManyEvents()) {
+                    String limit = hasTooManyEvents()
+                            ? Sentences.count(Budget.USUAL.events(), "event")
+                            : LONGEST_TEST.toMinutes() + " simulated minutes";
+                    throw host.stop(
+                            FailureType.BUDGET,
+                            "The test is still running after " + limit + ". " + TestProcess.placeOfMainThread(own));
+                }
+                host.runUntil(() -> hasEnded.getAsBoolean() || hasTooManyEvents(), left);
+            }
+            Throwable failure = target == null ? null : executions.of(target).failure;
+            if (isPastFailedTarget && failure != null) {
+                isOver = true;
+                sim.checks().violated(FailureType.UNCAUGHT.label, failure.toString(), failure);
+                return;
+            }
+            sim.always(
+                    "the test does not call System.exit",
+                    hasExecutedAll,
+                    () -> "exit status " + own.exitStatus().orElse(0));
+            isOver = true;
+            if (target != null && !executions.of(target).hasEnded) {
+                throw host.stop(
+                        FailureType.NOT_SIMULATED,
+                        "The engine does not execute " + target.id() + " when it is selected by its ID.");
+            }
+        }
+
+        private boolean hasTooManyEvents() {
+            return sim.world().steps() - startSteps >= Budget.USUAL.events();
+        }
+
+        private void execute(TestMachine host, List<Launchers.Request> requests) throws Exception {
+            host.enter();
+            Launchers.execute(requests, settings.setUpListeners, settings.parameters, executions);
+            Throwable failure = target == null ? null : executions.of(target).failure;
+            if (failure instanceof Error error) {
+                throw error;
+            } else if (failure != null) {
+                throw failure instanceof Exception exception ? exception : new IllegalStateException(failure);
+            }
+            hasExecutedAll = true;
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package dev.ariadne.sim.suite;
+
+import com.google.common.base.Splitter;
+import com.google.common.base.Throwables;
+import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.batch.BuildTool;
+import dev.ariadne.sim.batch.OutputFolder;
+import dev.ariadne.sim.option.SimOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.platform.commons.JUnitException;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+
+/** Writes and reads the value of {@code -Dsim.order}: a few tests separated by commas, or a file with the unique ID of a test on each line. */
+final class TestOrder {
+    private static final int INLINE_MAX = 3;
+
+    private TestOrder() {}
+
+    /** @param folder receives the file, if the order needs one */
+    static String write(List<ExistingTest> tests, OutputFolder folder) {
+        if (tests.size() <= INLINE_MAX && tests.stream().allMatch(TestOrder::isIdentifiedByKey)) {
+            return tests.stream().map(ExistingTest::key).collect(Collectors.joining(","));
+        }
+        String text = tests.stream()
+                .map(test -> test.id().replace("\n", "%0A").replace("\r", "%0D") + "\n")
+                .collect(Collectors.joining());
+        String name = "order-" + HexFormat.of().toHexDigits(text.hashCode()) + ".txt";
+        folder.write(name, text);
+        return folder.pathOf(name);
+    }
+
+    private static boolean isIdentifiedByKey(ExistingTest test) {
+        return test.group().endsWith(":" + test.type().getName() + "]") && test.number() == 1;
+    }
+
+    /** @throws BadSettingException if the value names a test that does not exist */
+    static List<ExistingTest> read(String value, Map<String, String> parameters) {
+        boolean isInline = value.contains("#");
+        List<String> names = isInline
+                ? Splitter.on(',').trimResults().splitToList(value)
+                : linesOf(BuildTool.top().resolve(value));
+        Map<String, ExistingTest> found = new HashMap<>();
+        try {
+            List<DiscoverySelector> selectors = names.stream()
+                    .<DiscoverySelector>map(name -> isInline
+                            ? DiscoverySelectors.selectClass(name.replaceFirst("#.*", ""))
+                            : DiscoverySelectors.selectUniqueId(name))
+                    .toList();
+            for (ExistingTest test : Discovery.find(selectors, parameters)) {
+                found.put(isInline ? test.key() : test.id(), test);
+            }
+        } catch (JUnitException e) {
+            throw rejected("cannot find the tests of '" + value + "' (" + Throwables.getRootCause(e) + ")");
+        }
+        return names.stream()
+                .map(name -> Optional.ofNullable(
+                                found.get(isInline ? name : UniqueId.parse(name).toString()))
+                        .orElseThrow(() -> rejected("there is no test " + name)))
+                .toList();
+    }
+
+    private static List<String> linesOf(Path file) {
+        try {
+            return Files.readAllLines(file).stream()
+                    .filter(line -> !line.isBlank())
+                    .toList();
+        } catch (IOException e) {
+            throw rejected("cannot read " + file);
+        }
+    }
+
+    private static BadSettingException rejected(String cause) {
+        return new BadSettingException(
+                SimOption.ORDER + ": " + cause + ". Name tests as in com.acme.CartTest#adds, or a file from a report.");
+    }
+}

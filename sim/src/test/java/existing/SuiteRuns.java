@@ -1,0 +1,116 @@
+package existing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.Filter;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Runs tests with the options of {@code -Dsim.all}, as a build tool would. */
+final class SuiteRuns {
+    private SuiteRuns() {}
+
+    /** Returns the status and message of each test, by the name that Surefire reports. */
+    static Map<String, String> run(Class<?> tests, String options, Filter<?>... filters) {
+        return run(List.of(tests), options, filters);
+    }
+
+    static Map<String, String> run(List<Class<?>> tests, String options, Filter<?>... filters) {
+        return execute(
+                tests.stream().map(DiscoverySelectors::selectClass).toList(), options, new ArrayList<>(), filters);
+    }
+
+    /** Runs the test and the options of a report's replay line. */
+    static String replay(Class<?> type, String report) {
+        String line = find("Replay: (.*)", report);
+        String options = Pattern.compile("-D(sim\\.[^\\s']+)")
+                .matcher(line)
+                .results()
+                .map(option -> option.group(1))
+                .collect(Collectors.joining(" "));
+        return only(execute(
+                List.of(DiscoverySelectors.selectMethod(type, find("-Dtest=\\S+#(\\w+)", line))),
+                options,
+                new ArrayList<>()));
+    }
+
+    /** Returns the results of selecting the failed tests again by their IDs, in a new session. */
+    static Map<String, String> runAndRerunFailures(Class<?> tests, String options, String optionsOfRerun) {
+        List<DiscoverySelector> failed = new ArrayList<>();
+        execute(List.of(DiscoverySelectors.selectClass(tests)), options, failed);
+        return execute(failed, optionsOfRerun, new ArrayList<>());
+    }
+
+    private static Map<String, String> execute(
+            List<? extends DiscoverySelector> tests,
+            String options,
+            List<DiscoverySelector> failed,
+            Filter<?>... filters) {
+        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(tests)
+                .filters(filters)
+                .configurationParameter("jqwik.database", "target/existing-jqwik-database")
+                .configurationParameter("jqwik.reporting.onlyfailures", "true");
+        Pattern.compile(" ")
+                .splitAsStream(options)
+                .forEach(option -> request.configurationParameter(
+                        option.replaceFirst("=.*", ""), option.replaceFirst(".*?=", "")));
+        Map<String, String> results = new TreeMap<>();
+        TestExecutionListener listener = new TestExecutionListener() {
+            @Override
+            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+                if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+                    failed.add(DiscoverySelectors.selectUniqueId(test.getUniqueId()));
+                }
+                if (test.isTest() || result.getThrowable().isPresent()) {
+                    String message = result.getThrowable()
+                            .map(thrown -> " " + thrown.getMessage())
+                            .orElse("");
+                    results.merge(
+                            test.getLegacyReportingName(), result.getStatus() + message, (one, other) -> "ran twice");
+                }
+            }
+        };
+        PrintStream out = System.out;
+        System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        try {
+            LauncherFactory.create().execute(request.build(), listener);
+        } finally {
+            System.setOut(out);
+        }
+        return results;
+    }
+
+    static String only(Map<String, String> results) {
+        assertThat(results).hasSize(1);
+        return results.values().iterator().next();
+    }
+
+    static String find(String pattern, String text) {
+        Matcher matcher = Pattern.compile(pattern).matcher(text);
+        assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
+        return matcher.group(1);
+    }
+
+    static String summary() throws IOException {
+        return Files.readString(Path.of("target/sim/summary.txt"));
+    }
+}

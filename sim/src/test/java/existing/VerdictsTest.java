@@ -1,0 +1,152 @@
+package existing;
+
+import static existing.SuiteRuns.only;
+import static existing.SuiteRuns.replay;
+import static existing.SuiteRuns.run;
+import static existing.SuiteRuns.summary;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that a test which fails in the ordinary build, or has no verdict, is never green. */
+@Tag("live") // most of these tests start a JVM
+class VerdictsTest {
+    @Test
+    void test_that_fails_on_a_plain_jvm_fails_whatever_the_machine_says() {
+        Map<String, String> results =
+                run(List.of(Undecided.Broken.class, Undecided.BrokenCleanUp.class), "sim.all=true");
+
+        assertThat(results.remove("fails_everywhere(int)[1]")).isEqualTo("SUCCESSFUL");
+        assertThat(results)
+                .hasSize(7)
+                .allSatisfy((test, result) -> assertThat(result).as(test).startsWith("FAILED"));
+        assertThat(results.get("fails_only_on_its_first_call()")).contains("It also fails on a plain JVM.", "Replay: ");
+        assertThat(results.get("fails_after_an_escape()")).contains("which is not simulated", "the regression");
+        assertThat(results.get("is_skipped_only_on_a_machine()"))
+                .contains("It is skipped on a machine", "the hidden regression");
+        assertThat(results.get("passes()")).contains("the clean-up fails");
+    }
+
+    @Test
+    void pollution_in_the_order_of_the_build_is_a_failure_that_cannot_be_accepted(@TempDir Path top)
+            throws IOException {
+        Map<String, String> results = inProject(
+                top, List.of(Dependent.Polluter.class, Dependent.Victim.class), "sim.all=true sim.accept=true");
+
+        assertThat(results.get("expects_the_default_unit()"))
+                .startsWith("FAILED The test fails after Dependent$Polluter.changes_the_unit");
+        assertThat(top.resolve("ariadne-accepted.txt")).content().doesNotContain("Victim");
+    }
+
+    @Test
+    void unsimulated_class_passes_on_a_plain_jvm_in_its_usual_order() throws IOException {
+        assertThat(run(List.of(Undecided.Unsuitable.class, Undecided.Simulated.class), "sim.all=true")
+                        .values())
+                .containsOnly("SUCCESSFUL");
+        assertThat(summary())
+                .startsWith("Ariadne simulated 1 of 4 tests: 1 passed, and 0 failed. Passed on a plain JVM: 3.")
+                .containsSubsequence("Not simulated:", "Unsuitable.a_escapes_and_prepares", "It calls ");
+    }
+
+    @Test
+    void run_that_simulates_nothing_fails() {
+        assertThat(run(Undecided.Unsuitable.class, "sim.all=true").values())
+                .anySatisfy(result -> assertThat(result).startsWith("FAILED Ariadne simulated no test"));
+    }
+
+    @Test
+    void test_that_does_not_end_or_exits_fails() {
+        Map<String, String> results = run(Undecided.Endless.class, "sim.all=true sim.hangSeconds=8");
+
+        assertThat(results.get("a_waits_everywhere()"))
+                .startsWith("FAILED")
+                .contains("still running after 8 s", "Replay: ");
+        assertThat(results.get("b_waits_for_an_hour_after_an_escape()"))
+                .startsWith("FAILED No verdict.")
+                .contains("still running after 8 s");
+        assertThat(results.get("c_exits()")).startsWith("FAILED").contains("A plain JVM exits during the test.");
+    }
+
+    @Test
+    void hang_on_some_seeds_fails_with_a_line_that_replays_it() {
+        String report = only(run(Undecided.SometimesEndless.class, "sim.all=true sim.seeds=20"));
+
+        assertThat(report).startsWith("FAILED").contains("still running after 30 simulated minutes", "Undecided.java:");
+        assertThat(replay(Undecided.SometimesEndless.class, report))
+                .contains("still running after 30 simulated minutes");
+    }
+
+    @Test
+    void plain_jvm_reaches_no_real_server_and_such_a_test_has_no_verdict() throws IOException {
+        try (ServerSocketChannel server =
+                ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+            int port = server.socket().getLocalPort();
+            System.setProperty("existing.port", Integer.toString(port));
+            Map<String, String> results = run(Undecided.Outgoing.class, "sim.all=true");
+
+            assertThat(results.remove("connects_to_its_own_server()")).isEqualTo("SUCCESSFUL");
+            assertThat(results.values()).allSatisfy(result -> assertThat(result).startsWith("FAILED No verdict."));
+            assertThat(results.get("connects_to_a_real_server()")).contains("the server at 127.0.0.1:" + port);
+            if (!OS.WINDOWS.isCurrentOs()) { // not every version has Unix domain sockets
+                assertThat(results.get("connects_to_a_real_unix_socket()"))
+                        .contains("the server at target/absent.sock");
+            }
+            assertThat(results.get("starts_a_program()")).contains("the program true");
+            assertThat(results.get("looks_for_docker()")).contains("Docker");
+            server.configureBlocking(false);
+            assertThat(server.accept()).isNull();
+        } finally {
+            System.clearProperty("existing.port");
+        }
+    }
+
+    @Test
+    void accepted_flaky_test_is_skipped_and_a_stale_entry_is_named(@TempDir Path top) throws IOException {
+        List<Class<?>> tests = List.of(Examples.Racy.class, Undecided.Simulated.class);
+        inProject(top, tests, "sim.all=true sim.seeds=30 sim.accept=true");
+        Path file = top.resolve("ariadne-accepted.txt");
+        assertThat(file).content().contains("flaky existing.Examples$Racy#counts_both_threads  # Race on total");
+        Files.writeString(file, Files.readString(file) + "not-simulated existing.Undecided$Simulated#passes\n");
+
+        assertThat(inProject(top, tests, "sim.all=true sim.seeds=30"))
+                .contains(entry("passes()", "SUCCESSFUL"))
+                .hasEntrySatisfying(
+                        "counts_both_threads()",
+                        result -> assertThat(result).startsWith("ABORTED Accepted in ariadne-accepted.txt"));
+        assertThat(summary())
+                .containsSubsequence("Accepted: 1.", "Stale entries", "Simulated#passes", "It is now simulated.");
+    }
+
+    @Test
+    void accepted_test_still_fails_if_it_fails_on_a_plain_jvm(@TempDir Path top) throws IOException {
+        Files.writeString(top.resolve("ariadne-accepted.txt"), """
+                flaky existing.Undecided$Broken#fails_only_on_its_first_call
+                not-simulated existing.Undecided$Broken#fails_after_an_escape
+                no-verdict existing.Undecided$Broken#connects_to_its_closed_server
+                """);
+        assertThat(inProject(top, List.of(Undecided.Broken.class), "sim.all=true")
+                        .values())
+                .noneMatch(result -> result.startsWith("ABORTED"));
+    }
+
+    private static Map<String, String> inProject(Path top, List<Class<?>> tests, String options) {
+        System.setProperty("sim.top", top.toString());
+        try {
+            return run(tests, options);
+        } finally {
+            System.clearProperty("sim.top");
+        }
+    }
+}
