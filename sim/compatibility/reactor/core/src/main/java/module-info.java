@@ -1,0 +1,5 @@
+module prices {
+    exports prices;
+
+    uses java.lang.Runnable;
+}
