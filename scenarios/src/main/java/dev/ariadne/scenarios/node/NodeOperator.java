@@ -117,6 +117,7 @@ final class NodeOperator {
     }
 
     private void add(int machine, int id) {
+        servers.on(machine).replaceDirectory(id);
         request(
                 machine,
                 "PUT",
@@ -125,7 +126,7 @@ final class NodeOperator {
                 response -> response.status() == 204,
                 () -> {
                     counts.add(Count.MEMBERSHIP_CHANGES, 1);
-                    servers.on(machine).rejoinAs(id);
+                    servers.on(machine).rejoin();
                     sim.after(RETRY_PAUSE, () -> awaitPromotion(machine, id));
                 });
     }

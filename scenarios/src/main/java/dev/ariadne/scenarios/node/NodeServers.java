@@ -155,12 +155,16 @@ final class NodeServers {
             return knowsRemoval;
         }
 
-        /** Replaces the node with one that has an empty directory and joins the cluster. */
-        void rejoinAs(int nodeId) {
+        /** Makes every later process a joining node with an empty directory, so that the removed node cannot return. */
+        void replaceDirectory(int nodeId) {
+            configure(nodeId);
+        }
+
+        /** Starts the node that replaces the removed one. */
+        void rejoin() {
             sim.supervisor().crash(machine.id(), Crash.PROCESS_KILL);
             knowsRemoval = false;
             membership = Membership.JOINING;
-            configure(nodeId);
             machine.start();
         }
 
