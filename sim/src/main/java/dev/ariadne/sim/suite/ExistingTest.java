@@ -48,10 +48,6 @@ record ExistingTest(
         return engineClass.startsWith("net.jqwik.");
     }
 
-    boolean isOfJupiter() {
-        return engineClass.startsWith("org.junit.jupiter.");
-    }
-
     boolean isOfVintage() {
         return engineClass.startsWith("org.junit.vintage.");
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import com.google.common.collect.Streams;
 import dev.ariadne.sim.batch.Diagnosis;
 import dev.ariadne.sim.batch.FailureReport;
 import dev.ariadne.sim.batch.RunResult;
@@ -17,11 +18,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds out by experiment why a test that has passed on a machine has also failed: because of the seed, the conditions or the earlier tests. */
 final class FailureAnalysis {
     private static final int NAMED_MAX = 3;
+    private static final int SEEDS_FOR_RARE_RACE = 200;
 
     /**
      * @param order the tests with which the failure occurs on every seed in the order of the build, or an empty list. A plain JVM can confirm such a
@@ -35,7 +38,11 @@ final class FailureAnalysis {
     private final SuiteSettings settings;
     private final Trials trials;
 
-    FailureAnalysis(Evidence evidence, SuiteSettings settings) {
+    /** The tests that have polluted other tests so far. One polluter often has many victims. */
+    private final Set<ExistingTest> polluters;
+
+    FailureAnalysis(Evidence evidence, SuiteSettings settings, Set<ExistingTest> polluters) {
+        this.polluters = polluters;
         this.evidence = evidence;
         this.settings = settings;
         first = withUsualConditions(Objects.requireNonNull(evidence.failed), settings);
@@ -65,7 +72,7 @@ final class FailureAnalysis {
             Trials.Sample sample = sample(context);
             alone = alone == null ? sample : alone;
             if (sample.dependsOnSeed()) {
-                return ofSeed(sample);
+                return ofSeed(isolated(sample));
             } else if (sample.alwaysFails()) {
                 Optional<Verdict> ofConditions = ofConditions(context, settings.conditions);
                 if (ofConditions.isPresent()) {
@@ -78,12 +85,16 @@ final class FailureAnalysis {
         return alone != null && alone.alwaysFails() ? ofMissingSetUp(alone.setup) : Optional.empty();
     }
 
-    /** Returns the test alone, with its class, and with all tests of the failing run. */
+    /** Returns the test alone, after known polluters, with its class, and with all tests of the failing run. */
     private List<Setup> contexts() {
         List<ExistingTest> all = first.setup().tests;
         List<ExistingTest> ofClass =
                 all.stream().filter(other -> other.group().equals(test.group())).toList();
-        return Stream.of(List.of(test), ofClass, all)
+        Stream<List<ExistingTest>> pairs = all.subList(0, all.indexOf(test)).stream()
+                .filter(polluters::contains)
+                .limit(NAMED_MAX)
+                .map(polluter -> List.of(polluter, test));
+        return Streams.concat(Stream.of(List.of(test)), pairs, Stream.of(ofClass, all))
                 .distinct()
                 .map(tests -> tests.size() == all.size()
                         ? first.setup()
@@ -91,10 +102,19 @@ final class FailureAnalysis {
                 .toList();
     }
 
+    /** A race may be rare, so this method tries many more seeds of the test alone. */
+    private Trials.Sample isolated(Trials.Sample sample) {
+        if (sample.setup.tests.size() == 1 || !(evidence.isConcurrent || first.endedRun())) {
+            return sample;
+        }
+        Trials.Sample alone = trials.sample(sample.setup.with(List.of(test)), SEEDS_FOR_RARE_RACE);
+        return alone.dependsOnSeed() ? alone : sample;
+    }
+
     private Trials.Sample sample(Setup context) {
         Evidence.Tally tally = evidence.tallyOf(context);
         if (tally.failures == 0 || tally.failures == tally.runs) {
-            return trials.sample(context, evidence.isConcurrent || first.endedRun());
+            return trials.sample(context, Trials.SEEDS);
         }
         Trials.Sample known = new Trials.Sample(context);
         known.runs = tally.runs;
@@ -193,12 +213,8 @@ final class FailureAnalysis {
 
     private Finding ofPollution(Setup failing) {
         Setup order = trials.shrink(failing, trials::fails);
-        boolean repeatsSetUp = Launchers.requestsFor(order.tests).size()
-                > ExistingTest.groupsOf(order.tests).size();
-        if (repeatsSetUp && trials.fails(order.with(List.of(test, test)))) {
-            // JUnit 4 needs two executions of the class for this order, and the class cannot be set up twice.
-            return new Finding(
-                    Verdict.ofPassed(Objects.requireNonNull(evidence.passed).execution()), List.of());
+        if (order.tests.size() == 2) {
+            order.tests.stream().filter(other -> !other.equals(test)).forEach(polluters::add);
         }
         return new Finding(
                 diagnosed(Outcome.ORDER, order, describePollution(order, test)),
@@ -212,7 +228,7 @@ final class FailureAnalysis {
     /** Explains a test that fails alone on every seed, although it has passed with other tests. */
     private Optional<Finding> ofMissingSetUp(Setup alone) {
         Attempt passed = Objects.requireNonNull(evidence.passed);
-        Trials.Sample usual = trials.sample(passed.setup(), false);
+        Trials.Sample usual = trials.sample(passed.setup(), Trials.SEEDS);
         if (usual.failed != null || evidence.failedFirst) {
             return usual.dependsOnSeed() ? ofSeed(usual) : Optional.of(new Finding(withoutExperiments(), List.of()));
         } else if (!settings.isSearch()) {

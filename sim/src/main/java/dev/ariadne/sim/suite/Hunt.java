@@ -81,20 +81,17 @@ final class Hunt {
         return () -> isSpent() || spent().compareTo(end) >= 0;
     }
 
-    private void vary(int round, int seeds, BooleanSupplier isOver) {
+    private void vary(int round, int orders, BooleanSupplier isOver) {
         Setup calm = examination.ofBuild.with(examination.runnable()).with(Intensity.CALM);
         List<Setup> variations = new ArrayList<>();
-        List<Conditions> conditions = round == 0 ? calm.conditions.otherZonesAndLocales() : List.of();
-        for (int index = 0; index < Math.max(seeds, conditions.size()); index++) {
-            if (round == 0 && index == 0 && seeds > 0) {
-                variations.add(calm.with(reordered(calm.tests, Collections::reverse)));
-            } else if (index < seeds) {
-                Random random = new Random(Mixer.mix(firstSeed + 31L * seeds + 1_000_003L * round + index));
-                variations.add(calm.with(reordered(calm.tests, list -> Collections.shuffle(list, random))));
-            }
-            if (index < conditions.size()) {
-                variations.add(calm.with(conditions.get(index)));
-            }
+        for (int index = 0; index < orders; index++) {
+            Random random = new Random(Mixer.mix(firstSeed + ((long) round << 32) + index));
+            Consumer<List<?>> rearrange =
+                    round == 0 && index == 0 ? Collections::reverse : list -> Collections.shuffle(list, random);
+            variations.add(calm.with(reordered(calm.tests, rearrange)));
+        }
+        if (round == 0) {
+            calm.conditions.otherZonesAndLocales().forEach(other -> variations.add(calm.with(other)));
         }
         if (round < LEAD_TIMES.size()) {
             // Only the tests at the start of a run see the notable instant pass, so each class gets its own run.

@@ -1,7 +1,9 @@
 package dev.ariadne.sim.suite;
 
+import com.google.common.collect.Comparators;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +23,12 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Creates JUnit launchers that use only the given engines and listeners. */
 final class Launchers {
-    /** The tests that one call of a launcher executes. */
-    record Request(String engineClass, List<String> ids) implements Serializable {}
+    /**
+     * The tests that one call of a launcher executes.
+     *
+     * @param needsSorting whether these are the methods of a JUnit 4 class in an unusual order
+     */
+    record Request(String engineClass, List<String> ids, boolean needsSorting) implements Serializable {}
 
     private Launchers() {}
 
@@ -60,21 +66,24 @@ final class Launchers {
     }
 
     /**
-     * Divides tests into as few requests as keep their order. Only Jupiter follows the order of a request within a class. JUnit 4 gets a request
-     * for each class, as it does from Surefire, because its discovery already runs code of the tests.
+     * Divides tests into as few requests as keep their order. JUnit 4 gets a request for each class, as it does from Surefire, because its discovery
+     * already runs code of the tests.
      */
     static List<Request> requestsFor(List<ExistingTest> tests) {
         List<Request> requests = new ArrayList<>();
-        ExistingTest previous = null;
-        for (ExistingTest test : tests) {
-            if (previous == null
-                    || !previous.engineClass().equals(test.engineClass())
-                    || (test.isOfVintage()
-                            && (!previous.group().equals(test.group()) || test.position() <= previous.position()))) {
-                requests.add(new Request(test.engineClass(), new ArrayList<>()));
+        for (int from = 0, to = 1; from < tests.size(); to++) {
+            ExistingTest first = tests.get(from);
+            if (to == tests.size()
+                    || !first.engineClass().equals(tests.get(to).engineClass())
+                    || (first.isOfVintage()
+                            && !first.group().equals(tests.get(to).group()))) {
+                List<ExistingTest> part = tests.subList(from, to);
+                boolean needsSorting = first.isOfVintage()
+                        && !Comparators.isInOrder(part, Comparator.comparingInt(ExistingTest::position));
+                requests.add(new Request(
+                        first.engineClass(), part.stream().map(ExistingTest::id).toList(), needsSorting));
+                from = to;
             }
-            requests.get(requests.size() - 1).ids().add(test.id());
-            previous = test;
         }
         return requests;
     }
@@ -110,6 +119,9 @@ final class Launchers {
                         LauncherDiscoveryRequestBuilder.request().configurationParameters(parameters);
                 for (String id : request.ids()) {
                     builder.selectors(DiscoverySelectors.selectUniqueId(id));
+                }
+                if (request.needsSorting()) {
+                    builder.filters(new VintageOrder(request.ids()));
                 }
                 if (engineIds.size() > 1) {
                     builder.filters(

@@ -11,10 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs experiments with one failure of one test: it repeats the test with other tests before it, other conditions and other seeds. */
 final class Trials {
-    /** A failure that needs a certain schedule may be rare. A failure that needs certain random numbers usually is not. */
-    private static final int CONCURRENT_SEEDS_MAX = 200;
-
-    private static final int SEEDS = 10;
+    /** The number of seeds that usually shows whether a failure depends on the seed. */
+    static final int SEEDS = 10;
 
     /** The results of several seeds with one setup. */
     static final class Sample {
@@ -89,7 +87,7 @@ final class Trials {
     }
 
     /** Runs the original seed and further seeds, until it is clear whether the failure depends on the seed. */
-    Sample sample(Setup setup, boolean isConcurrent) {
+    Sample sample(Setup setup, int seedsMax) {
         startClock();
         Sample sample = new Sample(setup);
         Predicate<Attempt> count = attempt -> {
@@ -104,7 +102,7 @@ final class Trials {
             }
             return !isLate() && (sample.failed == null || sample.runs < SEEDS);
         };
-        run(setup, Seeds.range(original.seed(), isConcurrent ? CONCURRENT_SEEDS_MAX : SEEDS), count);
+        run(setup, Seeds.range(original.seed(), seedsMax), count);
         if (sample.alwaysFails() && !setup.intensity.equals(Intensity.CALM)) {
             sample.hasPassed = passes(setup.with(Intensity.CALM));
         }

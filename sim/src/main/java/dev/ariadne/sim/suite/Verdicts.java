@@ -12,6 +12,7 @@ import dev.ariadne.sim.summary.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,7 @@ final class Verdicts {
     /** The tests on which the simulation has no verdict, with the reasons. */
     private final Map<String, String> undecided = new HashMap<>();
 
+    private final Set<ExistingTest> polluters = new HashSet<>();
     private Duration isolating = Duration.ZERO;
 
     private Verdicts(Examination examination) {
@@ -72,7 +74,7 @@ final class Verdicts {
 
     private void explain(Evidence evidence, Attempt failed) {
         ExistingTest test = evidence.test;
-        FailureAnalysis analysis = new FailureAnalysis(evidence, settings);
+        FailureAnalysis analysis = new FailureAnalysis(evidence, settings, polluters);
         if (!evidence.failedFirst && settings.accepted.accepts(test.key(), Outcome.SEED)) {
             verdicts.put(test.id(), analysis.withoutExperiments());
             return;
@@ -195,7 +197,8 @@ final class Verdicts {
             // The plain JVM has the conditions of the build, and not those of the options.
             Optional<Verdict> ofConditions = failed == null || !failsOnMachines
                     ? Optional.empty()
-                    : new FailureAnalysis(evidence, settings).ofConditions(failed.setup(), settings.conditionsOfBuild);
+                    : new FailureAnalysis(evidence, settings, polluters)
+                            .ofConditions(failed.setup(), settings.conditionsOfBuild);
             return ofConditions.orElseGet(() -> execution.skipReason != null
                     ? Verdict.ofPassed(execution)
                     : new Verdict(
