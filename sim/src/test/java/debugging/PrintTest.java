@@ -20,7 +20,7 @@ class PrintTest {
                 .singleElement()
                 .asString()
                 .startsWith("Assertion failed at " + Source.place(Samples.class, "the assertion"));
-        return Files.readAllLines(Path.of("target/sim/Samples.loses_entries/1.print.txt"));
+        return Files.readAllLines(Path.of("target/sim/debugging.Samples.loses_entries/1.print.txt"));
     }
 
     @Test
@@ -95,7 +95,7 @@ class PrintTest {
         String place = Source.place(HostSamples.class, "the wait");
         assertThat(new Launches(HostSamples.class).failures("counts", "seed=1", "print=" + place + " round"))
                 .isEmpty();
-        assertThat(Files.readAllLines(Path.of("target/sim/HostSamples.counts/1.print.txt")))
+        assertThat(Files.readAllLines(Path.of("target/sim/debugging.HostSamples.counts/1.print.txt")))
                 .containsExactly("test  " + place + "  round = 1", "test  " + place + "  round = 2");
     }
 
@@ -118,7 +118,7 @@ class PrintTest {
         String write = Source.place(Ledger.class, "the write");
         String report = launches.failures("loses_entries", "seed=1").get(0);
         String stop = Launches.find("Debug:  set -Dsim.stopAt to failure or .*?(a\\d+) \\(" + write + "\\)", report);
-        assertThat(Path.of("target/sim/Samples.loses_entries/1.debug.txt"))
+        assertThat(Path.of("target/sim/debugging.Samples.loses_entries/1.debug.txt"))
                 .content()
                 .contains("-Dsim.seed=1 -Dsim.stopAt=" + stop, "-Dsim.seed=1 -Dsim.stopAt=failure");
     }

@@ -130,6 +130,17 @@ class ExistingTestsTest {
     }
 
     @Test
+    void misspelt_option_fails_a_build_that_would_simulate_nothing() {
+        System.setProperty("sim.al", "true");
+        try {
+            assertThat(run(Undecided.Simulated.class, "sim.all=false"))
+                    .containsValue("FAILED Unknown option -Dsim.al. Did you mean -Dsim.all?");
+        } finally {
+            System.clearProperty("sim.al");
+        }
+    }
+
+    @Test
     void unknown_mode_is_rejected() {
         assertThatThrownBy(() -> run(Examples.Racy.class, "sim.all=quick"))
                 .hasMessage("-Dsim.all must be true, fast, hunt, reproduce or false, but is 'quick'");

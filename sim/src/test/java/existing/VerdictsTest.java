@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("live") // most of these tests start a JVM
 class VerdictsTest {
     @Test
-    void test_that_fails_on_a_plain_jvm_fails_whatever_the_machine_says() {
+    void test_that_fails_on_a_plain_jvm_fails_regardless_of_its_simulation() {
         Map<String, String> results =
                 run(List.of(Undecided.Broken.class, Undecided.BrokenCleanUp.class), "sim.all=true");
 

@@ -2,6 +2,7 @@ package searching;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import dev.ariadne.sim.batch.ReplayLine;
 import dev.ariadne.sim.harness.Sim;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ public record Launches(Class<?> samples) {
 
     /** Returns the summary of a test's last batch. */
     public String summary(String method) throws IOException {
-        return Files.readString(Path.of("target", "sim", samples.getSimpleName() + "." + method, "report.txt"));
+        return Files.readString(Path.of("target", "sim", ReplayLine.nameOf(samples) + "." + method, "report.txt"));
     }
 
     /** Returns the first group of a pattern's first match. */

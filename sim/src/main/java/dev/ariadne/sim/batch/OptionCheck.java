@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.option.OptionNames;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.option.SimOption.Scope;
@@ -39,12 +40,15 @@ public final class OptionCheck {
      * @throws BadSettingException if a name is a near miss
      */
     public static void check(Options options, TestKind kind) {
-        List<String> names = Stream.concat(
-                        System.getProperties().stringPropertyNames().stream(), System.getenv().keySet().stream())
-                .toList();
-        Stream.concat(checkNames(names).stream(), withoutEffect(options, kind).stream())
+        Stream.concat(checkNames(namesOfThisJvm()).stream(), withoutEffect(options, kind).stream())
                 .filter(PRINTED::add)
                 .forEach(warning -> System.out.println("warning: " + warning));
+    }
+
+    /** Returns the names of the system properties and of the environment variables. */
+    public static Collection<String> namesOfThisJvm() {
+        return Sets.union(
+                System.getProperties().stringPropertyNames(), System.getenv().keySet());
     }
 
     /** Returns a warning for each unknown name. Such a name is not an error, because it may be the user's own. */

@@ -92,7 +92,9 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
     /** Returns the corpus of a test, or null if none is kept. */
     public @Nullable Corpus corpus(String test) {
         Path folder = path(SimOption.CORPUS);
-        return folder == null ? null : new Corpus(name(SimOption.CORPUS), folder.resolve(test));
+        // A saved corpus must still be found after a class with the same name appears in another package.
+        String withoutPackage = test.replaceFirst("^([a-z]\\w*\\.)+(?=[A-Z].*\\.)", "");
+        return folder == null ? null : new Corpus(name(SimOption.CORPUS), folder.resolve(withoutPackage));
     }
 
     /** Returns the file for the hashes of a batch, or null. A build runs many tests, so its option names a folder with one file for each. */

@@ -58,7 +58,7 @@ final class Discovery {
         hasMethodOrder = SuiteSettings.choosesOrder(request.getConfigurationParameters(), SuiteSettings.METHOD_ORDER);
     }
 
-    /** Returns the tests that the selectors name, whatever the build has selected. */
+    /** Returns the tests that the selectors name, even if the build has not selected them. */
     static List<ExistingTest> find(List<DiscoverySelector> selectors, Map<String, String> parameters) {
         EngineDescriptor root = new EngineDescriptor(UniqueId.forEngine(SuiteEngine.ID), SuiteEngine.ID);
         LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()

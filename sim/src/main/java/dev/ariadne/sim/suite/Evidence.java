@@ -10,6 +10,9 @@ final class Evidence {
     static final class Tally {
         long runs;
         long failures;
+
+        @Nullable
+        Long passingSeed;
     }
 
     final ExistingTest test;
@@ -54,6 +57,7 @@ final class Evidence {
         tally.runs++;
         if (attempt.failure() == null) {
             passed = passed == null ? attempt : passed;
+            tally.passingSeed = attempt.seed();
         } else {
             failedFirst |= runs == 1;
             failed = failed == null ? attempt : failed;

@@ -212,6 +212,18 @@ final class Examination {
         }
     }
 
+    /** Finds out whether tests use Docker themselves, if they have only shared a process with a class that does. */
+    void checkUseOfDocker(List<ExistingTest> tests) {
+        for (List<ExistingTest> group : ExistingTest.groupsOf(tests)) {
+            if (group.stream().anyMatch(test -> of(test).usesDocker)) {
+                run(ofBuild.with(group), settings.seeds.subList(0, 1), attempts -> {
+                    attempts.forEach(attempt -> of(attempt.test()).usesDocker = attempt.usesDocker());
+                    return false;
+                });
+            }
+        }
+    }
+
     void add(Attempt attempt) {
         of(attempt.test()).add(attempt);
     }

@@ -59,7 +59,7 @@ final class FailureAnalysis {
         return usual != null && usual.failsLike(failed) ? usual : failed;
     }
 
-    /** Returns nothing if no run repeats the failure. */
+    /** Returns nothing if the results do not repeat. */
     Optional<Finding> run() {
         if (first.doesNotEnd()) { // each failing experiment would take until a limit is reached
             Setup alone = first.setup().with(List.of(test));
@@ -113,13 +113,13 @@ final class FailureAnalysis {
 
     private Trials.Sample sample(Setup context) {
         Evidence.Tally tally = evidence.tallyOf(context);
-        if (tally.failures == 0 || tally.failures == tally.runs) {
+        if (tally.failures == 0 || tally.passingSeed == null) {
             return trials.sample(context, Trials.SEEDS);
         }
         Trials.Sample known = new Trials.Sample(context);
         known.runs = tally.runs;
         known.failures = tally.failures;
-        known.hasPassed = true;
+        known.passed = new Attempt(context, tally.passingSeed, first.execution(), null, false, false);
         known.failed = first;
         return known;
     }
@@ -166,8 +166,8 @@ final class FailureAnalysis {
                                 "Seeds", sample.failures + " of " + sample.runs + " failed; " + rate.advice()),
                         FailureReport.field("Verify", simulation.command(SimOption.SEEDS, rate.seedsToConfirmFix()))));
         TracedRun shown = diagnosis.shownRun();
-        if (shown == null || shown.result().failure() == null) {
-            return Optional.of(new Finding(withoutExperiments(), List.of()));
+        if (shown == null || shown.result().failure() == null || !passesAgain(Objects.requireNonNull(sample.passed))) {
+            return Optional.empty();
         }
         boolean isRace = !Switches.of(shown.result().plan()).isEmpty();
         long delay = isRace ? NeededDelay.millis(simulation.runner, shown.result()) : 0;
@@ -200,6 +200,14 @@ final class FailureAnalysis {
         return Optional.of(new Finding(verdict(outcome, reason, failed, simulation, diagnosis, report), List.of()));
     }
 
+    /**
+     * Returns whether a run that has passed passes again. A result can depend on the state of the JVM instead of the seed, as the depth of the stack
+     * depends on the JIT compiler. Such a result says nothing about the test.
+     */
+    private boolean passesAgain(Attempt passed) {
+        return new Trials(passed, settings).passes(passed.setup());
+    }
+
     /** Returns a verdict if the test passes with the reference conditions. */
     Optional<Verdict> ofConditions(Setup failing, Conditions reference) {
         return Optional.ofNullable(trials.neededConditions(failing, reference))
@@ -230,7 +238,10 @@ final class FailureAnalysis {
         Attempt passed = Objects.requireNonNull(evidence.passed);
         Trials.Sample usual = trials.sample(passed.setup(), Trials.SEEDS);
         if (usual.failed != null || evidence.failedFirst) {
-            return usual.dependsOnSeed() ? ofSeed(usual) : Optional.of(new Finding(withoutExperiments(), List.of()));
+            return usual.dependsOnSeed()
+                    ? ofSeed(usual)
+                    : Optional.of(new Finding(withoutExperiments(), List.of()))
+                            .filter(any -> trials.fails(first.setup()) && passesAgain(passed));
         } else if (!settings.isSearch()) {
             return Optional.of(
                     new Finding(Verdict.ofPassed(passed.execution()), List.of())); // only a search varies the order

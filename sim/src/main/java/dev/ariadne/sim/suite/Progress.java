@@ -12,7 +12,7 @@ import java.util.TimerTask;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Prints what the examination is doing at regular intervals, so that a slow test never leaves the build silent. */
+/** Prints the phase and the current test at regular intervals, so that a slow test never leaves the build silent. */
 final class Progress {
     private static final Duration INTERVAL = Duration.ofSeconds(15);
 

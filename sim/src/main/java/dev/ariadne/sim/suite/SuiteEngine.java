@@ -1,6 +1,7 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.batch.BadSettingException;
+import dev.ariadne.sim.batch.OptionCheck;
 import dev.ariadne.sim.batch.Options;
 import java.util.List;
 import org.junit.platform.engine.DiscoverySelector;
@@ -51,6 +52,8 @@ public final class SuiteEngine implements TestEngine {
         EngineExecutionListener listener = request.getEngineExecutionListener();
         listener.executionStarted(root);
         try {
+            OptionCheck.rejectMisspeltNames(
+                    OptionCheck.namesOfThisJvm()); // a misspelt -Dsim.all would leave the engine off
             if (root.isOn) {
                 new SuiteRun(new SuiteSettings(request.getConfigurationParameters()), listener)
                         .execute(root, root.selectsIds);

@@ -19,7 +19,9 @@ final class Trials {
         final Setup setup;
         long runs;
         long failures;
-        boolean hasPassed;
+
+        @Nullable
+        Attempt passed;
 
         /** The first attempt that failed like the original. */
         @Nullable
@@ -30,11 +32,11 @@ final class Trials {
         }
 
         boolean dependsOnSeed() {
-            return failed != null && hasPassed;
+            return failed != null && passed != null;
         }
 
         boolean alwaysFails() {
-            return failed != null && !hasPassed;
+            return failed != null && passed == null;
         }
     }
 
@@ -92,19 +94,20 @@ final class Trials {
         Sample sample = new Sample(setup);
         Predicate<Attempt> count = attempt -> {
             sample.runs++;
-            sample.hasPassed |= attempt.failure() == null;
+            sample.passed = attempt.failure() == null ? attempt : sample.passed;
             if (attempt.failsLike(original)) {
                 sample.failures++;
                 sample.failed = sample.failed == null ? attempt : sample.failed;
             }
-            if (!sample.hasPassed) {
+            if (sample.passed == null) {
                 return sample.runs < Examination.FAILURES_FOR_EVERY_SEED;
             }
             return !isLate() && (sample.failed == null || sample.runs < SEEDS);
         };
         run(setup, Seeds.range(original.seed(), seedsMax), count);
         if (sample.alwaysFails() && !setup.intensity.equals(Intensity.CALM)) {
-            sample.hasPassed = passes(setup.with(Intensity.CALM));
+            Attempt calm = once(setup.with(Intensity.CALM));
+            sample.passed = calm != null && calm.failure() == null ? calm : null;
         }
         return sample;
     }

@@ -2,15 +2,9 @@ package dev.ariadne.sim.suite;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import dev.ariadne.sim.batch.FailureReport;
-import dev.ariadne.sim.batch.SimFailure;
 import dev.ariadne.sim.check.FailureType;
-import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.summary.Outcome;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * the message of a test's exception never decide a verdict.
  */
 final class Verdicts {
-    /** The time for making the replays of all permanent failures smaller. A broken product can fail hundreds of tests. */
-    private static final Duration ISOLATION_TIME = Duration.ofSeconds(60);
-
     private final Examination examination;
     private final SuiteSettings settings;
     private final Map<String, Verdict> verdicts = new HashMap<>();
@@ -37,11 +28,12 @@ final class Verdicts {
     private final Map<String, String> undecided = new HashMap<>();
 
     private final Set<ExistingTest> polluters = new HashSet<>();
-    private Duration isolating = Duration.ZERO;
+    private final RedVerdicts red;
 
     private Verdicts(Examination examination) {
         this.examination = examination;
         settings = examination.settings;
+        red = new RedVerdicts(settings);
     }
 
     /** Returns the verdicts by the tests' IDs. This performs further runs, on machines and on plain JVMs. */
@@ -83,7 +75,8 @@ final class Verdicts {
         if (finding == null) {
             undecided.put(
                     test.id(),
-                    "Seed " + failed.seed() + " failed, but its repetition passed: " + failed.headline() + ".");
+                    "Its result on a machine does not repeat, and seed " + failed.seed() + " failed: "
+                            + failed.headline() + ".");
             return;
         }
         Verdict verdict = finding.verdict();
@@ -110,6 +103,7 @@ final class Verdicts {
         List<ExistingTest> skipped = examination.ofBuild.tests.stream()
                 .filter(test -> skips(verdicts.get(test.id())) > 0 && !test.isAlwaysDisabled())
                 .toList();
+        examination.checkUseOfDocker(skipped);
         Map<String, PlainJvm.Result> results = PlainJvm.run(
                 skipped.stream()
                         .filter(test -> !examination.of(test).usesDocker)
@@ -180,7 +174,7 @@ final class Verdicts {
 
     /** A test with containers never runs on a plain JVM, where it would look for Docker. */
     private Verdict ofDockerTest(Evidence evidence, String why) {
-        return withoutVerdict(evidence, why + " It uses containers, so it does not run on a plain JVM.");
+        return red.withoutVerdict(evidence, why + " It uses containers, so it does not run on a plain JVM.");
     }
 
     private Verdict ofPlainJvm(Evidence evidence, String why, PlainJvm.Result plain) {
@@ -191,28 +185,11 @@ final class Verdicts {
             String how = plain.ending() == PlainJvm.Ending.EXITED
                     ? " A plain JVM exits during the test." + log
                     : failsOnMachines ? " It also fails on a plain JVM." : " It fails on a plain JVM.";
-            return failed(evidence, why + how, execution.failure == null ? null : execution);
+            return red.failed(evidence, why + how, execution.failure == null ? null : execution);
         } else if (plain.isGreen()) {
-            Attempt failed = evidence.failed;
-            // The plain JVM has the conditions of the build, and not those of the options.
-            Optional<Verdict> ofConditions = failed == null || !failsOnMachines
-                    ? Optional.empty()
-                    : new FailureAnalysis(evidence, settings, polluters)
-                            .ofConditions(failed.setup(), settings.conditionsOfBuild);
-            return ofConditions.orElseGet(() -> execution.skipReason != null
-                    ? Verdict.ofPassed(execution)
-                    : new Verdict(
-                            Outcome.NOT_SIMULATED,
-                            false,
-                            why
-                                    + (failed == null
-                                            ? ""
-                                            : " (" + failed.message() + ") Replay: "
-                                                    + replayOf(failed, failed.setup())),
-                            execution,
-                            null));
+            return ofGreenPlainJvm(evidence, why, execution);
         } else if (!execution.blocked.isEmpty()) {
-            return withoutVerdict(
+            return red.withoutVerdict(
                     evidence,
                     why + " On a plain JVM, it tries to use "
                             + String.join(" and ", Iterables.limit(Lists.reverse(execution.blocked), 3))
@@ -222,96 +199,27 @@ final class Verdicts {
                     + SimOption.HANG_SECONDS + " raises that limit.";
             boolean isTooSlowForBoth = evidence.failed != null && evidence.failed.type() == FailureType.HANG;
             return failsOnMachines && !isTooSlowForBoth
-                    ? failed(evidence, reason, null)
-                    : withoutVerdict(evidence, reason);
+                    ? red.failed(evidence, reason, null)
+                    : red.withoutVerdict(evidence, reason);
         }
-        return withoutVerdict(evidence, why + " A plain JVM did not execute it." + log);
+        return red.withoutVerdict(evidence, why + " A plain JVM did not execute it." + log);
     }
 
-    private String replayOf(Attempt attempt, Setup setup) {
-        return new SimulatedTests(setup, attempt.test(), settings).command(SimOption.SEED, attempt.seed());
-    }
-
-    private Verdict withoutVerdict(Evidence evidence, String reason) {
+    private Verdict ofGreenPlainJvm(Evidence evidence, String why, Execution plain) {
         Attempt failed = evidence.failed;
-        String replay = failed == null ? "" : replayOf(failed, isolate(failed).setup());
-        String advice = "Fix the test, or accept it with " + SimOption.ACCEPT + ".";
-        Throwable where = failed == null ? null : failed.cause().where();
-        SimFailure report = report(
-                "No verdict. " + reason + " " + advice,
-                failed == null ? "" : failed.cause().violation().detail(),
-                replay,
-                where);
-        return new Verdict(
-                Outcome.NO_VERDICT,
-                false,
-                reason,
-                null,
-                new Verdict.Failure(report, failed == null ? "" : failed.message(), replay, null));
-    }
-
-    /** @param plain the failed execution on a plain JVM, or null */
-    private Verdict failed(Evidence evidence, String why, @Nullable Execution plain) {
-        Attempt failed = evidence.obstacle == null && evidence.hasOnlyFailed() ? evidence.failed : null;
-        String reason = why;
-        String replay = "";
-        if (failed != null) {
-            Isolated isolated = isolate(failed);
-            reason = isolated.cause() + reason;
-            replay = replayOf(failed, isolated.setup());
-        }
-        Throwable where =
-                plain != null ? plain.failure : failed != null ? failed.cause().where() : null;
-        String message = plain != null
-                ? String.valueOf(where)
-                : failed != null ? failed.cause().violation().detail() : "";
-        Execution execution = plain != null ? plain : failed != null ? failed.execution() : null;
-        return new Verdict(
-                Outcome.FAILED,
-                failed != null,
-                reason,
-                execution,
-                new Verdict.Failure(report(reason, message, replay, where), Attempt.oneLine(message), replay, null));
-    }
-
-    /** @param cause a sentence that names the earlier test or the condition that the failure needs, followed by a space; or an empty string */
-    private record Isolated(Setup setup, String cause) {}
-
-    /** Finds a smaller run in which a test that has only failed also fails, while there is time. */
-    private Isolated isolate(Attempt failed) {
-        Isolated whole = new Isolated(failed.setup(), "");
-        if (isolating.compareTo(ISOLATION_TIME) >= 0 || failed.type() == FailureType.HANG) {
-            return whole;
-        }
-        FairClock clock = new FairClock();
-        try {
-            Trials trials = new Trials(failed, settings);
-            Setup alone = failed.setup().with(List.of(failed.test()));
-            Attempt attempt = failed.setup().tests.size() == 1 ? failed : trials.once(alone);
-            if (attempt != null && attempt.failsLike(failed)) {
-                Conditions needed = failed.doesNotEnd() || failed.usesDocker()
-                        ? null
-                        : trials.neededConditions(alone, Conditions.STANDARD);
-                return new Isolated(
-                        alone, needed == null ? "" : FailureAnalysis.describe(needed, Conditions.STANDARD) + " ");
+        if (failed != null && evidence.hasOnlyFailed() && evidence.obstacle == null) {
+            // The plain JVM has the conditions of the build, and not those of the options.
+            Optional<Verdict> ofConditions = new FailureAnalysis(evidence, settings, polluters)
+                    .ofConditions(failed.setup(), settings.conditionsOfBuild);
+            if (ofConditions.isPresent()) {
+                return ofConditions.get();
             }
-            Setup order = trials.shrink(failed.setup(), trials::fails);
-            boolean passesAlone = attempt != null && attempt.failure() == null;
-            return new Isolated(
-                    order, passesAlone ? FailureAnalysis.describePollution(order, failed.test()) + " " : "");
-        } finally {
-            isolating = isolating.plusNanos(clock.update());
         }
-    }
-
-    private static SimFailure report(String reason, String message, String replay, @Nullable Throwable where) {
-        List<String> lines = new ArrayList<>(List.of(reason));
-        if (!message.isEmpty()) {
-            Abbreviation.of(message).forEach(line -> lines.add("  " + line));
+        if (plain.skipReason != null) {
+            return Verdict.ofPassed(plain);
         }
-        if (!replay.isEmpty()) {
-            lines.addAll(List.of("", FailureReport.field("Replay", replay)));
-        }
-        return new SimFailure(lines, where);
+        String details =
+                failed == null ? "" : " (" + failed.message() + ") Replay: " + red.replayOf(failed, failed.setup());
+        return new Verdict(Outcome.NOT_SIMULATED, false, why + details, plain, null);
     }
 }

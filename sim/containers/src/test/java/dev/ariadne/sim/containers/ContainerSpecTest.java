@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ContainerSpecTest {
     @Test
-    void image_is_recognized_whatever_its_registry_tag_or_digest() {
+    void image_is_recognized_with_any_registry_tag_or_digest() {
         assertThat(ServerKind.of("localhost:5000/library/postgres:18")).contains(ServerKind.POSTGRES);
         assertThat(ServerKind.of("valkey/valkey@sha256:abc")).contains(ServerKind.REDIS);
         assertThat(ServerKind.of("postgres-exporter")).isEmpty();

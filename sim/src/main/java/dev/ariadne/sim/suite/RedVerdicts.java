@@ -1,0 +1,113 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.batch.FailureReport;
+import dev.ariadne.sim.batch.SimFailure;
+import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.harness.FairClock;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.summary.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the verdicts on tests that have not passed anywhere, each with the smallest replay that there is time to find. */
+final class RedVerdicts {
+    /** The time for making the replays of all these failures smaller. A broken product can fail hundreds of tests. */
+    private static final Duration ISOLATION_TIME = Duration.ofSeconds(60);
+
+    private final SuiteSettings settings;
+    private Duration isolating = Duration.ZERO;
+
+    RedVerdicts(SuiteSettings settings) {
+        this.settings = settings;
+    }
+
+    String replayOf(Attempt attempt, Setup setup) {
+        return new SimulatedTests(setup, attempt.test(), settings).command(SimOption.SEED, attempt.seed());
+    }
+
+    Verdict withoutVerdict(Evidence evidence, String reason) {
+        Attempt failed = evidence.failed;
+        String replay = failed == null ? "" : replayOf(failed, isolate(failed).setup());
+        String advice = "Fix the test, or accept it with " + SimOption.ACCEPT + ".";
+        Throwable where = failed == null ? null : failed.cause().where();
+        SimFailure report = report(
+                "No verdict. " + reason + " " + advice,
+                failed == null ? "" : failed.cause().violation().detail(),
+                replay,
+                where);
+        return new Verdict(
+                Outcome.NO_VERDICT,
+                false,
+                reason,
+                null,
+                new Verdict.Failure(report, failed == null ? "" : failed.message(), replay, null));
+    }
+
+    /** @param plain the failed execution on a plain JVM, or null */
+    Verdict failed(Evidence evidence, String why, @Nullable Execution plain) {
+        Attempt failed = evidence.obstacle == null && evidence.hasOnlyFailed() ? evidence.failed : null;
+        String reason = why;
+        String replay = "";
+        if (failed != null) {
+            Isolated isolated = isolate(failed);
+            reason = isolated.cause() + reason;
+            replay = replayOf(failed, isolated.setup());
+        }
+        Throwable where =
+                plain != null ? plain.failure : failed != null ? failed.cause().where() : null;
+        String message = plain != null
+                ? String.valueOf(where)
+                : failed != null ? failed.cause().violation().detail() : "";
+        Execution execution = plain != null ? plain : failed != null ? failed.execution() : null;
+        return new Verdict(
+                Outcome.FAILED,
+                failed != null,
+                reason,
+                execution,
+                new Verdict.Failure(report(reason, message, replay, where), Attempt.oneLine(message), replay, null));
+    }
+
+    /** @param cause a sentence that names the earlier test or the condition that the failure needs, followed by a space; or an empty string */
+    private record Isolated(Setup setup, String cause) {}
+
+    /** Finds a smaller run in which a test that has only failed also fails, while there is time. */
+    private Isolated isolate(Attempt failed) {
+        Isolated whole = new Isolated(failed.setup(), "");
+        if (isolating.compareTo(ISOLATION_TIME) >= 0 || failed.type() == FailureType.HANG) {
+            return whole;
+        }
+        FairClock clock = new FairClock();
+        try {
+            Trials trials = new Trials(failed, settings);
+            Setup alone = failed.setup().with(List.of(failed.test()));
+            Attempt attempt = failed.setup().tests.size() == 1 ? failed : trials.once(alone);
+            if (attempt != null && attempt.failsLike(failed)) {
+                Conditions needed = failed.doesNotEnd() || failed.usesDocker()
+                        ? null
+                        : trials.neededConditions(alone, Conditions.STANDARD);
+                return new Isolated(
+                        alone, needed == null ? "" : FailureAnalysis.describe(needed, Conditions.STANDARD) + " ");
+            }
+            Setup order = trials.shrink(failed.setup(), trials::fails);
+            boolean passesAlone = attempt != null && attempt.failure() == null;
+            return new Isolated(
+                    order, passesAlone ? FailureAnalysis.describePollution(order, failed.test()) + " " : "");
+        } finally {
+            isolating = isolating.plusNanos(clock.update());
+        }
+    }
+
+    private static SimFailure report(String reason, String message, String replay, @Nullable Throwable where) {
+        List<String> lines = new ArrayList<>(List.of(reason));
+        if (!message.isEmpty()) {
+            Abbreviation.of(message).forEach(line -> lines.add("  " + line));
+        }
+        if (!replay.isEmpty()) {
+            lines.addAll(List.of("", FailureReport.field("Replay", replay)));
+        }
+        return new SimFailure(lines, where);
+    }
+}
