@@ -57,6 +57,7 @@ public final class RealServerFence {
         }
     }
 
+    @SuppressWarnings("DoNotCallSuggester") // only instrumented code calls it
     public static void looksForDocker() {
         throw new IllegalStateException(block("Docker"));
     }
