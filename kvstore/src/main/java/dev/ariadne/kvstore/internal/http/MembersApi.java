@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembersApi {
     private static final long ID_MAX = Integer.MAX_VALUE;
+    private static final int READ_ATTEMPTS = 3;
+    private static final Get ANY_KEY = new Get(Bytes.EMPTY);
 
     private final HttpApi.Backend backend;
 
@@ -113,12 +115,25 @@ final class MembersApi {
      * fails, the request is rejected. A node that has missed a removal would otherwise treat the addition of that node as an update.
      */
     private CompletableFuture<ApiResponse> knowing(Function<Membership, CompletableFuture<ApiResponse>> answer) {
-        return backend.readHere(new Get(Bytes.EMPTY))
-                .thenCompose(read -> read instanceof Outcome.Done
+        return catchUp(READ_ATTEMPTS)
+                .thenCompose(isCurrent -> isCurrent
                         ? told(answer)
-                        : ApiResponse.unavailable(
-                                        "nothing was done: this node cannot confirm that it knows the current membership; try again, or use another node")
+                        : ApiResponse.unavailable("nothing was done: this node cannot confirm that it knows the"
+                                        + " current membership; try again, or use another node")
                                 .atOnce());
+    }
+
+    /** A local read fails at once during an election, so a forwarded read waits for a leader before the next attempt. */
+    private CompletableFuture<Boolean> catchUp(int attempts) {
+        return backend.readHere(ANY_KEY).thenCompose(local -> {
+            if (local instanceof Outcome.Done || attempts == 1) {
+                return CompletableFuture.completedFuture(local instanceof Outcome.Done);
+            }
+            return backend.execute(ANY_KEY)
+                    .thenCompose(forwarded -> forwarded instanceof Outcome.Done
+                            ? catchUp(attempts - 1)
+                            : CompletableFuture.completedFuture(false));
+        });
     }
 
     /** Responds based on this node's local membership. */

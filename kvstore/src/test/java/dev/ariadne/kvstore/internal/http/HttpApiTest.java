@@ -470,8 +470,8 @@ class HttpApiTest implements EmptyBackend {
             assertThat(text(response))
                     .startsWith("503 ")
                     .contains("cannot confirm that it knows the current membership");
+            assertThat(asked).isInstanceOf(Read.class);
         }
-        assertThat(asked).isNull();
     }
 
     @Test
