@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ final class Executions implements TestExecutionListener {
     private final List<ExistingTest> tests;
     private final NavigableMap<String, Execution> byId = new TreeMap<>();
     private final LongSupplier backgroundActivity;
+    private final BooleanSupplier isStopped;
     private final Consumer<ExistingTest> onProgress;
 
     /** The IDs of the tests and containers that have started and not finished, apart from engines and dynamic nodes. */
@@ -31,10 +33,19 @@ final class Executions implements TestExecutionListener {
     private final Set<String> blocked = new LinkedHashSet<>();
     private long activitySoFar;
 
-    /** @param onProgress receives the current test whenever a test or a container of tests starts or finishes */
-    Executions(List<ExistingTest> tests, LongSupplier backgroundActivity, Consumer<ExistingTest> onProgress) {
+    /**
+     * @param isStopped whether a violation has ended the run. The engine may go on to other tests until its thread blocks, and their results are
+     *     ignored, so that the violation belongs to the test that caused it.
+     * @param onProgress receives the current test whenever a test or a container of tests starts or finishes
+     */
+    Executions(
+            List<ExistingTest> tests,
+            LongSupplier backgroundActivity,
+            BooleanSupplier isStopped,
+            Consumer<ExistingTest> onProgress) {
         this.tests = tests;
         this.backgroundActivity = backgroundActivity;
+        this.isStopped = isStopped;
         this.onProgress = onProgress;
         tests.forEach(test -> byId.put(test.id(), new Execution(test)));
     }
@@ -50,7 +61,9 @@ final class Executions implements TestExecutionListener {
     @Override
     public synchronized void executionStarted(TestIdentifier node) {
         Collection<Execution> enclosed = enclosedBy(node.getUniqueId());
-        if (!enclosed.isEmpty() && node.getParentId().isPresent()) {
+        if (!isStopped.getAsBoolean()
+                && !enclosed.isEmpty()
+                && node.getParentId().isPresent()) {
             open.add(node.getUniqueId());
             onProgress.accept(enclosed.iterator().next().test);
         }
@@ -73,6 +86,9 @@ final class Executions implements TestExecutionListener {
     }
 
     private void end(TestIdentifier node, @Nullable Throwable failure, @Nullable String skipReason) {
+        if (isStopped.getAsBoolean()) {
+            return;
+        }
         String id = node.getUniqueId();
         Execution owner = ownerOf(node);
         Execution.Dynamic dynamic = owner == null ? null : owner.dynamic.get(id);

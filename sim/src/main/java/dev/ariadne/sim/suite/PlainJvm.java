@@ -64,7 +64,7 @@ final class PlainJvm {
     private PlainJvm(List<ExistingTest> tests, SuiteSettings settings) {
         this.settings = settings;
         folder = new OutputFolder(tests.get(0).name());
-        executions = new Executions(tests, () -> 0, test -> {
+        executions = new Executions(tests, () -> 0, () -> false, test -> {
             lastProgress = System.nanoTime();
             settings.progress.setCurrentTest(test);
         });

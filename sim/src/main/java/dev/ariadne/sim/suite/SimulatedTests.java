@@ -141,7 +141,8 @@ final class SimulatedTests implements SeededTest {
     private final class Run {
         private final Sim sim;
         private final Runnable renewTimeLimit = ParallelRuns.timeLimitRenewal();
-        final Executions executions = new Executions(setup.tests, this::backgroundActivity, this::progress);
+        final Executions executions =
+                new Executions(setup.tests, this::backgroundActivity, this::isStopped, this::progress);
         private @Nullable Machine machine;
         volatile BooleanSupplier usesDocker = () -> false;
 
@@ -160,6 +161,10 @@ final class SimulatedTests implements SeededTest {
 
         Run(Sim sim) {
             this.sim = sim;
+        }
+
+        private boolean isStopped() {
+            return sim.violation() != null;
         }
 
         private long backgroundActivity() {
