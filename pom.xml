@@ -40,7 +40,7 @@
     <module>sim/agent</module>
     <module>sim</module>
     <module>checker</module>
-    <module>sim/lockstep</module>
+    <module>sim/servers/lockstep</module>
     <module>sim/linux</module>
   </modules>
 
@@ -385,8 +385,8 @@
               <include>scenarios/examples/*/src/**/*.java</include>
               <include>scenarios/incidents/src/**/*.java</include>
               <include>scenarios/systems/*/src/**/*.java</include>
-              <include>sim/compatibility/**/src/**/*.java</include>
-              <include>sim/conformance/src/**/*.java</include>
+              <include>sim/tests/compatibility/**/src/**/*.java</include>
+              <include>sim/tests/conformance/src/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir.version}</version>
@@ -449,14 +449,14 @@
       </activation>
       <modules>
         <module>bom</module>
-        <module>sim/maven</module>
-        <module>sim/kafka</module>
-        <module>sim/postgres</module>
-        <module>sim/redis</module>
-        <module>sim/mysql</module>
-        <module>sim/mongodb</module>
-        <module>sim/containers</module>
-        <module>sim/spring</module>
+        <module>sim/integrations/maven</module>
+        <module>sim/servers/kafka</module>
+        <module>sim/servers/postgres</module>
+        <module>sim/servers/redis</module>
+        <module>sim/servers/mysql</module>
+        <module>sim/servers/mongodb</module>
+        <module>sim/integrations/containers</module>
+        <module>sim/integrations/spring</module>
         <!-- This module comes last, so that the build ends with the summary of the scenarios. -->
         <module>scenarios</module>
       </modules>

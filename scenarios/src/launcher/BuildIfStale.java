@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 final class BuildIfStale {
     private static final List<String> MODULES = List.of(
-            "raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "sim/lockstep", "sim/linux", "checker", "scenarios");
+            "raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "sim/servers/lockstep", "sim/linux", "checker", "scenarios");
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path home = Path.of(arguments[0]).toAbsolutePath().normalize();

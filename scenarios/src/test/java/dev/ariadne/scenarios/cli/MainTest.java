@@ -113,8 +113,8 @@ class MainTest {
                 "scenarios/examples/tutorial/pom.xml",
                 "scenarios/incidents/pom.xml",
                 "scenarios/systems/pom.xml",
-                "sim/compatibility/pom.xml",
-                "sim/compatibility/spring/pom.xml"
+                "sim/tests/compatibility/pom.xml",
+                "sim/tests/compatibility/spring/pom.xml"
             })
     void all_version_strings_match_the_program_version(String file) throws IOException {
         Matcher named = VERSION.matcher(Files.readString(Path.of("..", file)));

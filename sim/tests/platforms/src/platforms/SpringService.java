@@ -10,7 +10,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/** Runs the Spring Boot service of {@code sim/compatibility}, with Tomcat and an H2 database on the machine's disk. */
+/** Runs the Spring Boot service of {@code sim/tests/compatibility}, with Tomcat and an H2 database on the machine's disk. */
 class SpringService {
     @SimTest(seeds = 1, hangSeconds = Areas.HANG_SECONDS)
     void stores_an_item(Sim sim) {

@@ -7,7 +7,7 @@
     <groupId>dev.ariadne</groupId>
     <artifactId>ariadne</artifactId>
     <version>0.3.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>ariadne-sim-kafka</artifactId>
@@ -16,7 +16,7 @@
 
   <properties>
     <module.name>dev.ariadne.sim.kafka</module.name>
-    <top.directory>${project.basedir}/../..</top.directory>
+    <top.directory>${project.basedir}/../../..</top.directory>
   </properties>
 
   <dependencies>

@@ -7,19 +7,15 @@
     <groupId>dev.ariadne</groupId>
     <artifactId>ariadne</artifactId>
     <version>0.3.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>ariadne-sim-mongodb</artifactId>
-  <name>Ariadne sim MongoDB</name>
-  <description>Runs the real MongoDB server on simulated machines.</description>
+  <artifactId>ariadne-sim-postgres</artifactId>
+  <name>Ariadne sim PostgreSQL</name>
+  <description>The real PostgreSQL server as a machine of a deterministic simulation.</description>
 
   <properties>
-    <module.name>dev.ariadne.sim.mongodb</module.name>
-    <top.directory>${project.basedir}/../..</top.directory>
-    <mongodb.version>5.15.0</mongodb.version>
-    <!-- All tests here are live. With several forks, Surefire filters the tests first, and starts no JVM if none is left. -->
-    <tests.forks>2</tests.forks>
+    <module.name>dev.ariadne.sim.postgres</module.name>
   </properties>
 
   <dependencies>
@@ -35,21 +31,27 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- The version must match that of the user's driver. -->
-      <groupId>org.mongodb</groupId>
-      <artifactId>bson</artifactId>
-      <version>${mongodb.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.mongodb</groupId>
-      <artifactId>mongodb-driver-sync</artifactId>
-      <version>${mongodb.version}</version>
+      <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-checker</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>42.7.15</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>7.1.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-database-postgresql</artifactId>
+      <version>13.13.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -7,16 +7,17 @@
     <groupId>dev.ariadne</groupId>
     <artifactId>ariadne</artifactId>
     <version>0.3.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>ariadne-sim-mysql</artifactId>
-  <name>Ariadne sim MySQL</name>
-  <description>Runs the real MySQL server on simulated machines.</description>
+  <artifactId>ariadne-sim-mongodb</artifactId>
+  <name>Ariadne sim MongoDB</name>
+  <description>Runs the real MongoDB server on simulated machines.</description>
 
   <properties>
-    <module.name>dev.ariadne.sim.mysql</module.name>
-    <top.directory>${project.basedir}/../..</top.directory>
+    <module.name>dev.ariadne.sim.mongodb</module.name>
+    <top.directory>${project.basedir}/../../..</top.directory>
+    <mongodb.version>5.15.0</mongodb.version>
     <!-- All tests here are live. With several forks, Surefire filters the tests first, and starts no JVM if none is left. -->
     <tests.forks>2</tests.forks>
   </properties>
@@ -34,15 +35,16 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>dev.ariadne</groupId>
-      <artifactId>ariadne-checker</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
+      <!-- The version must match that of the user's driver. -->
+      <groupId>org.mongodb</groupId>
+      <artifactId>bson</artifactId>
+      <version>${mongodb.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>com.mysql</groupId>
-      <artifactId>mysql-connector-j</artifactId>
-      <version>9.6.0</version>
+      <groupId>org.mongodb</groupId>
+      <artifactId>mongodb-driver-sync</artifactId>
+      <version>${mongodb.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -114,7 +114,7 @@ build_macos() {
   for name in nio extnet; do
     mv "lib$name.so" "lib${name}_linux.so"
     "$tools/bin/patchelf" --set-soname "lib${name}_linux.so" "lib${name}_linux.so"
-    gcc -shared -fPIC -I"$debian_jdk/include"{,/linux} -o "lib$name.so" "$home/sim/platforms/macos.c" -Wl,--no-as-needed,-rpath,\$ORIGIN -L. "-l${name}_linux"
+    gcc -shared -fPIC -I"$debian_jdk/include"{,/linux} -o "lib$name.so" "$home/sim/tests/platforms/macos.c" -Wl,--no-as-needed,-rpath,\$ORIGIN -L. "-l${name}_linux"
   done
 }
 

@@ -7,7 +7,7 @@
     <groupId>dev.ariadne</groupId>
     <artifactId>ariadne</artifactId>
     <version>0.3.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>ariadne-sim-containers</artifactId>

@@ -7,15 +7,18 @@
     <groupId>dev.ariadne</groupId>
     <artifactId>ariadne</artifactId>
     <version>0.3.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>ariadne-sim-postgres</artifactId>
-  <name>Ariadne sim PostgreSQL</name>
-  <description>The real PostgreSQL server as a machine of a deterministic simulation.</description>
+  <artifactId>ariadne-sim-mysql</artifactId>
+  <name>Ariadne sim MySQL</name>
+  <description>Runs the real MySQL server on simulated machines.</description>
 
   <properties>
-    <module.name>dev.ariadne.sim.postgres</module.name>
+    <module.name>dev.ariadne.sim.mysql</module.name>
+    <top.directory>${project.basedir}/../../..</top.directory>
+    <!-- All tests here are live. With several forks, Surefire filters the tests first, and starts no JVM if none is left. -->
+    <tests.forks>2</tests.forks>
   </properties>
 
   <dependencies>
@@ -37,21 +40,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <version>42.7.15</version>
+      <groupId>com.mysql</groupId>
+      <artifactId>mysql-connector-j</artifactId>
+      <version>9.6.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.zaxxer</groupId>
-      <artifactId>HikariCP</artifactId>
-      <version>7.1.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.flywaydb</groupId>
-      <artifactId>flyway-database-postgresql</artifactId>
-      <version>13.13.0</version>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

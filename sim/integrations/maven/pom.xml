@@ -7,7 +7,7 @@
     <groupId>dev.ariadne</groupId>
     <artifactId>ariadne</artifactId>
     <version>0.3.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>ariadne-maven-plugin</artifactId>
@@ -21,7 +21,7 @@
 
   <properties>
     <module.name>dev.ariadne.maven</module.name>
-    <top.directory>${project.basedir}/../..</top.directory>
+    <top.directory>${project.basedir}/../../..</top.directory>
     <plugin-tools.version>3.16.0</plugin-tools.version>
   </properties>
 
