@@ -1,9 +1,12 @@
 package debugging;
 
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
+import dev.ariadne.sim.harness.Sim;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -44,7 +47,9 @@ final class DebuggedProcess implements AutoCloseable {
     }
 
     public static void main(String[] arguments) {
-        new Launches(Samples.class).failures(arguments[0], "seed=1").forEach(System.out::println);
+        // Reflection would prepare JUnit's copy of the class before the copy that machines run.
+        var test = selectMethod(Samples.class, arguments[0], Sim.class.getName());
+        Launches.execute(Launches.request(test, "seed=1")).forEach(result -> System.out.println(result.message()));
         System.exit(0);
     }
 

@@ -1,10 +1,10 @@
 package existing;
 
-import static existing.SuiteRuns.find;
 import static existing.SuiteRuns.replay;
 import static existing.SuiteRuns.run;
 import static existing.SuiteRuns.summary;
 import static org.assertj.core.api.Assertions.assertThat;
+import static searching.Launches.find;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

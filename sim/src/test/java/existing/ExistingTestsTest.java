@@ -1,12 +1,12 @@
 package existing;
 
-import static existing.SuiteRuns.find;
 import static existing.SuiteRuns.only;
 import static existing.SuiteRuns.run;
 import static existing.SuiteRuns.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
+import static searching.Launches.find;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package existing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static searching.Launches.find;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,17 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.Filter;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
+import searching.Launches;
 
 /** Runs tests with the options of {@code -Dsim.all}, as a build tool would. */
 final class SuiteRuns {
@@ -74,25 +72,18 @@ final class SuiteRuns {
                 .forEach(option -> request.configurationParameter(
                         option.replaceFirst("=.*", ""), option.replaceFirst(".*?=", "")));
         Map<String, String> results = new TreeMap<>();
-        TestExecutionListener listener = new TestExecutionListener() {
-            @Override
-            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-                    failed.add(DiscoverySelectors.selectUniqueId(test.getUniqueId()));
-                }
-                if (test.isTest() || result.getThrowable().isPresent()) {
-                    String message = result.getThrowable()
-                            .map(thrown -> " " + thrown.getMessage())
-                            .orElse("");
-                    results.merge(
-                            test.getLegacyReportingName(), result.getStatus() + message, (one, other) -> "ran twice");
-                }
-            }
-        };
         PrintStream out = System.out;
         System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         try {
-            LauncherFactory.create().execute(request.build(), listener);
+            for (Launches.Result result : Launches.execute(request)) {
+                if (result.status() == TestExecutionResult.Status.FAILED) {
+                    failed.add(DiscoverySelectors.selectUniqueId(result.test().getUniqueId()));
+                }
+                results.merge(
+                        result.test().getLegacyReportingName(),
+                        (result.status() + " " + result.message()).stripTrailing(),
+                        (one, other) -> "ran twice");
+            }
         } finally {
             System.setOut(out);
         }
@@ -102,12 +93,6 @@ final class SuiteRuns {
     static String only(Map<String, String> results) {
         assertThat(results).hasSize(1);
         return results.values().iterator().next();
-    }
-
-    static String find(String pattern, String text) {
-        Matcher matcher = Pattern.compile(pattern).matcher(text);
-        assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
-        return matcher.group(1);
     }
 
     static String summary() throws IOException {

@@ -1,10 +1,10 @@
 package existing;
 
-import static existing.SuiteRuns.find;
 import static existing.SuiteRuns.only;
 import static existing.SuiteRuns.replay;
 import static existing.SuiteRuns.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static searching.Launches.find;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,7 @@
 package planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
-import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.story.Cause;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,10 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import searching.Launches;
 
 /** Checks that the first screen of each failure report of {@link SixBugs} names the cause and its source line. */
 class SixBugsTest {
@@ -23,18 +18,9 @@ class SixBugsTest {
 
     /** Runs one test under JUnit, and returns the start of its failure report from the heading of the cause on. */
     private static String likelyCause(String test) {
-        SummaryGeneratingListener listener = new SummaryGeneratingListener();
-        LauncherFactory.create()
-                .execute(
-                        LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectMethod(SixBugs.class, test, Sim.class))
-                                .filters(EngineFilter.includeEngines("junit-jupiter"))
-                                .build(),
-                        listener);
-        assertThat(listener.getSummary().getFailures()).hasSize(1);
-        String report = String.valueOf(
-                listener.getSummary().getFailures().get(0).getException().getMessage());
-        String screen = report.lines().limit(FIRST_SCREEN).collect(Collectors.joining("\n"));
+        List<String> failures = new Launches(SixBugs.class).failures(test);
+        assertThat(failures).hasSize(1);
+        String screen = failures.get(0).lines().limit(FIRST_SCREEN).collect(Collectors.joining("\n"));
         assertThat(screen).contains("Likely cause:");
         return screen.substring(screen.indexOf("Likely cause:")).replaceAll("\\s+", " ");
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -19,26 +18,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
+import searching.Launches;
 
 /** Checks the results that JUnit shows for simulated tests that fail, are skipped or are rejected. */
 @SuppressWarnings("AddressSelection") // a machine has one address
@@ -47,6 +38,18 @@ class JunitResultsTest {
     void failed_assumption_skips_the_test() {
         assertThat(run("assumes_on_a_machine")).singleElement().asString().startsWith("ABORTED");
         assertThat(run("assumes_in_every_seed")).singleElement().asString().startsWith("ABORTED 2 seeds");
+    }
+
+    @Test
+    void failure_on_a_machine_names_the_seed_and_the_trace_file() throws IOException {
+        assertThat(run("fails_after_an_hour"))
+                .singleElement()
+                .asString()
+                .contains(
+                        "(seed 3, at 3000.0",
+                        "too late",
+                        "Trace:  sim/target/sim/JunitResultsTest$Samples.fails_after_an_hour/3.trace");
+        assertThat(read("fails_after_an_hour/3.trace")).contains("an hour is over");
     }
 
     @Test
@@ -111,7 +114,8 @@ class JunitResultsTest {
 
     @Test
     void machines_that_the_class_files_do_not_show_are_detected() {
-        assertThat(run(HiddenUse.class, "calls_a_helper_by_reflection")).containsExactly("SUCCESSFUL 2 seeds: ");
+        assertThat(new Launches(HiddenUse.class).results("calls_a_helper_by_reflection"))
+                .containsExactly("SUCCESSFUL 2 seeds: ");
     }
 
     @Test
@@ -192,37 +196,10 @@ class JunitResultsTest {
     }
 
     private static List<String> run(String name) {
-        return run(Samples.class, name);
+        return new Launches(Samples.class).results(name);
     }
 
-    private static List<String> run(Class<?> type, String name) {
-        var method = Stream.of(type.getDeclaredMethods())
-                .filter(candidate -> candidate.getName().equals(name))
-                .findFirst()
-                .orElseThrow();
-        var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectMethod(type, method))
-                .filters(EngineFilter.includeEngines("junit-jupiter"))
-                .configurationParameter("samples", "true")
-                .build();
-        List<String> results = new ArrayList<>();
-        LauncherFactory.create().execute(request, new TestExecutionListener() {
-            @Override
-            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                if (test.isTest() || result.getThrowable().isPresent()) {
-                    results.add(result.getStatus() + " " + test.getDisplayName() + ": "
-                            + result.getThrowable().map(Throwable::getMessage).orElse(""));
-                }
-            }
-        });
-        return results;
-    }
-
-    static boolean runsSamples(ExtensionContext context) {
-        return context.getConfigurationParameter("samples").isPresent();
-    }
-
-    @EnabledIf("programs.JunitResultsTest#runsSamples")
+    @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
         private volatile boolean isDone;
 
@@ -230,6 +207,14 @@ class JunitResultsTest {
         @OnMachine
         void assumes_on_a_machine() {
             assumeTrue(false);
+        }
+
+        @Test
+        @OnMachine(seeds = 3)
+        void fails_after_an_hour() throws InterruptedException {
+            Thread.sleep(3_000_000);
+            System.out.println("an hour is over");
+            throw new AssertionError("too late");
         }
 
         @Test
@@ -418,7 +403,7 @@ class JunitResultsTest {
 }
 
 /** A top-level class, since a nested class would refer to its enclosing class. */
-@EnabledIf("programs.JunitResultsTest#runsSamples")
+@EnabledIf(Launches.IS_LAUNCHED)
 class HiddenUse {
     @SimTest(seeds = 2)
     void calls_a_helper_by_reflection(Sim sim) throws ReflectiveOperationException {

@@ -1,28 +1,20 @@
 package programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
-import dev.ariadne.sim.harness.Sim;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
+import searching.Launches;
 
 /** Checks that some seed finds each planted bug, that its replay is identical, and that the corrected program passes. */
 @Tag("live")
 class PlantedBugsTest {
+    private static final Launches BUGS = new Launches(PlantedBugs.class);
     private static final Pattern SEED = Pattern.compile("\\(seed (\\d+), at");
     private static final List<String> THREADS_OF_JDK = List.of("process reaper", "Attach Listener");
     private static final Pattern HASH = Pattern.compile("hash [0-9a-f]{16}\n");
@@ -39,17 +31,17 @@ class PlantedBugsTest {
         "acknowledged_too_early, acknowledged_when_it_is_on_the_disk, acknowledged "
     })
     void some_seed_finds_the_bug_and_its_replay_is_identical(String wrong, String right, String told) {
-        List<String> found = run(wrong, Map.of());
+        List<String> found = BUGS.failures(wrong);
         assertThat(found).isNotEmpty();
         String first = found.get(0);
         assertThat(first).contains(told);
         Matcher seed = SEED.matcher(found.get(0));
         assertThat(seed.find()).isTrue();
-        List<String> again = run(wrong, Map.of("sim.seed", seed.group(1), "sim.shrink", "true"));
+        List<String> again = BUGS.failures(wrong, "seed=" + seed.group(1), "shrink=true");
         assertThat(again).singleElement().asString().isEqualTo(first.replaceFirst("\nSeeds: .*", ""));
         assertThat(HASH.matcher(first).find()).isTrue();
         assertThat(first).doesNotContain("not deterministic");
-        assertThat(run(right, Map.of())).isEmpty();
+        assertThat(BUGS.failures(right)).isEmpty();
     }
 
     @ParameterizedTest
@@ -65,26 +57,9 @@ class PlantedBugsTest {
             })
     void stall_is_explained_and_leaves_no_thread_behind(String method, String told) {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
-        assertThat(run(method, Map.of()).get(0)).contains(told);
+        assertThat(BUGS.failures(method).get(0)).contains(told);
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> thread.isAlive() && !THREADS_OF_JDK.contains(thread.getName()))
                 .isSubsetOf(before);
-    }
-
-    /** Returns the messages of the failed tests. */
-    private static List<String> run(String method, Map<String, String> settings) {
-        var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectMethod(PlantedBugs.class, method, Sim.class.getName()))
-                .filters(EngineFilter.includeEngines("junit-jupiter"))
-                .configurationParameters(settings)
-                .build();
-        List<String> failures = new ArrayList<>();
-        LauncherFactory.create().execute(request, new TestExecutionListener() {
-            @Override
-            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                result.getThrowable().ifPresent(thrown -> failures.add(thrown.getMessage()));
-            }
-        });
-        return failures;
     }
 }

@@ -1,23 +1,30 @@
 package searching;
 
+import static com.google.common.collect.Iterables.getOnlyElement;
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
+import static org.junit.platform.commons.support.ReflectionSupport.findMethods;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
-import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.settings.ReplayLine;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.opentest4j.TestAbortedException;
 
 /** Runs the sample tests of a class through JUnit, as a user would. */
 public record Launches(Class<?> samples) {
@@ -28,33 +35,74 @@ public record Launches(Class<?> samples) {
         return context.getConfigurationParameter("launched").isPresent();
     }
 
-    /**
-     * Returns the messages of a test's failures.
-     *
-     * @param options such as {@code seeds=5} for {@code -Dsim.seeds=5}
-     */
-    public List<String> failures(String method, String... options) {
+    /** The result of a test, or of a container that has not passed. A skipped test counts as aborted. */
+    public record Result(TestIdentifier test, TestExecutionResult.Status status, Throwable thrown) {
+        public String message() {
+            return thrown == null ? "" : String.valueOf(thrown.getMessage());
+        }
+
+        @Override
+        public String toString() {
+            return status + " " + test.getDisplayName() + ": " + message();
+        }
+    }
+
+    /** Executes a request with the default launcher. */
+    public static List<Result> execute(LauncherDiscoveryRequestBuilder request) {
+        List<Result> results = new ArrayList<>();
+        LauncherFactory.create().execute(request.build(), new TestExecutionListener() {
+            @Override
+            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+                if (test.isTest() || result.getThrowable().isPresent()) {
+                    results.add(new Result(
+                            test, result.getStatus(), result.getThrowable().orElse(null)));
+                }
+            }
+
+            @Override
+            public void executionSkipped(TestIdentifier test, String reason) {
+                executionFinished(test, TestExecutionResult.aborted(new TestAbortedException("skipped: " + reason)));
+            }
+        });
+        return results;
+    }
+
+    /** Returns a request for one method, or for the whole class if the name is "*". */
+    public LauncherDiscoveryRequestBuilder request(String method, String... options) {
+        List<Method> named = findMethods(samples, each -> each.getName().equals(method), TOP_DOWN);
+        return request(
+                method.equals("*") ? selectClass(samples) : selectMethod(samples, getOnlyElement(named)), options);
+    }
+
+    /** @param options such as {@code seeds=5} for {@code -Dsim.seeds=5} */
+    public static LauncherDiscoveryRequestBuilder request(DiscoverySelector tests, String... options) {
         var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectMethod(samples, method, Sim.class.getName()))
+                .selectors(tests)
                 .filters(EngineFilter.includeEngines("junit-jupiter"))
                 .configurationParameter("launched", "true");
         for (String option : options) {
             String[] parts = option.split("=", 2);
             request.configurationParameter("sim." + parts[0], parts[1]);
         }
-        List<String> failures = new ArrayList<>();
-        LauncherFactory.create().execute(request.build(), new TestExecutionListener() {
-            @Override
-            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                result.getThrowable().ifPresent(thrown -> failures.add(String.valueOf(thrown.getMessage())));
-            }
+        return request;
+    }
 
-            @Override
-            public void executionSkipped(TestIdentifier test, String reason) {
-                failures.add("skipped: " + reason);
-            }
-        });
-        return failures;
+    /** Returns the status, the name and the message of each of a test's results. */
+    public List<String> results(String method, String... options) {
+        return execute(request(method, options)).stream().map(Result::toString).toList();
+    }
+
+    public List<Throwable> exceptions(String method, String... options) {
+        return execute(request(method, options)).stream()
+                .flatMap(result -> Stream.ofNullable(result.thrown()))
+                .toList();
+    }
+
+    /** Returns the messages of a test's failures. */
+    public List<String> failures(String method, String... options) {
+        return exceptions(method, options).stream()
+                .map(thrown -> String.valueOf(thrown.getMessage()))
+                .toList();
     }
 
     /** Returns the summary of a test's last batch. */

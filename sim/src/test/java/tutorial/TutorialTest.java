@@ -1,7 +1,6 @@
 package tutorial;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import java.io.IOException;
 import java.net.URL;
@@ -10,19 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
+import searching.Launches;
 
 /** Checks that a reader of {@code docs/tutorial.md} gets the output that the page shows. */
 class TutorialTest {
@@ -42,7 +35,7 @@ class TutorialTest {
         assertThat(shown).containsOnlyOnce(WRONG);
         assertThat(shown.lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("/")))
                 .hasSizeLessThan(150);
-        assertThat(run(compile(right, directory), Map.of())).isEmpty();
+        assertThat(run(compile(right, directory))).isEmpty();
     }
 
     @Test
@@ -58,7 +51,7 @@ class TutorialTest {
     @Tag("live")
     void the_reader_finds_the_bug_as_shown(@TempDir Path directory) throws Exception {
         Class<?> test = compile(shown, directory);
-        String found = run(test, Map.of()).get(0);
+        String found = run(test).get(0);
         Matcher violation = VIOLATION.matcher(found);
         assertThat(violation.find()).as(found).isTrue();
         assertThat(tutorial)
@@ -66,7 +59,7 @@ class TutorialTest {
                 .contains("-Dtest=RegisterTest#is_atomic -Dsim.seed=" + violation.group(1));
         assertThat(blocks("text").get(0).lines().filter(line -> !line.matches("…|\\w+: .*")))
                 .allSatisfy(line -> assertThat(found).contains(line));
-        assertThat(run(test, Map.of("sim.seed", violation.group(1))).get(0)).startsWith("Check \"no way back\" failed");
+        assertThat(run(test, "seed=" + violation.group(1)).get(0)).startsWith("Check \"no way back\" failed");
         String trace = text(Path.of("target/sim/RegisterTest.is_atomic", violation.group(1) + ".trace"));
         assertThat(blocks("text").get(1).lines().filter(line -> !line.equals("…")))
                 .hasSizeGreaterThan(5)
@@ -102,22 +95,8 @@ class TutorialTest {
     }
 
     /** Returns the messages of all tests that fail. */
-    private static List<String> run(Class<?> test, Map<String, String> settings) {
-        List<String> failures = new ArrayList<>();
-        LauncherFactory.create()
-                .execute(
-                        LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectClass(test))
-                                .filters(EngineFilter.includeEngines("junit-jupiter"))
-                                .configurationParameters(settings)
-                                .build(),
-                        new TestExecutionListener() {
-                            @Override
-                            public void executionFinished(TestIdentifier identifier, TestExecutionResult result) {
-                                result.getThrowable().ifPresent(thrown -> failures.add(thrown.getMessage()));
-                            }
-                        });
-        return failures;
+    private static List<String> run(Class<?> test, String... options) {
+        return new Launches(test).failures("*", options);
     }
 
     private static String text(Path file) {

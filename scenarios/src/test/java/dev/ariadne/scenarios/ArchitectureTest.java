@@ -110,6 +110,7 @@ class ArchitectureTest {
                     "sim.shrink",
                     "sim.debug.replay",
                     "sim.batch",
+                    "sim.junit.launch",
                     "sim.junit",
                     "sim.summary",
                     "sim.advice",

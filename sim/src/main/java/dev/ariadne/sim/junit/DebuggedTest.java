@@ -2,6 +2,7 @@ package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.Jdwp;
+import dev.ariadne.sim.batch.TestParts.Part;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.DebuggedJvm;
 import dev.ariadne.sim.settings.BadSettingException;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -36,10 +36,10 @@ public final class DebuggedTest {
         return options.get(SimOption.STOP_AT).filter(where -> !Jdwp.isLoaded());
     }
 
-    /** Returns the entry that waits for the debugged JVM, if the options need one. */
-    static Optional<TestEntry> entry(ExtensionContext context, Options options) {
-        return requested(options)
-                .map(where -> new TestEntry("stop at " + where, () -> run(NestedJupiter.idOf(context), options)));
+    /** Returns the part that waits for the debugged JVM, if the options need one. */
+    static Optional<Part> part(AnnotatedTest test) {
+        return requested(test.options())
+                .map(where -> new Part("stop at " + where, () -> run(test.id(), test.options())));
     }
 
     /** Runs the test with the given unique ID in a debugged JVM and waits for it, if the options need one. */

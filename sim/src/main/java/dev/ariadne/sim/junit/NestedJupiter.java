@@ -1,10 +1,15 @@
 package dev.ariadne.sim.junit;
 
+import com.google.common.collect.ObjectArrays;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.launch.Execution;
+import dev.ariadne.sim.junit.launch.Executions;
+import dev.ariadne.sim.junit.launch.Launchers;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.thread.SimThread;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,65 +21,55 @@ import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherSession;
+import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
-import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Executes one test with a second Jupiter engine inside a run. That engine creates the instance, extensions and parameters from the classes of
- * the context class loader, so every JUnit feature applies to the run's own classes. The outer execution is only a {@link Placeholder}.
+ * the context class loader, so every JUnit feature applies to the run's own classes.
  */
 final class NestedJupiter {
     static final String AUTODETECTION = "junit.jupiter.extensions.autodetection.enabled";
 
+    static final String TIMEOUT_MODE = "junit.jupiter.execution.timeout.mode";
+
     private static final ThreadLocal<Sim> CURRENT = new ThreadLocal<>();
     private static final String IS_NESTED = SimOption.NESTED.property;
-    private static final String ENGINE_SEGMENT = "[engine:junit-jupiter]";
+    private static final TestEngine JUPITER = jupiter();
 
     /** The outer execution has already evaluated JUnit's execution conditions, and it enforces timeouts in real time. */
-    private static final Map<String, String> OVERRIDES = Map.ofEntries(
-            Map.entry(IS_NESTED, "true"),
-            Map.entry("junit.jupiter.conditions.deactivate", "*"),
-            Map.entry("junit.jupiter.execution.timeout.mode", "disabled"),
-            Map.entry("junit.jupiter.execution.parallel.enabled", "false"),
-            Map.entry("junit.platform.output.capture.stdout", "false"),
-            Map.entry("junit.platform.output.capture.stderr", "false"));
+    private static final Map<String, String> OVERRIDES =
+            Map.of(IS_NESTED, "true", Conditions.DEACTIVATE, "*", TIMEOUT_MODE, "disabled");
 
-    private static final LauncherConfig CONFIG = LauncherConfig.builder()
-            .enableTestEngineAutoRegistration(false)
-            .enableLauncherSessionListenerAutoRegistration(false)
-            .enableLauncherDiscoveryListenerAutoRegistration(false)
-            .enablePostDiscoveryFilterAutoRegistration(false)
-            .enableTestExecutionListenerAutoRegistration(false)
-            .addTestEngines(jupiter())
-            .build();
+    final Execution execution;
 
-    private final LauncherSession session = LauncherFactory.openSession(CONFIG);
+    private final LauncherSession session = Launchers.open(JUPITER);
     private final Launcher launcher = session.getLauncher();
     private final TestPlan plan;
+    private final Executions results;
 
     /**
      * Discovers the test. Discovery does not initialize the test class, so it can happen outside the machine that executes the test.
      *
-     * @param outer the outer execution's context of the test
+     * @param id the unique ID of the method, or of one of its invocations
      * @param settings configuration parameters that replace those of the outer execution
      * @param isOnMachine whether a machine executes the test
      */
-    NestedJupiter(ExtensionContext outer, Map<String, String> settings, boolean isOnMachine) {
-        Map<String, String> all = new HashMap<>(OVERRIDES);
-        all.putAll(settings);
+    NestedJupiter(AnnotatedTest test, String id, Map<String, String> settings, boolean isOnMachine) {
         plan = launcher.discover(LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectUniqueId(idOf(outer)))
+                .selectors(DiscoverySelectors.selectUniqueId(id))
                 .enableImplicitConfigurationParameters(false)
-                .configurationParameters(all)
-                .parentConfigurationParameters(new OuterParameters(outer, isOnMachine))
+                .configurationParameters(Launchers.SEQUENTIAL)
+                .configurationParameters(OVERRIDES)
+                .configurationParameters(settings)
+                .parentConfigurationParameters(new OuterParameters(test.context(), isOnMachine))
                 .build());
-    }
-
-    /** Returns the unique ID of a test, without the segments that a suite adds before the engine. */
-    static String idOf(ExtensionContext context) {
-        return context.getUniqueId().substring(context.getUniqueId().lastIndexOf(ENGINE_SEGMENT));
+        SelectedTest selected = new SelectedTest(
+                JUPITER.getClass().getName(), id, test.type(), test.method().getName(), 1, id, 0, false);
+        results = new Executions(List.of(selected), () -> 0, () -> false, current -> {});
+        execution = results.of(selected);
     }
 
     /** Returns whether a context belongs to an execution inside a run. */
@@ -82,13 +77,23 @@ final class NestedJupiter {
         return context.getConfigurationParameter(IS_NESTED).isPresent();
     }
 
-    /** Executes the test on the current thread, from {@code @BeforeAll} to {@code @AfterAll}. */
-    void execute(Sim sim, NestedResults results) {
+    /**
+     * Executes the test on the current thread, from {@code @BeforeAll} to {@code @AfterAll}. Throws its first failure, or else the assumption that
+     * has aborted it.
+     */
+    void execute(Sim sim, TestExecutionListener... listeners) throws Exception {
         CURRENT.set(sim);
         try (session) {
-            launcher.execute(plan, results);
+            launcher.execute(plan, ObjectArrays.concat(listeners, results));
         } finally {
             CURRENT.remove();
+        }
+        execution.throwIfFailed();
+        if (execution.skipReason != null) {
+            throw new TestAbortedException(execution.skipReason);
+        } else if (!execution.hasEnded) {
+            throw new BadSettingException("JUnit did not find the test again inside the simulation."
+                    + " A source of arguments must provide the same arguments every time.");
         }
     }
 

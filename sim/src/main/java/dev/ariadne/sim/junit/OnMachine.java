@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Inherited
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith(OnMachineExtension.class)
+@ExtendWith(SimExtension.class)
 public @interface OnMachine {
     /** The seeds with which the test runs, one after the other. */
     long[] seeds() default {1};

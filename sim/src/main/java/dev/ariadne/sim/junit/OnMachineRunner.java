@@ -8,7 +8,7 @@ import dev.ariadne.sim.debug.replay.ReplayDebugger;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.machine.TestClasses;
+import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.SimFailure;
@@ -21,7 +21,6 @@ import dev.ariadne.sim.settings.OptionCheck;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Warnings;
-import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,37 +28,30 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs the seeds of one {@link OnMachine} test. */
 final class OnMachineRunner {
-    private final ExtensionContext context;
+    private final AnnotatedTest test;
     private final Options options;
-    private final ScheduleOptions schedule;
-    private final OutputFolder folder;
     private final OnMachine settings;
+    private final TestRuns runs;
     private final SeedRunner runner;
-    private final ReplayLine replay;
 
-    /** The results of the latest run. */
-    private volatile NestedResults latest = new NestedResults(() -> {});
-
-    OnMachineRunner(ExtensionContext context) {
-        this.context = context;
-        options = new Options(context::getConfigurationParameter);
+    OnMachineRunner(AnnotatedTest test) {
+        this.test = test;
+        options = test.options();
         AnnotatedTests.begin(options, OptionCheck.TestKind.ON_MACHINE);
-        schedule = new ScheduleOptions(options);
-        folder = TestEntries.folder(context);
-        settings = nearest(context, OnMachine.class).orElseThrow();
+        ScheduleOptions schedule = new ScheduleOptions(options, false);
+        OutputFolder folder = test.folder();
+        settings = AnnotatedTest.nearest(test.node(), OnMachine.class).orElseThrow();
         if (settings.seeds().length == 0 || settings.simulatedSecondsMax() <= 0 || settings.hangSeconds() <= 0) {
             throw new BadSettingException(
                     folder.test() + ": @OnMachine needs at least one seed, and its limits must be positive");
         }
-        long timeout = nearest(context, Timeout.class)
+        long timeout = AnnotatedTest.nearest(test.node(), Timeout.class)
                 .map(limit -> limit.unit().toSeconds(limit.value()))
                 .orElse(0L);
         Duration hang = options.hang(
@@ -67,94 +59,70 @@ final class OnMachineRunner {
         Duration atMost = Duration.ofSeconds(settings.simulatedSecondsMax());
         Budget budget = new Budget(Budget.USUAL.events(), Math.max(Budget.USUAL.nanos(), atMost.toNanos()));
         // The annotation lists the seeds, so the command omits the options that select a run.
-        ReplayLine test = TestEntries.replayLine(context);
+        ReplayLine whole = test.replayLine();
         List<String> omitted = Stream.of(SimOption.values())
                 .filter(option -> option.scope == SimOption.Scope.REPLAY)
                 .map(option -> option.property)
                 .toList();
-        replay = schedule.addTo(new ReplayLine(
-                given -> test.format().apply(Maps.filterKeys(given, name -> !omitted.contains(name))), Map.of()));
-        runner = new SeedRunner(sim -> simulate(sim, atMost), budget, hang, folder, replay);
+        ReplayLine replay = schedule.addTo(new ReplayLine(
+                given -> whole.format().apply(Maps.filterKeys(given, name -> !omitted.contains(name))), Map.of()));
+        runs = new TestRuns(test, test.id(), schedule, atMost);
+        runner = new SeedRunner(runs::run, budget, hang, folder, replay);
     }
 
-    private static <A extends Annotation> Optional<A> nearest(ExtensionContext context, Class<A> kind) {
-        return AnnotationSupport.findAnnotation(context.getElement(), kind)
-                .or(() -> context.getParent().flatMap(parent -> nearest(parent, kind)));
-    }
-
-    /** Runs the seeds until one fails. For a test factory, returns dynamic tests that report the results of the last run. */
-    List<DynamicNode> run() {
+    /** Runs the seeds until one fails. For a test factory, returns the results of the dynamic tests in the last run. */
+    ResultNode.Results run() {
         Map<Long, List<String>> warnings = new TreeMap<>();
-        List<DynamicNode> nodes = null;
+        Execution passed = null;
         RuntimeException assumption = null;
         for (long seed : settings.seeds()) {
             RunResult result = runner.run(seed, null);
-            NestedResults results = latest;
             SeedFailure failure = result.failure();
             Sim sim = result.sim();
+            runs.throwIfRejected();
             if (sim == null) {
                 throw diagnose(result);
             }
-            results.entries().forEach(context::publishReportEntry);
+            runs.publishEntries();
+            Optional<Execution> execution = runs.latest();
             if (failure != null || seed == settings.seeds()[settings.seeds().length - 1]) {
-                debug(seed);
+                DebuggedTest.run(test.id(), options);
+                new ReplayDebugger(runner, options).replay(seed, null);
             }
-            if (failure != null && results.isDynamic(failure.where())) {
-                return failedNodes(sim, failure, results);
-            } else if (failure != null) {
-                SpringTests.findMissingServer(context, failure.where()).ifPresent(error -> {
-                    throw error;
-                });
-                throw diagnose(result);
+            if (failure != null) {
+                return execution
+                        .filter(failed -> failed.dynamic.values().stream()
+                                .anyMatch(node -> failure.where().equals(node.failure)))
+                        .map(failed -> new ResultNode.Results(failed.dynamicByParent(), reportsOf(sim, failure)))
+                        .orElseThrow(() -> diagnose(result));
             } else if (result.assumption() == null) {
-                nodes = results.dynamicNodes(thrown -> thrown);
+                passed = execution.orElseThrow();
                 warnings.put(seed, sim.warnings());
             } else if (assumption == null) {
                 assumption = result.assumption();
             }
         }
-        if (nodes == null) {
-            throw TestEntries.forJupiter(Objects.requireNonNull(assumption));
+        if (passed == null) {
+            throw SimTestParts.forJupiter(Objects.requireNonNull(assumption));
         }
-        Warnings.ofSeeds(warnings).forEach(warning -> System.out.println(folder.test() + ": " + warning));
-        return nodes;
-    }
-
-    /** Replays a seed for the debugging options, if there are any. */
-    private void debug(long seed) {
-        DebuggedTest.run(NestedJupiter.idOf(context), options);
-        new ReplayDebugger(runner, options).replay(seed, null);
+        Warnings.ofSeeds(warnings).forEach(warning -> System.out.println(runner.folder.test() + ": " + warning));
+        return new ResultNode.Results(passed.dynamicByParent(), thrown -> new SimFailure(List.of(), thrown));
     }
 
     private SimFailure diagnose(RunResult failed) {
         return new Diagnosis(runner, Duration.ZERO, options).diagnose(failed, List.of());
     }
 
-    /** Repeats the run of a test factory with a trace, and fails the dynamic tests that threw. */
-    private List<DynamicNode> failedNodes(Sim sim, SeedFailure failure, NestedResults results) {
-        List<String> fields = new ArrayList<>(List.of(FailureReport.field("Replay", replay.text())));
+    /** Repeats the run of a test factory with a trace, and returns a function that writes the report for a dynamic test's exception. */
+    private Function<Throwable, SimFailure> reportsOf(Sim sim, SeedFailure failure) {
+        List<String> fields = new ArrayList<>(List.of(FailureReport.field("Replay", runner.replay.text())));
         fields.addAll(TracedRun.saved(runner, sim.seed(), null, Long.toString(sim.seed()))
                 .files());
-        return results.dynamicNodes(thrown -> {
+        return thrown -> {
             Violation violation = new Violation(
                     FailureType.UNCAUGHT.label, failure.violation().at(), thrown.toString());
             FailureReport report = new FailureReport(new SeedFailure(sim.seed(), "", violation, thrown));
-            return RunResult.isAssumption(thrown)
-                    ? thrown
-                    : new SimFailure(report.fields(fields).details(sim).lines(), thrown);
-        });
-    }
-
-    private void simulate(Sim sim, Duration atMost) {
-        NestedResults results = new NestedResults(() -> {});
-        latest = results;
-        TestClasses classes = TestClasses.of(context.getRequiredTestClass(), schedule.interleavesFields);
-        schedule.applyTo(sim);
-        if (schedule.interleavesFields) {
-            sim.interleaveFields();
-        }
-        sim.atEnd(classes::close);
-        Thread.currentThread().setContextClassLoader(classes.loader()); // the batch created this thread
-        MachineExecution.run(sim, context, classes, results, atMost);
+            return new SimFailure(report.fields(fields).details(sim).lines(), thrown);
+        };
     }
 }

@@ -17,9 +17,9 @@ final class ScheduleOptions {
     private final boolean lags;
     private final boolean wakesUp;
 
-    ScheduleOptions(Options options) {
+    ScheduleOptions(Options options, boolean declaresFields) {
         this.options = options;
-        interleavesFields = options.isOn(SimOption.FIELDS, false);
+        interleavesFields = declaresFields || options.isOn(SimOption.FIELDS, false);
         holdMillis = options.holdMillis(NOT_SET);
         lags = options.isOn(SimOption.LAG, false);
         wakesUp = options.isOn(SimOption.WAKE_UPS, true);

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 
 /**
  * Skips static {@code @BeforeAll} and {@code @AfterAll} methods in runs that share their classes with JUnit, because JUnit already calls those
@@ -33,12 +35,15 @@ public final class SharedClassLifecycle implements InvocationInterceptor {
     }
 
     /**
-     * Returns a context class loader that lists this extension as a service.
+     * Sets a context class loader that lists this extension as a service. The returned listener restores the previous loader once the engine has
+     * loaded its extensions.
      *
      * @param listsOthers whether the user has turned on the detection of extensions
      */
-    static ClassLoader loader(ClassLoader parent, boolean listsOthers) {
-        return new ClassLoader(parent) {
+    static TestExecutionListener offerToNextEngine(boolean listsOthers) {
+        Thread thread = Thread.currentThread();
+        ClassLoader parent = thread.getContextClassLoader();
+        thread.setContextClassLoader(new ClassLoader(parent) {
             @Override
             public Enumeration<URL> getResources(String name) throws IOException {
                 if (!name.equals("META-INF/services/" + Extension.class.getName())) {
@@ -48,6 +53,14 @@ public final class SharedClassLifecycle implements InvocationInterceptor {
                 lists.add(SharedClassLifecycle.class.getResource("SharedClassLifecycle.services"));
                 return Collections.enumeration(lists);
             }
+        });
+        return new TestExecutionListener() {
+            @Override
+            public void executionStarted(TestIdentifier node) {
+                if (node.getParentId().isEmpty()) {
+                    thread.setContextClassLoader(parent);
+                }
+            }
         };
     }
 
@@ -55,7 +68,11 @@ public final class SharedClassLifecycle implements InvocationInterceptor {
     public void interceptBeforeAllMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
             throws Throwable {
-        Placeholder.skipIf(Modifier.isStatic(call.getExecutable().getModifiers()), invocation);
+        if (Modifier.isStatic(call.getExecutable().getModifiers())) {
+            invocation.skip();
+        } else {
+            invocation.proceed();
+        }
     }
 
     @Override

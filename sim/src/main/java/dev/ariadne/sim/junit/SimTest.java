@@ -57,7 +57,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @TestTemplate
-@ExtendWith(SimTestExtension.class)
+@ExtendWith(SimExtension.class)
 public @interface SimTest {
     /** The number of runs, each with a seed of its own. */
     long seeds() default 500;

@@ -6,7 +6,6 @@ import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Recognizes the tests of Spring's TestContext framework. Their context opens connections and starts threads, so it must start on a machine. */
 final class SpringTests {
@@ -19,7 +18,7 @@ final class SpringTests {
     }
 
     /** Returns the error to report if a context has failed to start because no machine offers one of its servers. */
-    static Optional<BadSettingException> findMissingServer(ExtensionContext test, @Nullable Throwable failure) {
+    static Optional<BadSettingException> findMissingServer(Class<?> test, @Nullable Throwable failure) {
         if (failure == null || !String.valueOf(failure.getMessage()).startsWith("Failed to load ApplicationContext")) {
             return Optional.empty();
         }
@@ -29,7 +28,7 @@ final class SpringTests {
                 .findFirst()
                 .map(
                         cause -> new BadSettingException(
-                                test.getRequiredTestClass().getName()
+                                test.getName()
                                         + ": the Spring context starts before the test method, and connects to a server outside the simulation ("
                                         + String.valueOf(cause.getMessage()).replaceFirst("(?s)\\.( .*)?$", "") + ": "
                                         + cause.getCause()
@@ -37,11 +36,11 @@ final class SpringTests {
                                         + " Postgres.on, Redis.on or Kafka.on in a @BeforeAll method of an @OnMachine class, or with a @SimulatedServer field."));
     }
 
-    /** Handles a test whose context JUnit would also start outside the simulation, for the instance that only reports the result. */
+    /** Handles a test whose context JUnit would also start outside the simulation, because a condition or a source of arguments needs an instance. */
     static void objectToOuterContext(Class<?> test, boolean isSimTest) {
         String text = test.getName()
                 + ": Spring's context would also start outside the simulation, where it can reach real servers."
-                + " Use JUnit 5.12 or later, and remove @EnabledIf and @DisabledIf from the test.";
+                + " Make the conditions and the sources of arguments static, and remove @TestInstance(PER_CLASS).";
         if (isSimTest) {
             throw new BadSettingException(text);
         }

@@ -12,12 +12,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.Extension;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 
 /** Determines which JUnit features a test uses. Annotations are matched by name, because some are missing from older JUnit versions. */
 final class TestShape {
@@ -53,39 +57,31 @@ final class TestShape {
         return fields(type).anyMatch(field -> isStatic(field) && has(field, MANAGED_FIELDS));
     }
 
-    /** Returns whether a condition of a test may read the outer instance. */
-    static boolean hasConditionOnInstance(Class<?> type, Method test) {
-        return has(test, "EnabledIf", "DisabledIf") || fields(type).anyMatch(TestShape::isConditionOfInstance);
+    /** Returns whether a field of a test's instance holds a condition. */
+    static boolean hasConditionField(Class<?> type) {
+        return fields(type)
+                .anyMatch(field -> !isStatic(field) && ExecutionCondition.class.isAssignableFrom(field.getType()));
     }
 
-    /** Returns whether the outer execution of a class may depend on the class's set-up, for example to list arguments. */
-    static boolean needsOuterSetUp(Class<?> type) {
-        return types(type).anyMatch(owner -> has(owner, "ClassTemplate", "EnabledIf", "DisabledIf"))
-                || fields(type).anyMatch(TestShape::isConditionOfInstance)
-                || declaresOuterUse(type, new LinkedHashSet<>());
+    /** Returns whether the set-up of a node must run outside the simulation. A class without children is parameterized. */
+    static boolean needsOuterSetUp(TestDescriptor node) {
+        return node.getChildren().isEmpty() || node.getChildren().stream().anyMatch(TestShape::usesOuterState);
     }
 
-    private static boolean declaresOuterUse(Class<?> type, Set<Class<?>> seen) {
-        for (Class<?> owner : hierarchy(type)) {
-            if (seen.add(owner)
-                    && (has(owner, "ClassTemplate", "EnabledIf", "DisabledIf")
-                            || Stream.of(owner.getDeclaredMethods()).anyMatch(TestShape::usesOuterState)
-                            || Stream.of(owner.getDeclaredClasses())
-                                    .anyMatch(nested -> has(nested, "Nested") && declaresOuterUse(nested, seen)))) {
-                return true;
-            }
+    /** Returns whether a node runs with JUnit's own classes, or has a condition or a source of arguments that may depend on their set-up. */
+    private static boolean usesOuterState(TestDescriptor node) {
+        AnnotatedElement element = Objects.requireNonNull(AnnotatedTest.elementOf(node));
+        if (has(element, "MethodSource", "FieldSource", "EnabledIf", "DisabledIf")
+                || Stream.of(element.getAnnotations())
+                        .anyMatch(each -> each.annotationType().getSimpleName().equals("ArgumentsSource"))) {
+            return true;
+        } else if (node.getSource().orElse(null) instanceof MethodSource source) {
+            return !(node instanceof SimulatedNode)
+                    || hasConditionField(source.getJavaClass())
+                    || (AnnotationSupport.isAnnotated(element, SimTest.class)
+                            && !SpringTests.contain(source.getJavaClass()));
         }
-        return false;
-    }
-
-    private static boolean usesOuterState(Method method) {
-        return has(method, "MethodSource", "FieldSource", "EnabledIf", "DisabledIf")
-                || (AnnotationSupport.isAnnotated(method, SimTest.class)
-                        && !SpringTests.contain(method.getDeclaringClass()));
-    }
-
-    private static boolean isConditionOfInstance(Field field) {
-        return !isStatic(field) && ExecutionCondition.class.isAssignableFrom(field.getType());
+        return needsOuterSetUp(node);
     }
 
     /** Returns the classes of a test's instances, outermost first. */
@@ -96,7 +92,7 @@ final class TestShape {
     }
 
     /** Returns a class with all its superclasses and interfaces. */
-    static Set<Class<?>> hierarchy(Class<?> type) {
+    private static Set<Class<?>> hierarchy(Class<?> type) {
         return new LinkedHashSet<>(TypeToken.of(type).getTypes().rawTypes());
     }
 
@@ -123,14 +119,19 @@ final class TestShape {
                 .anyMatch(extension -> extension.getName().equals(name));
     }
 
-    private static Stream<Class<?>> extensions(AnnotatedElement element) {
+    /** Returns the extensions that the annotations of a test method and of its classes declare. */
+    static Stream<Class<? extends Extension>> extensions(Class<?> type, Method test) {
+        return Stream.concat(types(type), Stream.of(test)).flatMap(TestShape::extensions);
+    }
+
+    private static Stream<Class<? extends Extension>> extensions(AnnotatedElement element) {
         return AnnotationSupport.findRepeatableAnnotations(element, ExtendWith.class).stream()
                 .flatMap(annotation -> Arrays.stream(annotation.value()));
     }
 
     private static boolean hasExtension(AnnotatedElement element) {
         return extensions(element)
-                .anyMatch(extension -> !Placeholder.class.isAssignableFrom(extension)
+                .anyMatch(extension -> extension != SimExtension.class
                         && !extension.getName().startsWith("org.junit.jupiter.api.condition."));
     }
 

@@ -2,6 +2,8 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.junit.launch.Execution;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.machine.WayOutError;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.story.Abbreviation;
@@ -24,7 +26,7 @@ record Attempt(
         boolean usesDocker) {
     private static final int MESSAGE_LENGTH_MAX = 200;
 
-    ExistingTest test() {
+    SelectedTest test() {
         return execution.test;
     }
 

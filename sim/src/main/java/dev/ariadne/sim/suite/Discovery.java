@@ -2,6 +2,8 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.junit.launch.Launchers;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.settings.BadSettingException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +49,7 @@ final class Discovery {
 
     /** The tests that were discovered so far. A test keeps its number and its position if it is discovered again. */
     static final class Catalog {
-        private final Map<String, ExistingTest> byId = new HashMap<>();
+        private final Map<String, SelectedTest> byId = new HashMap<>();
         private final Map<String, Integer> countsByName = new HashMap<>();
     }
 
@@ -59,7 +61,7 @@ final class Discovery {
     }
 
     /** Returns the tests that the selectors name, even if the build has not selected them. */
-    static List<ExistingTest> find(List<DiscoverySelector> selectors, Map<String, String> parameters) {
+    static List<SelectedTest> find(List<DiscoverySelector> selectors, Map<String, String> parameters) {
         EngineDescriptor root = new EngineDescriptor(UniqueId.forEngine(SuiteEngine.ID), SuiteEngine.ID);
         LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectors)
@@ -142,8 +144,8 @@ final class Discovery {
         }
     }
 
-    private ExistingTest testOf(TestEngine engine, TestIdentifier original, Class<?> type) {
-        ExistingTest known = catalog.byId.get(original.getUniqueId());
+    private SelectedTest testOf(TestEngine engine, TestIdentifier original, Class<?> type) {
+        SelectedTest known = catalog.byId.get(original.getUniqueId());
         if (known != null) {
             return known;
         }
@@ -154,7 +156,7 @@ final class Discovery {
             case "junit-vintage" -> id.getSegments().size() == 3 && !declaresOrder(type);
             default -> false; // the tests of other engines can depend on each other in their own ways
         };
-        ExistingTest test = new ExistingTest(
+        SelectedTest test = new SelectedTest(
                 engine.getClass().getName(),
                 original.getUniqueId(),
                 type,

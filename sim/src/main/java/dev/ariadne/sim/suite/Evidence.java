@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ final class Evidence {
         Long passingSeed;
     }
 
-    final ExistingTest test;
+    final SelectedTest test;
     private final Map<Setup, Tally> tallies = new LinkedHashMap<>();
 
     /** The first attempt in which the test passed or was skipped. */
@@ -41,7 +42,7 @@ final class Evidence {
     long runs;
     long failures;
 
-    Evidence(ExistingTest test) {
+    Evidence(SelectedTest test) {
         this.test = test;
     }
 

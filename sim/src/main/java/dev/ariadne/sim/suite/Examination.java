@@ -2,6 +2,7 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.FairClock;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.settings.Seeds;
@@ -38,7 +39,7 @@ final class Examination {
     private final long deadline;
     private long runs;
 
-    Examination(List<ExistingTest> tests, SuiteSettings settings) {
+    Examination(List<SelectedTest> tests, SuiteSettings settings) {
         this.settings = settings;
         ofBuild = new Setup(tests, settings.conditions, settings.intensity);
         tests.forEach(test -> evidence.put(test.id(), new Evidence(test)));
@@ -49,7 +50,7 @@ final class Examination {
         settings.progress.setPhase("the first seed");
         runFirstSeed();
         settings.progress.setPhase("further seeds");
-        for (List<ExistingTest> unit : units()) {
+        for (List<SelectedTest> unit : units()) {
             runFurtherSeeds(unit);
             repeatFailures(unit);
         }
@@ -65,7 +66,7 @@ final class Examination {
                 OutputFolder.write(Objects.requireNonNull(settings.options.hashFile(name)), lines.toString()));
     }
 
-    Evidence of(ExistingTest test) {
+    Evidence of(SelectedTest test) {
         return Objects.requireNonNull(evidence.get(test.id()));
     }
 
@@ -83,7 +84,7 @@ final class Examination {
 
     /** Runs all tests in one process, as the build does. If a test ends the run, the remaining tests continue in a new process. */
     private void runFirstSeed() {
-        List<ExistingTest> remaining = ofBuild.tests;
+        List<SelectedTest> remaining = ofBuild.tests;
         while (!remaining.isEmpty()) {
             Setup setup = ofBuild.with(settings.firstProcessOf(remaining));
             String firstGroup = remaining.get(0).group();
@@ -106,14 +107,14 @@ final class Examination {
     }
 
     /** Returns the tests that run together on further seeds: those of a class, or those of all classes that can share a Spring context. */
-    List<List<ExistingTest>> units() {
-        List<List<ExistingTest>> units = new ArrayList<>();
-        List<ExistingTest> ofSpring = new ArrayList<>();
-        List<ExistingTest> runnable = runnable();
+    List<List<SelectedTest>> units() {
+        List<List<SelectedTest>> units = new ArrayList<>();
+        List<SelectedTest> ofSpring = new ArrayList<>();
+        List<SelectedTest> runnable = runnable();
         if (settings.hasOrder) {
             units.add(runnable);
         } else {
-            for (List<ExistingTest> group : ExistingTest.groupsOf(runnable)) {
+            for (List<SelectedTest> group : SelectedTest.groupsOf(runnable)) {
                 if (group.get(0).usesSpring() && !settings.separatesClasses) {
                     ofSpring.addAll(group);
                 } else {
@@ -127,15 +128,15 @@ final class Examination {
     }
 
     /** Returns the tests that do not end a run early, in the order of the build. */
-    List<ExistingTest> runnable() {
+    List<SelectedTest> runnable() {
         return ofBuild.tests.stream().filter(test -> !of(test).endsRuns()).toList();
     }
 
-    boolean isConcurrent(List<ExistingTest> tests) {
+    boolean isConcurrent(List<SelectedTest> tests) {
         return tests.stream().map(this::of).anyMatch(each -> each.isConcurrent && each.isOpen());
     }
 
-    private void runFurtherSeeds(List<ExistingTest> unit) {
+    private void runFurtherSeeds(List<SelectedTest> unit) {
         if (settings.mode == Mode.HUNT || isLate() || !(settings.hasExplicitSeeds || isConcurrent(unit))) {
             return;
         }
@@ -150,7 +151,7 @@ final class Examination {
         });
     }
 
-    private boolean isUndecided(List<ExistingTest> unit) {
+    private boolean isUndecided(List<SelectedTest> unit) {
         return !isLate()
                 && !unit.stream()
                         .map(this::of)
@@ -159,7 +160,7 @@ final class Examination {
     }
 
     /** Finds out whether the tests that have only failed so far fail on every seed. */
-    private void repeatFailures(List<ExistingTest> unit) {
+    private void repeatFailures(List<SelectedTest> unit) {
         List<Evidence> failed = unit.stream()
                 .map(this::of)
                 .filter(each -> each.hasOnlyFailed() && each.obstacle == null)
@@ -189,10 +190,10 @@ final class Examination {
     }
 
     /** Tries more seeds of tests that have only failed. A race can fail on most seeds, and still pass on a plain JVM. */
-    void lookForPassingSeeds(List<ExistingTest> tests) {
-        Set<String> groups = tests.stream().map(ExistingTest::group).collect(Collectors.toSet());
-        for (List<ExistingTest> unit : units()) {
-            List<ExistingTest> wanted = unit.stream()
+    void lookForPassingSeeds(List<SelectedTest> tests) {
+        Set<String> groups = tests.stream().map(SelectedTest::group).collect(Collectors.toSet());
+        for (List<SelectedTest> unit : units()) {
+            List<SelectedTest> wanted = unit.stream()
                     .filter(test -> settings.hasOrder || groups.contains(test.group()))
                     .toList();
             FairClock clock = new FairClock();
@@ -213,8 +214,8 @@ final class Examination {
     }
 
     /** Finds out whether tests use Docker themselves, if they have only shared a process with a class that does. */
-    void checkUseOfDocker(List<ExistingTest> tests) {
-        for (List<ExistingTest> group : ExistingTest.groupsOf(tests)) {
+    void checkUseOfDocker(List<SelectedTest> tests) {
+        for (List<SelectedTest> group : SelectedTest.groupsOf(tests)) {
             if (group.stream().anyMatch(test -> of(test).usesDocker)) {
                 run(ofBuild.with(group), settings.seeds.subList(0, 1), attempts -> {
                     attempts.forEach(attempt -> of(attempt.test()).usesDocker = attempt.usesDocker());

@@ -3,6 +3,7 @@ package dev.ariadne.sim.suite;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.batch.Diagnosis;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.FailureReport;
@@ -30,18 +31,18 @@ final class FailureAnalysis {
      * @param order the tests with which the failure occurs on every seed in the order of the build, or an empty list. A plain JVM can confirm such a
      *     failure.
      */
-    record Finding(Verdict verdict, List<ExistingTest> order) {}
+    record Finding(Verdict verdict, List<SelectedTest> order) {}
 
     private final Evidence evidence;
     private final Attempt first;
-    private final ExistingTest test;
+    private final SelectedTest test;
     private final SuiteSettings settings;
     private final Trials trials;
 
     /** The tests that have polluted other tests so far. One polluter often has many victims. */
-    private final Set<ExistingTest> polluters;
+    private final Set<SelectedTest> polluters;
 
-    FailureAnalysis(Evidence evidence, SuiteSettings settings, Set<ExistingTest> polluters) {
+    FailureAnalysis(Evidence evidence, SuiteSettings settings, Set<SelectedTest> polluters) {
         this.polluters = polluters;
         this.evidence = evidence;
         this.settings = settings;
@@ -87,10 +88,10 @@ final class FailureAnalysis {
 
     /** Returns the test alone, after known polluters, with its class, and with all tests of the failing run. */
     private List<Setup> contexts() {
-        List<ExistingTest> all = first.setup().tests;
-        List<ExistingTest> ofClass =
+        List<SelectedTest> all = first.setup().tests;
+        List<SelectedTest> ofClass =
                 all.stream().filter(other -> other.group().equals(test.group())).toList();
-        Stream<List<ExistingTest>> pairs = all.subList(0, all.indexOf(test)).stream()
+        Stream<List<SelectedTest>> pairs = all.subList(0, all.indexOf(test)).stream()
                 .filter(polluters::contains)
                 .limit(NAMED_MAX)
                 .map(polluter -> List.of(polluter, test));
@@ -229,7 +230,7 @@ final class FailureAnalysis {
                 evidence.failedFirst ? order.tests : List.of());
     }
 
-    static String describePollution(Setup order, ExistingTest test) {
+    static String describePollution(Setup order, SelectedTest test) {
         return "The test fails after " + others(order, test) + ", and passes alone.";
     }
 
@@ -251,10 +252,10 @@ final class FailureAnalysis {
         return Optional.of(new Finding(diagnosed(Outcome.ORDER, alone, cause), List.of()));
     }
 
-    private static String others(Setup order, ExistingTest test) {
+    private static String others(Setup order, SelectedTest test) {
         List<String> names = order.tests.stream()
                 .filter(other -> !other.equals(test))
-                .map(ExistingTest::name)
+                .map(SelectedTest::name)
                 .toList();
         return names.size() > NAMED_MAX
                 ? Sentences.count(names.size(), "other test") + ", which the replay lists"

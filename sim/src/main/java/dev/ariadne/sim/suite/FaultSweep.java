@@ -3,6 +3,7 @@ package dev.ariadne.sim.suite;
 import dev.ariadne.sim.advice.Oracles;
 import dev.ariadne.sim.advice.Oracles.Alarm;
 import dev.ariadne.sim.advice.ProjectCode;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.Sweep;
@@ -36,7 +37,7 @@ final class FaultSweep {
 
     /** The progress of one test. */
     private static final class Target {
-        final ExistingTest test;
+        final SelectedTest test;
         State state = State.NOT_REACHED;
 
         /** The faults that suit the test's steps, and those that have been given to a sweep. */
@@ -49,7 +50,7 @@ final class FaultSweep {
         /** The number of faults that turned out not to suit their steps, such as the lost response of a message that has none. */
         int withoutEffect;
 
-        Target(ExistingTest test) {
+        Target(SelectedTest test) {
             this.test = test;
         }
     }
@@ -62,7 +63,7 @@ final class FaultSweep {
     private final Map<String, Finding> findings = new LinkedHashMap<>();
 
     /** @param tests the tests that pass without faults. Shards divide them. */
-    FaultSweep(Examination examination, List<ExistingTest> tests) {
+    FaultSweep(Examination examination, List<SelectedTest> tests) {
         this.examination = examination;
         settings = examination.settings;
         targets = tests.stream()

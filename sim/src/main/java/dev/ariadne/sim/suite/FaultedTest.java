@@ -5,6 +5,7 @@ import dev.ariadne.sim.advice.Oracles;
 import dev.ariadne.sim.advice.Oracles.Alarm;
 import dev.ariadne.sim.advice.ProjectCode;
 import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Search;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs one existing test with injected faults, one run at a time. */
 final class FaultedTest {
     final ProjectCode code;
-    private final ExistingTest test;
+    private final SelectedTest test;
     private final SimulatedTests simulation;
     private volatile @Nullable FaultedRun latest;
 
@@ -35,7 +36,7 @@ final class FaultedTest {
         }
     }
 
-    FaultedTest(ExistingTest test, Setup setup, SuiteSettings settings) {
+    FaultedTest(SelectedTest test, Setup setup, SuiteSettings settings) {
         this.test = test;
         code = new ProjectCode(test.type());
         simulation = new SimulatedTests(setup, null, settings, host -> latest = new FaultedRun(host));

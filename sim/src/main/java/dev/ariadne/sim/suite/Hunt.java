@@ -2,6 +2,7 @@ package dev.ariadne.sim.suite;
 
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Table;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.settings.Seeds;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.world.Mixer;
@@ -109,18 +110,18 @@ final class Hunt {
 
     private static List<Setup> byClass(List<Setup> setups) {
         return setups.stream()
-                .flatMap(setup -> ExistingTest.groupsOf(setup.tests).stream().map(setup::with))
+                .flatMap(setup -> SelectedTest.groupsOf(setup.tests).stream().map(setup::with))
                 .toList();
     }
 
     /** Rearranges the classes, and the methods of each class that declares no order. */
-    private List<ExistingTest> reordered(List<ExistingTest> tests, Consumer<List<?>> rearrange) {
-        List<List<ExistingTest>> groups = new ArrayList<>(ExistingTest.groupsOf(tests));
+    private List<SelectedTest> reordered(List<SelectedTest> tests, Consumer<List<?>> rearrange) {
+        List<List<SelectedTest>> groups = new ArrayList<>(SelectedTest.groupsOf(tests));
         if (!settings.hasClassOrder) {
             rearrange.accept(groups);
         }
         groups.stream()
-                .filter(group -> group.stream().allMatch(ExistingTest::isMovable))
+                .filter(group -> group.stream().allMatch(SelectedTest::isMovable))
                 .forEach(rearrange);
         return groups.stream().flatMap(List::stream).toList();
     }
@@ -129,7 +130,7 @@ final class Hunt {
         for (Intensity intensity : intensities) {
             long from = nextSeeds.getOrDefault(intensity, firstSeed);
             nextSeeds.put(intensity, from + count);
-            for (List<ExistingTest> unit : examination.units()) {
+            for (List<SelectedTest> unit : examination.units()) {
                 if (examination.isConcurrent(unit) && !isSpent()) {
                     Setup setup = setups.get(intensity, unit.get(0).id());
                     if (setup == null || setup.tests.size() != unit.size()) {

@@ -1,5 +1,9 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.junit.launch.Execution;
+import dev.ariadne.sim.junit.launch.Executions;
+import dev.ariadne.sim.junit.launch.Launchers;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.run.ChildJvm;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.story.Sentences;
@@ -61,7 +65,7 @@ final class PlainJvm {
     private boolean hasStarted;
     private PlainJvmMain.@Nullable Kind lastKind;
 
-    private PlainJvm(List<ExistingTest> tests, SuiteSettings settings) {
+    private PlainJvm(List<SelectedTest> tests, SuiteSettings settings) {
         this.settings = settings;
         folder = new OutputFolder(tests.get(0).name());
         executions = new Executions(tests, () -> 0, () -> false, test -> {
@@ -71,15 +75,15 @@ final class PlainJvm {
     }
 
     /** Runs tests in the given order, and returns their results by their IDs. After a test that does not end, the others continue in a new JVM. */
-    static Map<String, Result> run(List<ExistingTest> tests, SuiteSettings settings) {
+    static Map<String, Result> run(List<SelectedTest> tests, SuiteSettings settings) {
         Map<String, Result> results = new HashMap<>();
         settings.progress.setPhase("on a plain JVM, which allows each test " + settings.hang.toSeconds() + " s");
-        for (List<ExistingTest> left = tests;
+        for (List<SelectedTest> left = tests;
                 !left.isEmpty();
                 left = left.stream()
                         .filter(test -> !results.containsKey(test.id()))
                         .toList()) {
-            List<ExistingTest> next = settings.firstProcessOf(left);
+            List<SelectedTest> next = settings.firstProcessOf(left);
             Progress.print("Ariadne runs " + Sentences.count(next.size(), "test") + " on a plain JVM, beginning with "
                     + left.get(0).name() + ".");
             try {
@@ -94,7 +98,7 @@ final class PlainJvm {
         return results;
     }
 
-    private void run(List<ExistingTest> tests, Map<String, Result> results) throws IOException, InterruptedException {
+    private void run(List<SelectedTest> tests, Map<String, Result> results) throws IOException, InterruptedException {
         boolean hasTimedOut = !execute(tests);
         String log = folder.pathOf("plain-jvm.log");
         executions
@@ -106,7 +110,7 @@ final class PlainJvm {
         boolean isDone = lastKind == PlainJvmMain.Kind.DONE || lastKind == PlainJvmMain.Kind.RESTART;
         Ending ending =
                 isDone ? Ending.NOT_RUN : hasTimedOut ? Ending.TIMED_OUT : hasStarted ? Ending.EXITED : Ending.NOT_RUN;
-        for (ExistingTest test : isDone ? executions.notEnded() : executions.inProgress()) {
+        for (SelectedTest test : isDone ? executions.notEnded() : executions.inProgress()) {
             Execution execution = executions.of(test);
             execution.blocked = executions.blocked();
             results.put(test.id(), new Result(ending, execution, log));
@@ -114,7 +118,7 @@ final class PlainJvm {
     }
 
     /** Returns false if a test has exceeded its time limit. */
-    private boolean execute(List<ExistingTest> tests) throws IOException, InterruptedException {
+    private boolean execute(List<SelectedTest> tests) throws IOException, InterruptedException {
         Path task = Files.createTempFile("ariadne-task", null);
         Path events = Files.createTempFile("ariadne-events", null);
         Files.createDirectories(folder.folder());

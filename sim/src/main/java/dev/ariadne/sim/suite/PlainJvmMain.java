@@ -4,6 +4,7 @@ import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Ints;
 import dev.ariadne.sim.agent.install.FenceAgent;
 import dev.ariadne.sim.hook.net.RealServerFence;
+import dev.ariadne.sim.junit.launch.Launchers;
 import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;

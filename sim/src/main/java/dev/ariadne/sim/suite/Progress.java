@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.settings.BuildTool;
 import java.io.FileDescriptor;
@@ -17,7 +18,7 @@ final class Progress {
     private static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private volatile String phase = "";
-    private volatile @Nullable ExistingTest current;
+    private volatile @Nullable SelectedTest current;
 
     /**
      * Prints a line on the build's console. Build tools capture {@code System.out} as the output of the current test, and may hide it, but they
@@ -35,7 +36,7 @@ final class Progress {
         phase = description;
     }
 
-    void setCurrentTest(ExistingTest test) {
+    void setCurrentTest(SelectedTest test) {
         current = test;
     }
 
@@ -46,7 +47,7 @@ final class Progress {
         TimerTask report = new TimerTask() {
             @Override
             public void run() {
-                ExistingTest test = current;
+                SelectedTest test = current;
                 print("Ariadne, after "
                         + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s: " + phase
                         + (test == null ? "" : "; running " + test.name()));

@@ -2,6 +2,7 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.FairClock;
+import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.SimFailure;

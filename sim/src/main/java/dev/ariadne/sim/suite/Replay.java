@@ -3,6 +3,7 @@ package dev.ariadne.sim.suite;
 import dev.ariadne.sim.advice.FaultedRun;
 import dev.ariadne.sim.batch.TestParts;
 import dev.ariadne.sim.junit.DebuggedTest;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.SimFailure;
 import dev.ariadne.sim.summary.Outcome;
@@ -13,8 +14,8 @@ final class Replay {
     private Replay() {}
 
     /** @param order the tests of {@code -Dsim.order}; the test runs alone unless they include it */
-    static Verdict of(ExistingTest selected, List<ExistingTest> order, SuiteSettings settings) {
-        ExistingTest test = order.stream()
+    static Verdict of(SelectedTest selected, List<SelectedTest> order, SuiteSettings settings) {
+        SelectedTest test = order.stream()
                 .filter(other -> other.id().equals(selected.id()))
                 .findFirst()
                 .orElse(selected);

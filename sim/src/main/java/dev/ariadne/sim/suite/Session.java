@@ -1,6 +1,7 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.junit.AnnotatedTests;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.BuildTool;
@@ -77,8 +78,8 @@ public final class Session implements LauncherSessionListener {
     }
 
     /** Returns the tests of an execution, followed by those that the build has discovered and will execute later. */
-    List<ExistingTest> unexaminedTests(TestDescriptor root) {
-        List<ExistingTest> later = discovered.stream()
+    List<SelectedTest> unexaminedTests(TestDescriptor root) {
+        List<SelectedTest> later = discovered.stream()
                 .flatMap(each -> TestNode.testsBelow(each).stream())
                 .collect(Collectors.toList());
         Objects.requireNonNull(settings).classOrder.ifPresent(later::sort);

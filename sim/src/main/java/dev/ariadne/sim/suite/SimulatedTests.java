@@ -9,6 +9,10 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.harness.TestMachine;
 import dev.ariadne.sim.hook.thread.ThreadHooks;
+import dev.ariadne.sim.junit.launch.Execution;
+import dev.ariadne.sim.junit.launch.Executions;
+import dev.ariadne.sim.junit.launch.Launchers;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.TestProcess;
 import dev.ariadne.sim.option.SimOption;
@@ -46,7 +50,7 @@ final class SimulatedTests implements SeededTest {
     final SeedRunner runner;
     final OutputFolder folder;
     private final Setup setup;
-    private final @Nullable ExistingTest target;
+    private final @Nullable SelectedTest target;
     private final SuiteSettings settings;
     private final ReplayLine replay;
     private final @Nullable Consumer<TestMachine> faults;
@@ -56,27 +60,27 @@ final class SimulatedTests implements SeededTest {
     private final Map<Long, Run> runs = new ConcurrentHashMap<>();
 
     /** @param target the test whose failure is a failure of the run, or null if the caller reads the results of all tests */
-    SimulatedTests(Setup setup, @Nullable ExistingTest target, SuiteSettings settings) {
+    SimulatedTests(Setup setup, @Nullable SelectedTest target, SuiteSettings settings) {
         this(setup, target, settings, null);
     }
 
     /** @param faults prepares the machine of each run for the faults of a {@link FaultSweep}; null if the runs have none */
     SimulatedTests(
             Setup setup,
-            @Nullable ExistingTest target,
+            @Nullable SelectedTest target,
             SuiteSettings settings,
             @Nullable Consumer<TestMachine> faults) {
         this.faults = faults;
         this.setup = setup;
         this.target = target;
         this.settings = settings;
-        ExistingTest named = target == null ? setup.tests.get(0) : target;
+        SelectedTest named = target == null ? setup.tests.get(0) : target;
         folder = new OutputFolder(named.name());
         replay = new ReplayLine(options -> replayLine(named, options), Map.of());
         runner = new SeedRunner(this, UNLIMITED, settings.hang, folder, replay).withoutProgress();
     }
 
-    private String replayLine(ExistingTest test, Map<String, String> options) {
+    private String replayLine(SelectedTest test, Map<String, String> options) {
         ReplayLine line =
                 new ReplayLine(ReplayLine.ofTest(test.type(), test.method()).format(), settings.replayOptions());
         line = setup.intensity.addTo(setup.conditions.addTo(line));
@@ -110,7 +114,7 @@ final class SimulatedTests implements SeededTest {
 
     /** Runs seeds until the listener returns false. */
     void runSeeds(List<Long> seeds, Predicate<RunResult> listener) {
-        int threads = setup.tests.stream().anyMatch(ExistingTest::needsJvmAlone) ? 1 : settings.options.threads();
+        int threads = setup.tests.stream().anyMatch(SelectedTest::needsJvmAlone) ? 1 : settings.options.threads();
         Search.ofSeeds(runner, seeds, threads, listener);
     }
 
@@ -120,7 +124,7 @@ final class SimulatedTests implements SeededTest {
         boolean usesDocker = run.usesDocker.getAsBoolean();
         settings.differences.addAll(run.differences);
         SeedFailure ending = run.isOver ? null : result.failure();
-        List<ExistingTest> stopped = run.isOver ? List.of() : run.executions.inProgress();
+        List<SelectedTest> stopped = run.isOver ? List.of() : run.executions.inProgress();
         if (run.isOver && run.hasExecutedAll) {
             stopped = run.executions.notEnded();
             String reason = "Its engine does not execute it when it is selected by its ID.";
@@ -141,7 +145,7 @@ final class SimulatedTests implements SeededTest {
                 attempts.add(new Attempt(setup, result.seed(), execution, failure, false, usesDocker));
             }
         }
-        for (ExistingTest test : stopped) {
+        for (SelectedTest test : stopped) {
             attempts.add(new Attempt(
                     setup, result.seed(), run.executions.of(test), Objects.requireNonNull(ending), true, usesDocker));
         }
@@ -149,7 +153,7 @@ final class SimulatedTests implements SeededTest {
     }
 
     /** Returns the target's execution in a run that {@link #attemptsOf} has not taken, if there is one. */
-    Optional<Execution> anyExecutionOf(ExistingTest test) {
+    Optional<Execution> anyExecutionOf(SelectedTest test) {
         return runs.values().stream()
                 .map(run -> run.executions.of(test))
                 .max(Comparator.comparing(execution -> execution.failure != null));
@@ -192,7 +196,7 @@ final class SimulatedTests implements SeededTest {
         }
 
         /** Gives each test the limits, and the chance of holds, that it would have in a run of its own. */
-        private void progress(ExistingTest current) {
+        private void progress(SelectedTest current) {
             renewTimeLimit.run();
             startNanos = sim.world().now();
             startSteps = sim.world().steps();
@@ -263,11 +267,8 @@ final class SimulatedTests implements SeededTest {
         private void execute(TestMachine host, List<Launchers.Request> requests) throws Exception {
             host.enter();
             Launchers.execute(requests, settings.setUpListeners, settings.parameters, executions);
-            Throwable failure = target == null ? null : executions.of(target).failure;
-            if (failure instanceof Error error) {
-                throw error;
-            } else if (failure != null) {
-                throw failure instanceof Exception exception ? exception : new IllegalStateException(failure);
+            if (target != null) {
+                executions.of(target).throwIfFailed();
             }
             hasExecutedAll = true;
         }

@@ -1,31 +1,25 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.junit.launch.CopiedNode;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestDescriptor;
-import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
-import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 import org.junit.platform.launcher.TestIdentifier;
-import org.objectweb.asm.Type;
 
-/** A copy of another engine's test or container. Build tools and their filters see the original's name, source and tags. */
-final class TestNode extends AbstractTestDescriptor {
-    private final TestIdentifier original;
-
+/** A test or container that {@link SuiteEngine} has taken over from another engine. */
+final class TestNode extends CopiedNode {
     /** The test, or null if this node only groups tests or was registered during a run. */
-    final @Nullable ExistingTest test;
+    final @Nullable SelectedTest test;
 
-    TestNode(TestIdentifier original, @Nullable ExistingTest test) {
+    TestNode(TestIdentifier original, @Nullable SelectedTest test) {
         super(
                 append(
                         UniqueId.forEngine(SuiteEngine.ID),
                         original.getUniqueIdObject().getSegments()),
-                original.getDisplayName(),
-                original.getSource().orElse(null));
-        this.original = original;
+                original);
         this.test = test;
     }
 
@@ -38,8 +32,8 @@ final class TestNode extends AbstractTestDescriptor {
     }
 
     /** Returns the tests below a node, in the order of their execution. */
-    static List<ExistingTest> testsBelow(TestDescriptor root) {
-        List<ExistingTest> tests = new ArrayList<>();
+    static List<SelectedTest> testsBelow(TestDescriptor root) {
+        List<SelectedTest> tests = new ArrayList<>();
         root.accept(descriptor -> {
             if (descriptor instanceof TestNode node && node.test != null) {
                 tests.add(node.test);
@@ -54,21 +48,6 @@ final class TestNode extends AbstractTestDescriptor {
             id = id.append(segment);
         }
         return id;
-    }
-
-    @Override
-    public Type getType() {
-        return original.getType();
-    }
-
-    @Override
-    public Set<TestTag> getTags() {
-        return original.getTags();
-    }
-
-    @Override
-    public String getLegacyReportingName() {
-        return original.getLegacyReportingName();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.ariadne.sim.suite;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Throwables;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.BadSettingException;
@@ -27,9 +28,9 @@ final class TestOrder {
     private TestOrder() {}
 
     /** @param folder receives the file, if the order needs one */
-    static String write(List<ExistingTest> tests, OutputFolder folder) {
+    static String write(List<SelectedTest> tests, OutputFolder folder) {
         if (tests.size() <= INLINE_MAX && tests.stream().allMatch(TestOrder::isIdentifiedByKey)) {
-            return tests.stream().map(ExistingTest::key).collect(Collectors.joining(","));
+            return tests.stream().map(SelectedTest::key).collect(Collectors.joining(","));
         }
         String text = tests.stream()
                 .map(test -> test.id().replace("\n", "%0A").replace("\r", "%0D") + "\n")
@@ -39,24 +40,24 @@ final class TestOrder {
         return folder.pathOf(name);
     }
 
-    private static boolean isIdentifiedByKey(ExistingTest test) {
+    private static boolean isIdentifiedByKey(SelectedTest test) {
         return test.group().endsWith(":" + test.type().getName() + "]") && test.number() == 1;
     }
 
     /** @throws BadSettingException if the value names a test that does not exist */
-    static List<ExistingTest> read(String value, Map<String, String> parameters) {
+    static List<SelectedTest> read(String value, Map<String, String> parameters) {
         boolean isInline = value.contains("#");
         List<String> names = isInline
                 ? Splitter.on(',').trimResults().splitToList(value)
                 : linesOf(BuildTool.top().resolve(value));
-        Map<String, ExistingTest> found = new HashMap<>();
+        Map<String, SelectedTest> found = new HashMap<>();
         try {
             List<DiscoverySelector> selectors = names.stream()
                     .<DiscoverySelector>map(name -> isInline
                             ? DiscoverySelectors.selectClass(name.replaceFirst("#.*", ""))
                             : DiscoverySelectors.selectUniqueId(name))
                     .toList();
-            for (ExistingTest test : Discovery.find(selectors, parameters)) {
+            for (SelectedTest test : Discovery.find(selectors, parameters)) {
                 found.put(isInline ? test.key() : test.id(), test);
             }
         } catch (JUnitException e) {

@@ -2,6 +2,7 @@ package dev.ariadne.sim.suite;
 
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.harness.FairClock;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.settings.Seeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ final class Trials {
     }
 
     private final Attempt original;
-    private final ExistingTest test;
+    private final SelectedTest test;
     private final SuiteSettings settings;
     private final FairClock clock = new FairClock();
     private long deadline;
@@ -136,7 +137,7 @@ final class Trials {
     /** Returns a setup with as few other tests as keep a condition true, within the time for shrinking. */
     Setup shrink(Setup setup, Predicate<Setup> condition) {
         startClock();
-        List<ExistingTest> kept = setup.tests;
+        List<SelectedTest> kept = setup.tests;
         int end = kept.indexOf(test) + 1;
         if (end < kept.size() && condition.test(setup.with(kept.subList(0, end)))) {
             kept = kept.subList(0, end);
@@ -146,8 +147,8 @@ final class Trials {
                 size > 0 && kept.size() > 2;
                 size = size == 1 ? 0 : Math.min((size + 1) / 2, kept.size() / 2)) {
             for (int from = 0; from < kept.size() && kept.size() > 2 && !isLate(); ) {
-                List<ExistingTest> rest = new ArrayList<>(kept);
-                List<ExistingTest> part = rest.subList(from, Math.min(from + size, rest.size()));
+                List<SelectedTest> rest = new ArrayList<>(kept);
+                List<SelectedTest> part = rest.subList(from, Math.min(from + size, rest.size()));
                 boolean removesAny = part.removeIf(other -> !other.equals(test));
                 int left = part.size();
                 if (removesAny && rest.size() > 1 && condition.test(setup.with(rest))) {

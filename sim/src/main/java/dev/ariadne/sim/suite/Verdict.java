@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.summary.Outcome;
 import java.nio.file.Path;
 import java.util.Objects;

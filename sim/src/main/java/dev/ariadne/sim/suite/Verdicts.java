@@ -3,6 +3,8 @@ package dev.ariadne.sim.suite;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.junit.launch.Execution;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.summary.Outcome;
 import java.util.HashMap;
@@ -27,7 +29,7 @@ final class Verdicts {
     /** The tests on which the simulation has no verdict, with the reasons. */
     private final Map<String, String> undecided = new HashMap<>();
 
-    private final Set<ExistingTest> polluters = new HashSet<>();
+    private final Set<SelectedTest> polluters = new HashSet<>();
     private final RedVerdicts red;
 
     private Verdicts(Examination examination) {
@@ -65,7 +67,7 @@ final class Verdicts {
     }
 
     private void explain(Evidence evidence, Attempt failed) {
-        ExistingTest test = evidence.test;
+        SelectedTest test = evidence.test;
         FailureAnalysis analysis = new FailureAnalysis(evidence, settings, polluters);
         if (!evidence.failedFirst && settings.accepted.accepts(test.key(), Outcome.SEED)) {
             verdicts.put(test.id(), analysis.withoutExperiments());
@@ -94,13 +96,13 @@ final class Verdicts {
         verdicts.put(test.id(), verdict);
     }
 
-    private static PlainJvm.Result resultOf(Map<String, PlainJvm.Result> results, ExistingTest test) {
+    private static PlainJvm.Result resultOf(Map<String, PlainJvm.Result> results, SelectedTest test) {
         return Objects.requireNonNull(results.get(test.id()));
     }
 
     /** A condition or an assumption can hold on the real computer but not on a machine, so a plain JVM must skip the same tests. */
     private void checkSkippedTests() {
-        List<ExistingTest> skipped = examination.ofBuild.tests.stream()
+        List<SelectedTest> skipped = examination.ofBuild.tests.stream()
                 .filter(test -> skips(verdicts.get(test.id())) > 0 && !test.isAlwaysDisabled())
                 .toList();
         examination.checkUseOfDocker(skipped);
@@ -109,7 +111,7 @@ final class Verdicts {
                         .filter(test -> !examination.of(test).usesDocker)
                         .toList(),
                 settings);
-        for (ExistingTest test : skipped) {
+        for (SelectedTest test : skipped) {
             PlainJvm.Result plain = results.get(test.id());
             Verdict simulated = Objects.requireNonNull(verdicts.get(test.id()));
             if (plain != null && (!plain.isGreen() || plain.execution().skipCount() < skips(simulated))) {
@@ -132,12 +134,12 @@ final class Verdicts {
 
     /** Runs the classes of the undecided tests on a plain JVM. A machine does not enforce the boundaries of modules, so all their tests run too. */
     private void consultPlainJvm() {
-        List<ExistingTest> tests = examination.ofBuild.tests;
+        List<SelectedTest> tests = examination.ofBuild.tests;
         Set<String> groups = tests.stream()
                 .filter(test -> undecided.containsKey(test.id())
                         || test.type().getModule().isNamed())
                 .filter(test -> !examination.of(test).usesDocker)
-                .map(ExistingTest::group)
+                .map(SelectedTest::group)
                 .collect(Collectors.toSet());
         Map<String, PlainJvm.Result> results = PlainJvm.run(
                 tests.stream()
@@ -145,17 +147,17 @@ final class Verdicts {
                         .toList(),
                 settings);
         settings.progress.setPhase("explaining the failures");
-        List<ExistingTest> doubtful = tests.stream()
+        List<SelectedTest> doubtful = tests.stream()
                 .filter(test -> examination.of(test).hasOnlyFailed() && examination.of(test).isConcurrent)
                 .filter(test -> results.containsKey(test.id())
                         && resultOf(results, test).isGreen())
                 .toList();
         examination.lookForPassingSeeds(doubtful);
-        for (ExistingTest test : doubtful) {
+        for (SelectedTest test : doubtful) {
             undecided.remove(test.id());
             judgeSimulation(examination.of(test));
         }
-        for (ExistingTest test : tests) {
+        for (SelectedTest test : tests) {
             PlainJvm.Result plain = results.get(test.id());
             String why = undecided.get(test.id());
             if (why != null) {

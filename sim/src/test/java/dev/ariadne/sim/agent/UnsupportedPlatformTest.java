@@ -1,7 +1,6 @@
 package dev.ariadne.sim.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
@@ -14,15 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
+import searching.Launches;
 
 /** If the agent cannot be installed, everything that needs a machine fails with the same sentence, and other tests still run. */
 @Tag("live")
@@ -79,28 +73,15 @@ class UnsupportedPlatformTest {
                 System.out.println(RESULT + e.getMessage());
             }
         }
-        launch(Mixed.class, Map.of());
-        launch(WithProgram.class, Map.of());
-        launch(WithProgram.class, Map.of("sim.seed", "1", "sim.faults", "2"));
+        launch(Mixed.class);
+        launch(WithProgram.class);
+        launch(WithProgram.class, "seed=1", "faults=2");
     }
 
-    private static void launch(Class<?> tests, Map<String, String> options) {
-        TestExecutionListener printer = new TestExecutionListener() {
-            @Override
-            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                if (test.isTest() || result.getThrowable().isPresent()) {
-                    System.out.println(RESULT
-                            + result.getThrowable().map(Throwable::getMessage).orElse("passed"));
-                }
-            }
-        };
-        LauncherFactory.create()
-                .execute(
-                        LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectClass(tests))
-                                .configurationParameters(options)
-                                .build(),
-                        printer);
+    private static void launch(Class<?> tests, String... options) {
+        for (Launches.Result result : Launches.execute(new Launches(tests).request("*", options))) {
+            System.out.println(RESULT + (result.thrown() == null ? "passed" : result.message()));
+        }
     }
 
     static class Mixed {

@@ -3,7 +3,6 @@ package dev.ariadne.sim.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import com.google.common.base.Throwables;
 import dev.ariadne.sim.disk.Crash;
@@ -13,31 +12,23 @@ import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.settings.BuildTool;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
+import searching.Launches;
 
 /** Checks how failures are grouped, shrunk and reported. */
 class FailureReportTest {
+    private static final Launches SAMPLES = new Launches(Samples.class);
     private static final AtomicInteger RUNS = new AtomicInteger();
 
     @Test
     void assertions_are_grouped_by_source_line_and_not_by_message() {
-        assertThat(messages("has_two_bugs", Map.of()))
+        assertThat(messages("has_two_bugs"))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("(seed 7,", "failed: 7, 14, 21, 28;", "1 other failure"),
                         second -> assertThat(second).contains("(seed 10,", "failed: 10, 20, 30;"))
@@ -46,57 +37,56 @@ class FailureReportTest {
 
     @Test
     void grouped_assertions_are_distinguished_by_their_own_lines() {
-        assertThat(messages("has_two_bugs_in_assertAll", Map.of())).hasSize(2);
+        assertThat(messages("has_two_bugs_in_assertAll")).hasSize(2);
     }
 
     @Test
     void batch_stops_early_with_the_same_report_for_any_number_of_threads() {
-        List<String> alone = messages("fails_often", Map.of("sim.threads", "1"));
+        List<String> alone = messages("fails_often", "threads=1");
         assertThat(RUNS).as("33 seeds, one repetition and one traced replay").hasValue(35);
         assertThat(alone).singleElement().asString().contains("11 of 33 failed: 3, 6, ", "467 not run");
-        assertThat(messages("fails_often", Map.of("sim.threads", "7"))).isEqualTo(alone);
-        assertThat(messages("fails_often", Map.of("sim.keepGoing", "")).get(0)).contains("166 of 500 failed");
+        assertThat(messages("fails_often", "threads=7")).isEqualTo(alone);
+        assertThat(messages("fails_often", "keepGoing=").get(0)).contains("166 of 500 failed");
     }
 
     @Test
     void batch_stops_after_the_requested_number_of_failures() {
-        assertThat(messages("fails_often", Map.of("sim.failures", "2")).get(0)).contains("2 of 6 failed");
-        assertThat(messages("fails_often", Map.of("sim.failures", "20")).get(0)).contains("20 of 60 failed");
+        assertThat(messages("fails_often", "failures=2").get(0)).contains("2 of 6 failed");
+        assertThat(messages("fails_often", "failures=20").get(0)).contains("20 of 60 failed");
     }
 
     @Test
     void bad_limits_are_reported_in_one_line() {
-        assertThat(messages("fails_often", Map.of("sim.failures", "0")))
+        assertThat(messages("fails_often", "failures=0"))
                 .containsExactly("-Dsim.failures must be a number from 1 to 999999999, but is '0'");
-        assertThat(messages("fails_often", Map.of("sim.time", "10")))
+        assertThat(messages("fails_often", "time=10"))
                 .containsExactly("-Dsim.time must be a duration such as 90s, 10m or 2h, not '10'");
-        assertThat(messages("fails_often", Map.of("sim.time", "0s"))).containsExactly("-Dsim.time must be at least 1s");
-        assertThat(messages("fails_often", Map.of("sim.stopAt", "7")).get(0))
-                .contains("only together with -Dsim.seed or -Dsim.plan");
+        assertThat(messages("fails_often", "time=0s")).containsExactly("-Dsim.time must be at least 1s");
+        assertThat(messages("fails_often", "stopAt=7").get(0)).contains("only together with -Dsim.seed or -Dsim.plan");
     }
 
     @Test
     @Tag("live")
     void time_limit_ends_a_batch_that_passes() {
-        assertThat(messages("passes", Map.of("sim.time", "1s"))).isEmpty();
+        assertThat(messages("passes", "time=1s")).isEmpty();
         assertThat(RUNS).hasValueBetween(2, 9_999_999);
     }
 
     @Test
     void shrinking_keeps_the_line_of_the_assertion() {
-        assertThat(messages("fails_elsewhere_with_fewer_crashes", Map.of()).get(0))
+        assertThat(messages("fails_elsewhere_with_fewer_crashes").get(0))
                 .contains("too many starts", "Minimal faults (2 of 5):", "crash (kill -9) of node 1");
     }
 
     @Test
     void replay_command_repeats_the_shrunk_run() {
-        String shown = messages("fails_elsewhere_with_fewer_crashes", Map.of()).get(0);
-        Map<String, String> options = new TreeMap<>();
-        Pattern.compile("-D(sim\\.\\w+)=(\\S+)")
+        String shown = messages("fails_elsewhere_with_fewer_crashes").get(0);
+        String[] options = Pattern.compile("-Dsim\\.(\\S+=\\S+)")
                 .matcher(shown)
                 .results()
-                .forEach(option -> options.put(option.group(1), option.group(2)));
-        assertThat(options).containsOnlyKeys("sim.seed", "sim.faults");
+                .map(option -> option.group(1))
+                .toArray(String[]::new);
+        assertThat(options).extracting(option -> option.replaceFirst("=.*", "")).containsOnly("seed", "faults");
         assertThat(messages("fails_elsewhere_with_fewer_crashes", options))
                 .containsExactly(shown.replace("Minimal faults (2 of 5):", "Faults:")
                         .replaceAll("\n +without it: .*", "")
@@ -105,9 +95,9 @@ class FailureReportTest {
 
     @Test
     void fault_is_moved_earlier_if_the_others_only_prolong_the_run() {
-        String shown = messages("ends_unless_it_is_paused", Map.of()).get(0);
+        String shown = messages("ends_unless_it_is_paused").get(0);
         assertThat(shown).contains("Minimal faults (1 of 2):\n   0.100 s  crash", "-Dsim.faults=2@1");
-        assertThat(messages("ends_unless_it_is_paused", Map.of("sim.seed", "1", "sim.faults", "2@1")))
+        assertThat(messages("ends_unless_it_is_paused", "seed=1", "faults=2@1"))
                 .containsExactly(
                         shown.replace("Minimal faults (1 of 2):", "Faults:").replaceFirst("\nSeeds: .*", ""));
     }
@@ -115,18 +105,18 @@ class FailureReportTest {
     @Test
     void bad_selection_of_faults_is_reported_in_one_line() {
         String test = "fails_elsewhere_with_fewer_crashes";
-        assertThat(messages(test, Map.of("sim.seed", "1", "sim.faults", "6")).get(0))
+        assertThat(messages(test, "seed=1", "faults=6").get(0))
                 .startsWith("-Dsim.faults selects fault 6, but seed 1 has 5 faults");
-        assertThat(messages(test, Map.of("sim.seed", "1", "sim.faults", "0")).get(0))
+        assertThat(messages(test, "seed=1", "faults=0").get(0))
                 .startsWith("-Dsim.faults: '0' is not the number of a fault");
-        assertThat(messages(test, Map.of("sim.faults", "1")).get(0)).contains("only together with -Dsim.seed");
-        assertThat(messages(test, Map.of("sim.threads", "0")).get(0)).contains("must be a number from 1 to 999");
+        assertThat(messages(test, "faults=1").get(0)).contains("only together with -Dsim.seed");
+        assertThat(messages(test, "threads=0").get(0)).contains("must be a number from 1 to 999");
     }
 
     @Test
     void long_values_and_the_frames_of_tools_are_left_out() {
         String printed = Throwables.getStackTraceAsString(
-                failures("compares_long_lists", Map.of()).get(0));
+                SAMPLES.exceptions("compares_long_lists").get(0));
         assertThat(printed)
                 .contains("[0, 1, 2, ... 995 more ..., 998, 999]", "1.txt has the whole message")
                 .doesNotContain("org.junit", "org.assertj", "dev.ariadne.sim.harness", "reflect", "Caused by");
@@ -139,38 +129,17 @@ class FailureReportTest {
     @Test
     void long_message_of_a_cause_is_abbreviated_too() {
         assertThat(Throwables.getStackTraceAsString(
-                        failures("throws_a_long_message", Map.of()).get(0)))
+                        SAMPLES.exceptions("throws_a_long_message").get(0)))
                 .contains("Caused by: java.lang.IllegalArgumentException: xxx")
                 .hasSizeLessThan(3_000);
     }
 
-    private static List<String> messages(String method, Map<String, String> options) {
-        return failures(method, options).stream().map(Throwable::getMessage).toList();
-    }
-
-    private static List<Throwable> failures(String method, Map<String, String> options) {
+    private static List<String> messages(String method, String... options) {
         RUNS.set(0);
-        var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectMethod(Samples.class, method, Sim.class.getName()))
-                .filters(EngineFilter.includeEngines("junit-jupiter"))
-                .configurationParameter("samples", "true")
-                .configurationParameters(options)
-                .build();
-        List<Throwable> failures = new ArrayList<>();
-        LauncherFactory.create().execute(request, new TestExecutionListener() {
-            @Override
-            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                result.getThrowable().ifPresent(failures::add);
-            }
-        });
-        return failures;
+        return SAMPLES.failures(method, options);
     }
 
-    static boolean runsSamples(ExtensionContext context) {
-        return context.getConfigurationParameter("samples").isPresent();
-    }
-
-    @EnabledIf("dev.ariadne.sim.junit.FailureReportTest#runsSamples")
+    @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
         private static void start(Sim sim) {
             RUNS.incrementAndGet();

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -15,22 +14,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
+import searching.Launches;
 
 /** Checks the results that JUnit shows for passing and failing {@link SimTest}s. */
 class SimTestTest {
@@ -39,23 +30,14 @@ class SimTestTest {
 
     static final AtomicLong CALLS = new AtomicLong();
 
-    /** Enables the samples only while this class runs them. */
-    private static boolean running;
-
     @BeforeEach
     void begin() {
         BEGUN.clear();
-        running = true;
-    }
-
-    @AfterEach
-    void end() {
-        running = false;
     }
 
     @Test
     void passing_batch_is_one_result() {
-        assertThat(run(Samples.class, "passes")).containsExactly("passed 40 seeds: ");
+        assertThat(run(Samples.class, "passes")).containsExactly("SUCCESSFUL 40 seeds: ");
     }
 
     @Test
@@ -63,7 +45,7 @@ class SimTestTest {
         assertThat(run(Samples.class, "fails_on_multiples_of_ten"))
                 .singleElement()
                 .asString()
-                .startsWith("failed 40 seeds: Check \"round\" failed at SimTestTest.java:")
+                .startsWith("FAILED 40 seeds: Check \"round\" failed at SimTestTest.java:")
                 .contains("(seed 10, at 0.020 s)\n  ten of them", "Seeds:  4 of 40 failed: 10, 20, 30, 40");
     }
 
@@ -88,25 +70,25 @@ class SimTestTest {
     @Test
     void selected_seeds_run_alone_with_a_trace() throws IOException {
         String method = "fails_on_multiples_of_ten";
-        assertThat(run(Samples.class, method, "sim.seed", "9..11"))
+        assertThat(run(Samples.class, method, "seed=9..11"))
                 .satisfiesExactly(
-                        nine -> assertThat(nine).isEqualTo("passed seed 9: "),
+                        nine -> assertThat(nine).isEqualTo("SUCCESSFUL seed 9: "),
                         ten -> assertThat(ten)
-                                .startsWith("failed seed 10: Check \"round\" failed")
+                                .startsWith("FAILED seed 10: Check \"round\" failed")
                                 .contains("ten of them"),
-                        eleven -> assertThat(eleven).isEqualTo("passed seed 11: "));
+                        eleven -> assertThat(eleven).isEqualTo("SUCCESSFUL seed 11: "));
         assertThat(BEGUN).containsExactly(9L, 10L, 11L);
         String story = read(method + "/9.trace");
         assertThat(story).contains("nearly there");
-        run(Samples.class, method, "sim.seed", "9");
+        run(Samples.class, method, "seed=9");
         assertThat(read(method + "/9.trace")).isEqualTo(story);
     }
 
     @Test
     void a_replay_has_the_hash_of_the_batch() {
         String batch = run(Samples.class, "fails_on_multiples_of_ten").get(0);
-        String replay = run(Samples.class, "fails_on_multiples_of_ten", "sim.seed", "10")
-                .get(0);
+        String replay =
+                run(Samples.class, "fails_on_multiples_of_ten", "seed=10").get(0);
         assertThat(batch).matches("(?s).*hash [0-9a-f]{16}\n.*");
         assertThat(replay.substring(replay.indexOf("Check")))
                 .isEqualTo(batch.substring(batch.indexOf("Check")).replaceFirst("Seeds: .*\n", ""));
@@ -116,34 +98,34 @@ class SimTestTest {
     void regressions_run_first() {
         List<String> results = run(Samples.class, "has_regressions");
         assertThat(results.get(0))
-                .startsWith("failed 7 seeds, 4 of them regressions: Check \"low\" failed")
+                .startsWith("FAILED 7 seeds, 4 of them regressions: Check \"low\" failed")
                 .contains("(seed 17, ", "3 of 7 failed: 17, 3, 2");
         assertThat(results).hasSize(1);
         BEGUN.clear();
-        run(Samples.class, "has_regressions", "sim.seed", "1");
+        run(Samples.class, "has_regressions", "seed=1");
         assertThat(BEGUN).containsExactly(1L);
     }
 
     @Test
     void option_replaces_the_number_of_seeds() {
-        assertThat(run(Samples.class, "passes", "sim.seeds", "3")).containsExactly("passed 3 seeds: ");
+        assertThat(run(Samples.class, "passes", "seeds=3")).containsExactly("SUCCESSFUL 3 seeds: ");
         BEGUN.clear();
-        run(Samples.class, "has_regressions", "sim.seeds", "90..91");
+        run(Samples.class, "has_regressions", "seeds=90..91");
         assertThat(BEGUN).contains(4711L, 5L, 17L, 3L, 90L, 91L).doesNotContain(1L);
     }
 
     @Test
     void seeds_are_compared_with_themselves() {
-        assertThat(run(Samples.class, "passes", "sim.repeat", "1..2"))
-                .containsExactly("passed seed 1 twice: ", "passed seed 2 twice: ");
+        assertThat(run(Samples.class, "passes", "repeat=1..2"))
+                .containsExactly("SUCCESSFUL seed 1 twice: ", "SUCCESSFUL seed 2 twice: ");
     }
 
     @Test
     void bad_options_and_declarations_are_reported_in_one_line() {
-        assertThat(run(Samples.class, "passes", "sim.seed", "x"))
-                .containsExactly("failed passes(Sim): -Dsim.seed: 'x' is not a seed; write 17, or 17,23, or 10..20");
-        assertThat(run(Samples.class, "passes", "sim.seeds", "x"))
-                .containsExactly("failed passes(Sim): -Dsim.seeds: 'x' is not a number of seeds; write 5000,"
+        assertThat(run(Samples.class, "passes", "seed=x"))
+                .containsExactly("FAILED passes(Sim): -Dsim.seed: 'x' is not a seed; write 17, or 17,23, or 10..20");
+        assertThat(run(Samples.class, "passes", "seeds=x"))
+                .containsExactly("FAILED passes(Sim): -Dsim.seeds: 'x' is not a number of seeds; write 5000,"
                         + " or a range such as 501..1000");
         assertThat(run(Samples.class, "takes_no_sim").get(0))
                 .endsWith("SimTestTest$Samples.takes_no_sim: a @SimTest must have a parameter of type Sim");
@@ -157,7 +139,7 @@ class SimTestTest {
 
     @Test
     void exception_of_the_test_is_the_cause_and_supplies_the_stack() {
-        List<Throwable> failures = failures(Samples.class, "throws_something");
+        List<Throwable> failures = new Launches(Samples.class).exceptions("throws_something");
         assertThat(failures).hasSize(1).allSatisfy(failure -> {
             assertThat(failure).hasMessageContainingAll("IllegalStateException at SimTestTest.java:", "by the test");
             assertThat(failure.getCause()).isInstanceOf(IllegalStateException.class);
@@ -167,8 +149,8 @@ class SimTestTest {
 
     @Test
     void each_seed_has_an_instance_of_its_own() {
-        assertThat(run(Samples.class, "counts_in_a_field")).containsExactly("passed 40 seeds: ");
-        assertThat(run(Outer.Inner.class, "sees_its_outer_instance")).containsExactly("passed 5 seeds: ");
+        assertThat(run(Samples.class, "counts_in_a_field")).containsExactly("SUCCESSFUL 40 seeds: ");
+        assertThat(run(Outer.Inner.class, "sees_its_outer_instance")).containsExactly("SUCCESSFUL 5 seeds: ");
     }
 
     @Test
@@ -181,13 +163,13 @@ class SimTestTest {
 
     @Test
     void unreached_checks_are_listed_and_fail_with_reachAll() throws IOException {
-        assertThat(run(Samples.class, "never_gets_there")).containsExactly("passed 40 seeds: ");
+        assertThat(run(Samples.class, "never_gets_there")).containsExactly("SUCCESSFUL 40 seeds: ");
         assertThat(read("never_gets_there/report.txt")).contains("Never reached: the moon");
         assertThat(run(Samples.class, "must_get_there"))
                 .singleElement()
                 .asString()
                 .contains("did not reach everything", "Never reached: the moon");
-        assertThat(run(Samples.class, "must_get_there", "sim.seeds", "2")).containsExactly("passed 2 seeds: ");
+        assertThat(run(Samples.class, "must_get_there", "seeds=2")).containsExactly("SUCCESSFUL 2 seeds: ");
     }
 
     @Test
@@ -196,7 +178,7 @@ class SimTestTest {
                 .singleElement()
                 .asString()
                 .contains("Check \"not three\" failed", "The run is not deterministic", "First event that differs");
-        assertThat(run(Samples.class, "depends_on_what_ran_before", "sim.seeds", "2"))
+        assertThat(run(Samples.class, "depends_on_what_ran_before", "seeds=2"))
                 .singleElement()
                 .asString()
                 .containsSubsequence(
@@ -237,12 +219,11 @@ class SimTestTest {
     @Test
     void shrinking_can_be_turned_off() {
         for (String off : List.of("0", "false")) {
-            assertThat(run(Samples.class, "breaks_by_a_crash", "sim.shrink", off)
-                            .get(0))
+            assertThat(run(Samples.class, "breaks_by_a_crash", "shrink=" + off).get(0))
                     .contains("\nFaults:\n")
                     .doesNotContain("-Dsim.faults");
         }
-        assertThat(run(Samples.class, "breaks_by_a_crash", "sim.shrink", "soon"))
+        assertThat(run(Samples.class, "breaks_by_a_crash", "shrink=soon"))
                 .singleElement()
                 .asString()
                 .contains("-Dsim.shrink must be a number of seconds, true or false, but is 'soon'");
@@ -250,7 +231,7 @@ class SimTestTest {
 
     @Test
     void plan_replaces_the_generated_faults() throws IOException {
-        run(Samples.class, "breaks_by_a_crash", "sim.shrink", "30");
+        run(Samples.class, "breaks_by_a_crash", "shrink=30");
         Path plan;
         try (var files = Files.list(folder("breaks_by_a_crash"))) {
             plan = files.filter(file -> file.toString().endsWith(".plan"))
@@ -260,16 +241,16 @@ class SimTestTest {
         }
         String smallest = Files.readString(plan);
         Path elsewhere = Files.writeString(folder("kept.plan"), smallest);
-        assertThat(run(Samples.class, "breaks_by_a_crash", "sim.plan", elsewhere.toString()))
+        assertThat(run(Samples.class, "breaks_by_a_crash", "plan=" + elsewhere))
                 .singleElement()
                 .asString()
-                .startsWith("failed plan ")
+                .startsWith("FAILED plan ")
                 .contains("never down");
         Files.writeString(elsewhere, smallest.replaceAll("(?m)^fault .*\n", ""));
-        assertThat(run(Samples.class, "breaks_by_a_crash", "sim.plan", elsewhere.toString()))
+        assertThat(run(Samples.class, "breaks_by_a_crash", "plan=" + elsewhere))
                 .singleElement()
                 .asString()
-                .startsWith("passed plan ");
+                .startsWith("SUCCESSFUL plan ");
     }
 
     @Test
@@ -277,15 +258,15 @@ class SimTestTest {
         assertThat(run(Samples.class, "has_a_plan"))
                 .satisfiesExactly(
                         plan -> assertThat(plan)
-                                .startsWith("failed plan SimTestTest.plan: Check \"never down\" failed")
+                                .startsWith("FAILED plan SimTestTest.plan: Check \"never down\" failed")
                                 .contains("1.000 s  power loss on node 1, restart after 50 ms", "-Dsim.plan="),
-                        batch -> assertThat(batch).isEqualTo("passed 3 seeds: "));
+                        batch -> assertThat(batch).isEqualTo("SUCCESSFUL 3 seeds: "));
     }
 
     @Test
     void each_seed_has_its_own_fixtures() {
-        assertThat(run(WithFixtures.class, "has_them")).containsExactly("passed 5 seeds: ");
-        assertThat(run(WithParameters.class, "passes")).containsExactly("passed 1 seed: ");
+        assertThat(run(WithFixtures.class, "has_them")).containsExactly("SUCCESSFUL 5 seeds: ");
+        assertThat(run(WithParameters.class, "passes")).containsExactly("SUCCESSFUL 1 seed: ");
     }
 
     private static Path folder(String name) {
@@ -296,44 +277,8 @@ class SimTestTest {
         return Files.readString(folder(name));
     }
 
-    /** Returns the status, name and message of each of a test's results. */
-    private static List<String> run(Class<?> type, String method, String... setting) {
-        return execute(type, method, setting).stream().map(Result::toString).toList();
-    }
-
-    private static List<Throwable> failures(Class<?> type, String method) {
-        return execute(type, method).stream()
-                .map(Result::thrown)
-                .filter(Objects::nonNull)
-                .toList();
-    }
-
-    private static List<Result> execute(Class<?> type, String method, String... setting) {
-        String parameters = method.equals("takes_no_sim") ? "" : Sim.class.getName();
-        var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectMethod(type, method, parameters))
-                .filters(EngineFilter.includeEngines("junit-jupiter"))
-                .configurationParameters(setting.length == 0 ? Map.of() : Map.of(setting[0], setting[1]))
-                .build();
-        List<Result> results = new ArrayList<>();
-        LauncherFactory.create().execute(request, new TestExecutionListener() {
-            @Override
-            public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                boolean failed = result.getStatus() == TestExecutionResult.Status.FAILED;
-                if (test.isTest() || failed) {
-                    results.add(new Result(
-                            failed, test.getDisplayName(), result.getThrowable().orElse(null)));
-                }
-            }
-        });
-        return results;
-    }
-
-    private record Result(boolean failed, String name, Throwable thrown) {
-        @Override
-        public String toString() {
-            return (failed ? "failed " : "passed ") + name + ": " + (thrown == null ? "" : thrown.getMessage());
-        }
+    private static List<String> run(Class<?> type, String method, String... options) {
+        return new Launches(type).results(method, options);
     }
 
     /** Runs for twenty milliseconds. */
@@ -349,11 +294,7 @@ class SimTestTest {
         sim.note("nearly there");
     }
 
-    static boolean isRunning() {
-        return running;
-    }
-
-    @EnabledIf("dev.ariadne.sim.junit.SimTestTest#isRunning")
+    @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
         private int count;
 
@@ -451,7 +392,7 @@ class SimTestTest {
         }
     }
 
-    @EnabledIf("dev.ariadne.sim.junit.SimTestTest#isRunning")
+    @EnabledIf(Launches.IS_LAUNCHED)
     static class NeedsSomething {
         NeedsSomething(int something) {
             assertThat(something).isZero();
@@ -463,7 +404,7 @@ class SimTestTest {
         }
     }
 
-    @EnabledIf("dev.ariadne.sim.junit.SimTestTest#isRunning")
+    @EnabledIf(Launches.IS_LAUNCHED)
     static class WithFixtures {
         @TempDir
         Path directory;
@@ -486,7 +427,7 @@ class SimTestTest {
         }
     }
 
-    @EnabledIf("dev.ariadne.sim.junit.SimTestTest#isRunning")
+    @EnabledIf(Launches.IS_LAUNCHED)
     static class WithParameters {
         @BeforeEach
         void begin(TestInfo test) {
@@ -499,7 +440,7 @@ class SimTestTest {
         }
     }
 
-    @EnabledIf("dev.ariadne.sim.junit.SimTestTest#isRunning")
+    @EnabledIf(Launches.IS_LAUNCHED)
     static class Outer {
         private final int base = 3;
 

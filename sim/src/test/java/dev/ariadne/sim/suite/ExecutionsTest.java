@@ -3,6 +3,9 @@ package dev.ariadne.sim.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.ariadne.sim.junit.launch.Executions;
+import dev.ariadne.sim.junit.launch.Launchers;
+import dev.ariadne.sim.junit.launch.SelectedTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +36,8 @@ class ExecutionsTest {
     @Test
     void violation_belongs_to_the_test_that_caused_it() throws ReflectiveOperationException {
         IS_STOPPED.set(false);
-        List<ExistingTest> tests = Discovery.find(List.of(selectClass(Violating.class)), Map.of());
-        List<ExistingTest> reported = new ArrayList<>();
+        List<SelectedTest> tests = Discovery.find(List.of(selectClass(Violating.class)), Map.of());
+        List<SelectedTest> reported = new ArrayList<>();
         Executions executions = new Executions(tests, () -> 0, IS_STOPPED::get, reported::add);
 
         Launchers.execute(Launchers.requestsFor(tests), List.of(), Map.of(), executions);
@@ -42,7 +45,7 @@ class ExecutionsTest {
         assertThat(executions.ended())
                 .extracting(execution -> execution.test.method())
                 .containsExactly("a_passes");
-        assertThat(executions.inProgress()).extracting(ExistingTest::method).containsExactly("b_stops_the_run");
-        assertThat(reported).extracting(ExistingTest::method).doesNotContain("c_runs_after_the_violation");
+        assertThat(executions.inProgress()).extracting(SelectedTest::method).containsExactly("b_stops_the_run");
+        assertThat(reported).extracting(SelectedTest::method).doesNotContain("c_runs_after_the_violation");
     }
 }

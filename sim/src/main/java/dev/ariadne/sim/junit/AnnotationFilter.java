@@ -12,18 +12,23 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /**
- * Rejects {@link SimTest} and {@link OnMachine} on tests of engines other than Jupiter, such as JUnit 4 and jqwik. Those engines would ignore
- * the annotation and run the test unsimulated. The JUnit launcher finds this filter as a service; tests do not use it directly.
+ * Finds the tests with {@link SimTest} and {@link OnMachine}. In Jupiter's tree, it replaces their classes with {@link ProxyNode}s. It rejects such
+ * tests of other engines, such as JUnit 4 and jqwik, because those would ignore the annotation and run the test unsimulated. The JUnit launcher finds
+ * this filter as a service; tests do not use it directly.
  */
 @Internal
-public final class OtherEngineFilter implements PostDiscoveryFilter {
+public final class AnnotationFilter implements PostDiscoveryFilter {
     /** Called by the service loader. */
-    public OtherEngineFilter() {}
+    public AnnotationFilter() {}
 
     @Override
     public FilterResult apply(TestDescriptor test) {
         String engine = engineOf(test);
-        if (!engine.equals("junit-jupiter") && test.getSource().orElse(null) instanceof MethodSource source) {
+        if (engine.equals("junit-jupiter")) {
+            if (test.getUniqueId().getLastSegment().getType().equals("engine")) {
+                insertProxies(test);
+            }
+        } else if (test.getSource().orElse(null) instanceof MethodSource source) {
             for (AnnotatedElement element : elementsOf(source)) {
                 for (var annotation : List.of(SimTest.class, OnMachine.class)) {
                     if (AnnotationSupport.isAnnotated(element, annotation)) {
@@ -36,6 +41,25 @@ public final class OtherEngineFilter implements PostDiscoveryFilter {
             }
         }
         return FilterResult.included(null);
+    }
+
+    /** The launcher visits a parent before its children, so all filters then see the proxies. Each class is added again to keep the order. */
+    private static void insertProxies(TestDescriptor engine) {
+        for (TestDescriptor type : List.copyOf(engine.getChildren())) {
+            boolean needsProxy = !(type instanceof ProxyNode) && mayBeSimulated(type);
+            engine.removeChild(type);
+            engine.addChild(needsProxy ? ProxyNode.of(type) : type);
+            type.setParent(engine);
+        }
+    }
+
+    /** In a suite, a parameterized class has already hidden its methods. */
+    private static boolean mayBeSimulated(TestDescriptor node) {
+        return AnnotatedTest.isSimulated(node)
+                || (AnnotatedTest.elementOf(node) instanceof Class
+                        && node.mayRegisterTests()
+                        && node.getChildren().isEmpty())
+                || node.getChildren().stream().anyMatch(AnnotationFilter::mayBeSimulated);
     }
 
     /** Returns the innermost engine, because a suite engine runs its tests through other engines. */

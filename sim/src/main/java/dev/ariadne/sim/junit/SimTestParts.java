@@ -3,44 +3,27 @@ package dev.ariadne.sim.junit;
 import com.google.common.primitives.Longs;
 import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.batch.TestParts;
+import dev.ariadne.sim.batch.TestParts.Part;
 import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.report.SimFailure;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.SeedRunner;
 import dev.ariadne.sim.settings.OptionCheck;
 import dev.ariadne.sim.settings.Options;
-import dev.ariadne.sim.settings.ReplayLine;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
-/** Turns the {@link TestParts} of a {@link SimTest} into the results that JUnit shows. */
-final class TestEntries {
-    private static final Pattern INVOCATION = Pattern.compile("-invocation:#(\\d+)]");
+/** Lists the parts of a {@link SimTest} that each have a result, such as its saved plans and its batch of seeds. */
+final class SimTestParts {
+    /** The budget of the run ends a test on a machine before this time. */
+    private static final Duration NO_LIMIT = Duration.ofDays(36_500);
 
-    private TestEntries() {}
-
-    /** Returns the folder {@code CLASS.METHOD}. Its name ends with the numbers of the invocations if the class or method is parameterized. */
-    static OutputFolder folder(ExtensionContext context) {
-        String invocations = INVOCATION
-                .matcher(context.getUniqueId())
-                .results()
-                .map(number -> "-" + number.group(1))
-                .collect(Collectors.joining());
-        return new OutputFolder(ReplayLine.nameOf(context.getRequiredTestClass()) + "."
-                + context.getRequiredTestMethod().getName() + invocations);
-    }
-
-    static ReplayLine replayLine(ExtensionContext context) {
-        return ReplayLine.ofTest(
-                context.getRequiredTestClass(), context.getRequiredTestMethod().getName());
-    }
+    private SimTestParts() {}
 
     /** Turns a failed assumption of JUnit 4, or an empty shard, into an exception that makes Jupiter skip the test, and returns any other exception unchanged. */
     static RuntimeException forJupiter(RuntimeException thrown) {
@@ -52,24 +35,45 @@ final class TestEntries {
                 : thrown;
     }
 
-    static Stream<TestEntry> of(ExtensionContext context) {
-        SimTest declared = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), SimTest.class)
-                .orElseThrow();
-        Options options = new Options(context::getConfigurationParameter);
+    /** Runs the parts as a single result. The first failure is thrown, and the others are added to it as suppressed. */
+    static void runAsOne(AnnotatedTest test) {
+        List<SimFailure> failures = new ArrayList<>();
+        of(test, test.id()).forEach(part -> {
+            try {
+                part.body().run();
+            } catch (SimFailure failure) {
+                failures.add(failure);
+            }
+        });
+        if (!failures.isEmpty()) {
+            failures.stream().skip(1).forEach(failures.get(0)::addSuppressed);
+            throw failures.get(0);
+        }
+    }
+
+    /** Returns the parts of a test whose invocations no other annotation provides. Inside a run, such a test has one invocation. */
+    static Stream<Part> of(AnnotatedTest test) {
+        return of(test, test.id() + "/[test-template-invocation:#1]");
+    }
+
+    private static Stream<Part> of(AnnotatedTest test, String invocation) {
+        SimTest declared =
+                AnnotationSupport.findAnnotation(test.method(), SimTest.class).orElseThrow();
+        Options options = test.options();
         AnnotatedTests.begin(options, OptionCheck.TestKind.SIM_TEST);
-        ScheduleOptions schedule = new ScheduleOptions(options);
-        SimTestRun test = new SimTestRun(context, declared.interleaveFields() || schedule.interleavesFields, schedule);
-        if (test.isIsolated()) {
+        ScheduleOptions schedule = new ScheduleOptions(options, declared.interleaveFields());
+        TestRuns runs = new TestRuns(test, invocation, schedule, SpringTests.contain(test.type()) ? NO_LIMIT : null);
+        if (runs.isIsolated()) {
             JvmOptionsHint.printOnce();
         }
         Budget budget = new Budget(declared.eventsMax(), declared.simulatedSecondsMax() * 1_000_000_000);
         SeedRunner runner = new SeedRunner(
-                test,
+                runs,
                 budget,
                 options.hang(Duration.ofSeconds(declared.hangSeconds())),
-                folder(context),
-                schedule.addTo(replayLine(context)));
-        TestParts all = new TestParts(runner, options, context.getRequiredTestClass());
+                test.folder(),
+                schedule.addTo(test.replayLine()));
+        TestParts all = new TestParts(runner, options, test.type());
         Supplier<SeedBatch.Settings> settings = () -> new SeedBatch.Settings(
                 declared.from(),
                 declared.seeds(),
@@ -81,16 +85,16 @@ final class TestEntries {
                 declared.guided(),
                 declared.crashAtEveryDiskCall(),
                 declared.reachAll());
-        Stream<TestEntry> parts = all.list(settings, List.of(declared.plans()))
-                .map(part -> new TestEntry(part.name(), () -> {
+        Stream<Part> parts = all.list(settings, List.of(declared.plans()))
+                .map(part -> new Part(part.name(), () -> {
                     try {
                         part.body().run();
                     } catch (RuntimeException e) {
                         throw forJupiter(e);
                     } finally {
-                        test.publishEntries(context);
+                        runs.publishEntries();
                     }
                 }));
-        return Stream.concat(DebuggedTest.entry(context, options).stream(), parts);
+        return Stream.concat(DebuggedTest.part(test).stream(), parts);
     }
 }

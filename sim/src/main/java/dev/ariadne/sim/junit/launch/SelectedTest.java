@@ -1,4 +1,4 @@
-package dev.ariadne.sim.suite;
+package dev.ariadne.sim.junit.launch;
 
 import dev.ariadne.sim.settings.ReplayLine;
 import java.lang.annotation.Annotation;
@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A test of another engine, together with the tests that it registers dynamically.
+ * A test that a launcher selects by its ID, together with the tests that it registers dynamically.
  *
  * @param engineClass the class of the engine that executes the test
  * @param id the test's unique ID in that engine
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param position grows in the order in which the engine runs its tests
  * @param isMovable whether the test's author has left the order within the group open
  */
-record ExistingTest(
+public record SelectedTest(
         String engineClass,
         String id,
         Class<?> type,
@@ -32,19 +32,19 @@ record ExistingTest(
     private static final int META_ANNOTATIONS_MAX = 3;
 
     /** Returns the name that reports and folders use. */
-    String name() {
+    public String name() {
         return ReplayLine.nameOf(type)
                 + (method.equals("*") ? "" : "." + method.replaceAll("[^\\p{L}\\p{N}_$.-]", "_"))
                 + (number == 1 ? "" : "." + number);
     }
 
     /** Returns the name that options and the file of accepted tests use. It has no spaces or commas. */
-    String key() {
+    public String key() {
         return type.getName() + "#" + method.replaceAll("[\\s,]", "_") + (number == 1 ? "" : "." + number);
     }
 
     /** Returns whether the runs of this test must not overlap. jqwik keeps the state of a property in static fields that machines share. */
-    boolean needsJvmAlone() {
+    public boolean needsJvmAlone() {
         return engineClass.startsWith("net.jqwik.");
     }
 
@@ -53,7 +53,7 @@ record ExistingTest(
     }
 
     /** Returns whether the test uses Spring's TestContext framework, which shares its contexts between classes. */
-    boolean usesSpring() {
+    public boolean usesSpring() {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
                 .anyMatch(each -> mentionsSpring(each, 0));
     }
@@ -66,7 +66,7 @@ record ExistingTest(
     }
 
     /** Returns whether an annotation disables the test on every JVM. */
-    boolean isAlwaysDisabled() {
+    public boolean isAlwaysDisabled() {
         Stream<Annotation> ofMethod = Stream.of(type.getDeclaredMethods())
                 .filter(each -> each.getName().equals(method) && number == 1)
                 .flatMap(each -> Stream.of(each.getAnnotations()));
@@ -76,9 +76,9 @@ record ExistingTest(
     }
 
     /** Returns the tests of each group, in the order of the groups' first tests. */
-    static List<List<ExistingTest>> groupsOf(Collection<ExistingTest> tests) {
+    public static List<List<SelectedTest>> groupsOf(Collection<SelectedTest> tests) {
         return List.copyOf(tests.stream()
-                .collect(Collectors.groupingBy(ExistingTest::group, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(SelectedTest::group, LinkedHashMap::new, Collectors.toList()))
                 .values());
     }
 }

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.suite;
+package dev.ariadne.sim.junit.launch;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,16 +13,17 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /** Records how one process executes a list of tests. Some engines execute more tests than they were asked for, and their results are ignored. */
-final class Executions implements TestExecutionListener {
-    private final List<ExistingTest> tests;
+public final class Executions implements TestExecutionListener {
+    private final List<SelectedTest> tests;
     private final NavigableMap<String, Execution> byId = new TreeMap<>();
     private final LongSupplier backgroundActivity;
     private final BooleanSupplier isStopped;
-    private final Consumer<ExistingTest> onProgress;
+    private final Consumer<SelectedTest> onProgress;
 
     /** The IDs of the tests and containers that have started and not finished, apart from engines and dynamic nodes. */
     private final List<String> open = new ArrayList<>();
@@ -38,11 +39,11 @@ final class Executions implements TestExecutionListener {
      *     thread blocks. Their results are ignored, so that the violation belongs to the test that caused it.
      * @param onProgress receives the current test whenever a test or a container of tests starts or finishes
      */
-    Executions(
-            List<ExistingTest> tests,
+    public Executions(
+            List<SelectedTest> tests,
             LongSupplier backgroundActivity,
             BooleanSupplier isStopped,
-            Consumer<ExistingTest> onProgress) {
+            Consumer<SelectedTest> onProgress) {
         this.tests = tests;
         this.backgroundActivity = backgroundActivity;
         this.isStopped = isStopped;
@@ -85,6 +86,13 @@ final class Executions implements TestExecutionListener {
         }
     }
 
+    @Override
+    public synchronized void reportingEntryPublished(TestIdentifier node, ReportEntry entry) {
+        Execution owner = ownerOf(node);
+        (owner == null ? enclosedBy(node.getUniqueId()) : List.of(owner))
+                .forEach(execution -> execution.entries.add(entry.getKeyValuePairs()));
+    }
+
     private void end(TestIdentifier node, @Nullable Throwable failure, @Nullable String skipReason) {
         if (isStopped.getAsBoolean()) {
             return;
@@ -103,6 +111,8 @@ final class Executions implements TestExecutionListener {
             if (failure != null && execution.failure == null) {
                 execution.failure = failure;
                 execution.blocked = List.copyOf(blocked);
+            } else if (failure != null && execution.failure != null && !failure.equals(execution.failure)) {
+                execution.failure.addSuppressed(failure);
             }
             if (!execution.hasEnded
                     && (failure != null
@@ -121,11 +131,11 @@ final class Executions implements TestExecutionListener {
     }
 
     /** Records that a plain JVM has kept the tests from using a server or a program. */
-    synchronized void noteBlocked(String target) {
+    public synchronized void noteBlocked(String target) {
         blocked.add(target);
     }
 
-    synchronized List<String> blocked() {
+    public synchronized List<String> blocked() {
         return List.copyOf(blocked);
     }
 
@@ -148,19 +158,19 @@ final class Executions implements TestExecutionListener {
                 : byId.subMap(id + "/", id + (char) ('/' + 1)).values();
     }
 
-    synchronized Execution of(ExistingTest test) {
+    public synchronized Execution of(SelectedTest test) {
         return Objects.requireNonNull(byId.get(test.id()));
     }
 
-    synchronized List<Execution> ended() {
+    public synchronized List<Execution> ended() {
         return List.copyOf(ended);
     }
 
-    synchronized int endedCount() {
+    public synchronized int endedCount() {
         return ended.size();
     }
 
-    synchronized List<ExistingTest> notEnded() {
+    public synchronized List<SelectedTest> notEnded() {
         return tests.stream().filter(test -> !of(test).hasEnded).toList();
     }
 
@@ -168,12 +178,12 @@ final class Executions implements TestExecutionListener {
      * Returns the tests that are responsible if the process stops now: the running test, or the tests whose set-up is in progress, or during a
      * clean-up the test that ran last.
      */
-    synchronized List<ExistingTest> inProgress() {
-        List<ExistingTest> waiting = notEnded();
+    public synchronized List<SelectedTest> inProgress() {
+        List<SelectedTest> waiting = notEnded();
         String container = !open.isEmpty()
                 ? open.get(open.size() - 1)
                 : waiting.isEmpty() ? "" : waiting.get(0).group();
-        List<ExistingTest> inside = waiting.stream()
+        List<SelectedTest> inside = waiting.stream()
                 .filter(test -> (test.id() + "/").startsWith(container + "/"))
                 .toList();
         return inside.isEmpty() ? List.of(ended.get(ended.size() - 1).test) : inside;

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.suite;
+package dev.ariadne.sim.junit.launch;
 
 import com.google.common.collect.Comparators;
 import java.io.Serializable;
@@ -22,13 +22,19 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Creates JUnit launchers that use only the given engines and listeners. */
-final class Launchers {
+public final class Launchers {
     /**
      * The tests that one call of a launcher executes.
      *
      * @param needsSorting whether these are the methods of a JUnit 4 class in an unusual order
      */
-    record Request(String engineClass, List<String> ids, boolean needsSorting) implements Serializable {}
+    public record Request(String engineClass, List<String> ids, boolean needsSorting) implements Serializable {}
+
+    /** The configuration parameters that keep the tests on the launcher's thread, and leave the standard streams alone. */
+    public static final Map<String, String> SEQUENTIAL = Map.of(
+            "junit.jupiter.execution.parallel.enabled", "false",
+            "junit.platform.output.capture.stdout", "false",
+            "junit.platform.output.capture.stderr", "false");
 
     private Launchers() {}
 
@@ -41,15 +47,20 @@ final class Launchers {
                 .enableTestExecutionListenerAutoRegistration(false);
     }
 
-    static Launcher of(TestEngine engine) {
+    public static Launcher of(TestEngine engine) {
         return LauncherFactory.create(bare().addTestEngines(engine).build());
+    }
+
+    /** Opens a session, which can execute a test plan later than it has discovered the plan. */
+    public static LauncherSession open(TestEngine engine) {
+        return LauncherFactory.openSession(bare().addTestEngines(engine).build());
     }
 
     /**
      * Returns the classes of the listeners that may set up the tests: all session listeners, and the project's own execution listeners. The
      * execution listeners of libraries write reports, and they receive the verdicts from the build's launcher.
      */
-    static List<String> setUpListeners() {
+    public static List<String> setUpListeners() {
         Stream<Class<?>> ofExecution = typesOf(TestExecutionListener.class)
                 .filter(type -> String.valueOf(
                                 type.getResource("/" + type.getName().replace('.', '/') + ".class"))
@@ -69,19 +80,19 @@ final class Launchers {
      * Divides tests into as few requests as keep their order. JUnit 4 gets a request for each class, as it does from Surefire, because its discovery
      * already runs code of the tests.
      */
-    static List<Request> requestsFor(List<ExistingTest> tests) {
+    public static List<Request> requestsFor(List<SelectedTest> tests) {
         List<Request> requests = new ArrayList<>();
         for (int from = 0, to = 1; from < tests.size(); to++) {
-            ExistingTest first = tests.get(from);
+            SelectedTest first = tests.get(from);
             if (to == tests.size()
                     || !first.engineClass().equals(tests.get(to).engineClass())
                     || (first.isOfVintage()
                             && !first.group().equals(tests.get(to).group()))) {
-                List<ExistingTest> part = tests.subList(from, to);
+                List<SelectedTest> part = tests.subList(from, to);
                 boolean needsSorting = first.isOfVintage()
-                        && !Comparators.isInOrder(part, Comparator.comparingInt(ExistingTest::position));
+                        && !Comparators.isInOrder(part, Comparator.comparingInt(SelectedTest::position));
                 requests.add(new Request(
-                        first.engineClass(), part.stream().map(ExistingTest::id).toList(), needsSorting));
+                        first.engineClass(), part.stream().map(SelectedTest::id).toList(), needsSorting));
                 from = to;
             }
         }
@@ -89,7 +100,7 @@ final class Launchers {
     }
 
     /** Executes tests in one session on the current thread, with engines, listeners and test classes from the context class loader. */
-    static void execute(
+    public static void execute(
             List<Request> requests,
             List<String> setUpListeners,
             Map<String, String> parameters,

@@ -3,6 +3,8 @@ package dev.ariadne.sim.junit;
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.harness.TestMachine;
+import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.run.SeededTest;
 import dev.ariadne.sim.settings.BadSettingException;
@@ -12,27 +14,23 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 
-/** Performs one run of a {@link SimTest}: it chooses the classes, and executes the test with its lifecycle on the current thread. */
-final class SimTestRun implements SeededTest {
-    /** The budget of the run ends a test on a machine before this time. */
-    private static final Duration NO_LIMIT = Duration.ofDays(36_500);
-
-    private final ExtensionContext context;
+/** Performs the runs of an annotated test. For each run, it chooses the classes, and executes the test with its lifecycle. */
+final class TestRuns implements SeededTest {
+    private final AnnotatedTest test;
     private final Class<?> type;
-    private final String method;
-    private final boolean interleavesFields;
+    private final String id;
     private final ScheduleOptions schedule;
-    private final boolean detectsExtensions;
+    private final @Nullable Duration timeOnMachine;
     private final boolean hasClassLifecycle;
     private final boolean hasManagedStatics;
-    private final boolean isOnMachine;
     private final Set<Map<String, String>> entries = Collections.synchronizedSet(new LinkedHashSet<>());
 
     /** Runs the test on JUnit's own classes; null if the test needs a nested engine. */
@@ -46,24 +44,34 @@ final class SimTestRun implements SeededTest {
     /** An error in the test's declaration, which would make every seed fail. */
     private volatile @Nullable RuntimeException rejection;
 
-    SimTestRun(ExtensionContext context, boolean interleavesFields, ScheduleOptions schedule) {
+    private volatile @Nullable Execution latest;
+
+    /**
+     * @param id selects the method, or one invocation of it, inside a run
+     * @param timeOnMachine the simulated time after which a test on a machine fails; null if the test runs on the run's own thread
+     */
+    TestRuns(AnnotatedTest test, String id, ScheduleOptions schedule, @Nullable Duration timeOnMachine) {
+        this.test = test;
+        this.id = id;
         this.schedule = schedule;
-        this.context = context;
-        this.interleavesFields = interleavesFields;
-        type = context.getRequiredTestClass();
-        method = context.getRequiredTestMethod().getName();
-        detectsExtensions = context.getConfigurationParameter(NestedJupiter.AUTODETECTION, Boolean::valueOf)
-                .orElse(false);
+        this.timeOnMachine = timeOnMachine;
+        type = test.type();
         hasClassLifecycle = TestShape.hasClassLifecycle(type);
         hasManagedStatics = TestShape.hasManagedStatics(type);
-        boolean isPlain = !detectsExtensions
-                && context.getTestInstanceLifecycle().orElse(null) != TestInstance.Lifecycle.PER_CLASS
-                && TestShape.isPlain(type, context.getRequiredTestMethod());
-        direct = isPlain ? new DirectCall(type, method) : null;
-        isOnMachine = SpringTests.contain(type);
+        boolean isPlain = timeOnMachine == null
+                && !test.detectsExtensions()
+                && test.context().getTestInstanceLifecycle().orElse(null) != TestInstance.Lifecycle.PER_CLASS
+                && TestShape.isPlain(type, test.method());
+        direct = isPlain ? new DirectCall(type, test.method().getName()) : null;
         // Isolation needs the agent. Without the agent, the methods of the class that add no machine can still run.
-        isIsolated =
-                isOnMachine || (TestClasses.useMachines(type) && Agent.tryInstall()) || (!isPlain && hasManagedStatics);
+        isIsolated = timeOnMachine != null
+                || (TestClasses.useMachines(type) && Agent.tryInstall())
+                || (!isPlain && hasManagedStatics);
+    }
+
+    /** Returns the execution of the latest run on a machine. */
+    Optional<Execution> latest() {
+        return Optional.ofNullable(latest);
     }
 
     @Override
@@ -91,10 +99,10 @@ final class SimTestRun implements SeededTest {
     }
 
     /** Publishes each distinct report entry of the runs so far. */
-    void publishEntries(ExtensionContext outer) {
+    void publishEntries() {
         List<Map<String, String>> all = new ArrayList<>(entries);
         entries.clear();
-        all.forEach(outer::publishReportEntry);
+        all.forEach(test.context()::publishReportEntry);
     }
 
     @Override
@@ -108,8 +116,8 @@ final class SimTestRun implements SeededTest {
         sim.atEnd(() -> thread.setContextClassLoader(before));
         schedule.applyTo(sim);
         try {
-            if (isOnMachine) {
-                runOnMachine(sim, isolate(sim));
+            if (timeOnMachine != null) {
+                runOnMachine(sim, isolate(sim), timeOnMachine);
             } else {
                 run(sim, isIsolated ? isolate(sim).find(type) : type);
             }
@@ -122,22 +130,31 @@ final class SimTestRun implements SeededTest {
 
     private TestClasses isolate(Sim sim) {
         TestClasses classes = TestClasses.of(
-                type, interleavesFields, Simulator.of(sim).schedule().observesAccesses());
+                type, schedule.interleavesFields, Simulator.of(sim).schedule().observesAccesses());
         sim.atEnd(classes::close);
-        if (interleavesFields) {
+        if (schedule.interleavesFields) {
             sim.interleaveFields();
         }
         Thread.currentThread().setContextClassLoader(classes.loader());
         return classes;
     }
 
-    private void runOnMachine(Sim sim, TestClasses classes) {
-        NestedResults results = new NestedResults(() -> {});
+    /** Runs the simulation until the test has ended on its machine. */
+    private void runOnMachine(Sim sim, TestClasses classes, Duration atMost) {
+        NestedJupiter jupiter = new NestedJupiter(test, id, Map.of(), true);
+        latest = jupiter.execution;
+        TestMachine host = new TestMachine(sim, TestClasses.defaultOrigin());
+        AtomicBoolean isOver = new AtomicBoolean();
+        classes.run(host.machine(), () -> {
+            host.enter();
+            jupiter.execute(sim);
+            isOver.set(true);
+        });
         try {
-            MachineExecution.run(sim, context, classes, results, NO_LIMIT);
+            sim.always("the test ends", host.runUntil(isOver::get, atMost), () -> "not within " + atMost);
         } finally {
-            entries.addAll(results.entries());
-            SpringTests.findMissingServer(context, sim.checks().where()).ifPresent(error -> rejection = error);
+            entries.addAll(jupiter.execution.entries);
+            SpringTests.findMissingServer(type, sim.checks().where()).ifPresent(error -> rejection = error);
         }
     }
 
@@ -145,28 +162,26 @@ final class SimTestRun implements SeededTest {
         if (direct != null && own == type) {
             direct.run(sim);
         } else if (direct != null && !hasClassLifecycle && !hasManagedStatics) {
-            new DirectCall(own, method).run(sim);
+            new DirectCall(own, test.method().getName()).run(sim);
         } else {
             runNested(sim, own == type && hasClassLifecycle);
         }
     }
 
     private void runNested(Sim sim, boolean skipsClassLifecycle) throws Exception {
-        Thread thread = Thread.currentThread();
-        ClassLoader loader = thread.getContextClassLoader();
         NestedJupiter jupiter = new NestedJupiter(
-                context, skipsClassLifecycle ? SharedClassLifecycle.settings(context) : Map.of(), false);
-        if (skipsClassLifecycle) {
-            thread.setContextClassLoader(SharedClassLifecycle.loader(loader, detectsExtensions));
-        }
-        NestedResults results = new NestedResults(() -> thread.setContextClassLoader(loader));
+                test, id, skipsClassLifecycle ? SharedClassLifecycle.settings(test.context()) : Map.of(), false);
         try {
-            jupiter.execute(sim, results);
-            entries.addAll(results.entries());
-            results.rethrow();
+            if (skipsClassLifecycle) {
+                jupiter.execute(sim, SharedClassLifecycle.offerToNextEngine(test.detectsExtensions()));
+            } else {
+                jupiter.execute(sim);
+            }
         } catch (ParameterResolutionException | ExtensionConfigurationException | BadSettingException e) {
             rejection = e;
             throw e;
+        } finally {
+            entries.addAll(jupiter.execution.entries);
         }
     }
 }

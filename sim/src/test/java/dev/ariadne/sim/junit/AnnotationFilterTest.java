@@ -17,7 +17,7 @@ import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-class OtherEngineFilterTest {
+class AnnotationFilterTest {
     interface Methods {
         @OnMachine
         void onMachine();

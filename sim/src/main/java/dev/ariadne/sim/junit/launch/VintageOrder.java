@@ -1,4 +1,4 @@
-package dev.ariadne.sim.suite;
+package dev.ariadne.sim.junit.launch;
 
 import java.util.Comparator;
 import java.util.HashMap;

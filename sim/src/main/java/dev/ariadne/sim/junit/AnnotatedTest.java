@@ -1,0 +1,96 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.settings.BadSettingException;
+import dev.ariadne.sim.settings.Options;
+import dev.ariadne.sim.settings.ReplayLine;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+
+/**
+ * A test with {@link SimTest} or {@link OnMachine}, as the build's own JUnit execution sees it.
+ *
+ * @param context belongs to the test, or before JUnit 5.12 possibly to its class
+ */
+record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
+    private static final String ENGINE_SEGMENT = "[engine:junit-jupiter]";
+    private static final Pattern INVOCATION = Pattern.compile("-invocation:#(\\d+)]");
+
+    /** Returns whether a node is a method that runs in a simulation, or an invocation of such a method. */
+    static boolean isSimulated(TestDescriptor node) {
+        return elementOf(node) instanceof Method method
+                && (AnnotationSupport.isAnnotated(method, SimTest.class)
+                        || nearest(node, OnMachine.class).isPresent());
+    }
+
+    /** Returns the method or the class that a node of Jupiter stands for. */
+    static @Nullable AnnotatedElement elementOf(TestDescriptor node) {
+        Object source = node.getSource().orElse(null);
+        return source instanceof MethodSource method
+                ? method.getJavaMethod()
+                : source instanceof ClassSource type ? type.getJavaClass() : null;
+    }
+
+    /** Finds an annotation on a node, or else on the nearest node that encloses it. */
+    static <A extends Annotation> Optional<A> nearest(TestDescriptor node, Class<A> kind) {
+        return Optional.ofNullable(elementOf(node))
+                .flatMap(element -> AnnotationSupport.findAnnotation(element, kind)
+                        .or(() -> node.getParent().flatMap(parent -> nearest(parent, kind))));
+    }
+
+    Class<?> type() {
+        return source().getJavaClass();
+    }
+
+    Method method() {
+        return source().getJavaMethod();
+    }
+
+    private MethodSource source() {
+        return (MethodSource) node.getSource().orElseThrow();
+    }
+
+    /** Returns the unique ID, without the segments that a suite adds before the engine. */
+    String id() {
+        String id = node.getUniqueId().toString();
+        return id.substring(id.lastIndexOf(ENGINE_SEGMENT));
+    }
+
+    Options options() {
+        return new Options(context::getConfigurationParameter);
+    }
+
+    boolean detectsExtensions() {
+        return context.getConfigurationParameter(NestedJupiter.AUTODETECTION, Boolean::valueOf)
+                .orElse(false);
+    }
+
+    /** Returns the folder {@code CLASS.METHOD}. Its name ends with the numbers of the invocations if the class or method is parameterized. */
+    OutputFolder folder() {
+        String invocations = INVOCATION
+                .matcher(id())
+                .results()
+                .map(number -> "-" + number.group(1))
+                .collect(Collectors.joining());
+        return new OutputFolder(ReplayLine.nameOf(type()) + "." + method().getName() + invocations);
+    }
+
+    /** Returns the error for a mistake in the test's declaration. */
+    BadSettingException rejection(String reason) {
+        return new BadSettingException(type().getName() + "." + method().getName() + ": " + reason);
+    }
+
+    ReplayLine replayLine() {
+        return ReplayLine.ofTest(type(), method().getName());
+    }
+}

@@ -1,0 +1,50 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.junit.launch.CopiedNode;
+import dev.ariadne.sim.junit.launch.Execution.Dynamic;
+import dev.ariadne.sim.report.SimFailure;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.support.hierarchical.EngineExecutionContext;
+import org.junit.platform.engine.support.hierarchical.Node;
+import org.opentest4j.TestAbortedException;
+
+/** Repeats the result that a dynamic test or container had on a machine. */
+final class ResultNode extends CopiedNode implements Node<EngineExecutionContext> {
+    private final Dynamic result;
+    private final Results all;
+
+    /**
+     * The dynamic nodes of one execution.
+     *
+     * @param report converts an exception into the one to be reported
+     */
+    record Results(Map<String, List<Dynamic>> byParent, Function<Throwable, SimFailure> report) {
+        /** Reports the children that the node with the given ID had on the machine. */
+        void reportBelow(TestDescriptor parent, String id, DynamicTestExecutor executor) {
+            byParent.getOrDefault(id, List.of())
+                    .forEach(child -> executor.execute(new ResultNode(parent, child, this)));
+        }
+    }
+
+    private ResultNode(TestDescriptor parent, Dynamic result, Results all) {
+        super(parent.getUniqueId().append(result.original.getUniqueIdObject().getLastSegment()), result.original);
+        this.result = result;
+        this.all = all;
+        setParent(parent);
+    }
+
+    @Override
+    public EngineExecutionContext execute(EngineExecutionContext context, DynamicTestExecutor executor)
+            throws Exception {
+        all.reportBelow(this, result.original.getUniqueId(), executor);
+        if (result.failure != null) {
+            throw all.report().apply(result.failure);
+        } else if (result.skipReason != null) {
+            throw new TestAbortedException(result.skipReason);
+        }
+        return context;
+    }
+}

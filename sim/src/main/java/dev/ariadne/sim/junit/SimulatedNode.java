@@ -1,0 +1,157 @@
+package dev.ariadne.sim.junit;
+
+import dev.ariadne.sim.agent.Jdwp;
+import dev.ariadne.sim.batch.TestParts;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.JUnitException;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.engine.support.hierarchical.EngineExecutionContext;
+
+/**
+ * Replaces Jupiter's execution of a simulated test with the test's runs. Jupiter still lists the invocations of a template, and notifies the test's
+ * watchers. It calls no lifecycle method and no callback of an extension, and usually creates no instance, because each run does all that itself.
+ */
+final class SimulatedNode extends ProxyNode {
+    /** The node on whose behalf the current thread has called Jupiter. */
+    private static final ThreadLocal<@Nullable SimulatedNode> CURRENT = new ThreadLocal<>();
+
+    private @Nullable ExtensionContext context;
+    private SkipResult skip = SkipResult.doNotSkip();
+    private boolean needsInstance;
+
+    /** For an invocation of a {@link SimTest}, the part of the test that it performs. For the template, the part of its latest invocation. */
+    private TestParts.@Nullable Part part;
+
+    /** Ends Jupiter's preparation of a test before the constructor is called. */
+    private static final class NoInstance extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NoInstance() {
+            super("a simulated test has an instance only inside its runs", null, false, false);
+        }
+    }
+
+    SimulatedNode(TestDescriptor original) {
+        super(original);
+        needsInstance = TestShape.hasConditionField(((MethodSource) getSource().orElseThrow()).getJavaClass());
+    }
+
+    /** Passes a context to the node that has called Jupiter, and returns that node. Returns null if Jupiter acts for a class. */
+    static @Nullable SimulatedNode receive(ExtensionContext context) {
+        SimulatedNode node = CURRENT.get();
+        if (node != null) {
+            node.context = context;
+        }
+        return node;
+    }
+
+    private <T> T asCurrent(Callable<T> step) throws Exception {
+        SimulatedNode outer = CURRENT.get();
+        CURRENT.set(this);
+        try {
+            return step.call();
+        } finally {
+            CURRENT.set(outer);
+        }
+    }
+
+    AnnotatedTest test() {
+        return new AnnotatedTest(original, Objects.requireNonNull(context, "Ariadne's condition is deactivated"));
+    }
+
+    /** Keeps Jupiter from creating the test's instance, unless a condition needs one. */
+    void preventInstance() {
+        if (!needsInstance) {
+            throw new NoInstance();
+        }
+    }
+
+    /** Returns the parts of a {@link SimTest}. Jupiter registers the invocation for each part before it requests the next part. */
+    Stream<TestParts.Part> parts() {
+        return SimTestParts.of(test()).peek(latest -> part = latest);
+    }
+
+    @Override
+    ProxyNode proxyOf(TestDescriptor invocation) {
+        SimulatedNode proxy = (SimulatedNode) super.proxyOf(invocation);
+        proxy.part = part;
+        return proxy;
+    }
+
+    @Override
+    public EngineExecutionContext prepare(EngineExecutionContext parent) throws Exception {
+        EngineExecutionContext prepared = asCurrent(() -> steps.prepare(parent));
+        try {
+            skip = asCurrent(() -> steps.shouldBeSkipped(prepared));
+        } catch (NoInstance expected) {
+            try {
+                skip = Conditions.evaluate(test());
+            } catch (JUnitException lacksInstance) {
+                needsInstance = true;
+                return prepare(parent);
+            }
+        }
+        return prepared;
+    }
+
+    @Override
+    public SkipResult shouldBeSkipped(EngineExecutionContext prepared) {
+        return skip;
+    }
+
+    @Override
+    public void cleanUp(EngineExecutionContext prepared) throws Exception {
+        try {
+            steps.cleanUp(prepared);
+        } catch (NoInstance expected) {
+            // Jupiter throws the outcome of its preparation again, after it has cleaned up.
+        }
+    }
+
+    @Override
+    public EngineExecutionContext execute(EngineExecutionContext prepared, DynamicTestExecutor executor)
+            throws Exception {
+        String kind = getUniqueId().getLastSegment().getType();
+        if (kind.equals("test-template")) {
+            return asCurrent(() -> steps.execute(prepared, proxying(executor)));
+        }
+        AnnotatedTest test = test();
+        if (part != null) {
+            withinTimeout(Executors.callable(part.body()));
+        } else if (!AnnotationSupport.isAnnotated(test.method(), SimTest.class)) {
+            withinTimeout(new OnMachineRunner(test)::run).reportBelow(this, test.id(), executor);
+        } else if (kind.equals("test-template-invocation")) {
+            withinTimeout(Executors.callable(() -> SimTestParts.runAsOne(test)));
+        } else {
+            throw test.rejection(
+                    kind.equals("test-factory")
+                            ? "a @TestFactory cannot be a @SimTest, because its tests would share one run;"
+                                    + " use @ParameterizedTest with @SimTest, or @TestFactory with @OnMachine"
+                            : "@SimTest replaces @Test; remove @Test");
+        }
+        return prepared;
+    }
+
+    /** Applies the test's {@code @Timeout}, in real time. */
+    private <T> T withinTimeout(Callable<T> runs) throws Exception {
+        Timeout limit = AnnotatedTest.nearest(original, Timeout.class).orElse(null);
+        String mode = test().context()
+                .getConfigurationParameter(NestedJupiter.TIMEOUT_MODE)
+                .orElse("enabled");
+        if (limit == null || mode.equals("disabled") || (mode.equals("disabled_on_debug") && Jdwp.isActive())) {
+            return runs.call();
+        }
+        return Assertions.assertTimeoutPreemptively(
+                Duration.of(limit.value(), limit.unit().toChronoUnit()), runs::call);
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Executes tests with a JUnit launcher of its own, and records their results. Annotated tests and {@code -Dsim.all} both use this package to execute
+ * a test inside a run.
+ */
+@Internal
+@NullMarked
+package dev.ariadne.sim.junit.launch;
+
+import dev.ariadne.sim.Internal;
+import org.jspecify.annotations.NullMarked;
