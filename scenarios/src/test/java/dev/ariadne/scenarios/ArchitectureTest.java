@@ -162,11 +162,15 @@ class ArchitectureTest {
                     "scenarios.bench",
                     "scenarios.cli"));
 
-    /** Matches the deprecated classes that keep a former name working. They may depend on later packages. */
+    /**
+     * Matches the classes that only keep a released name working: the deprecated aliases, and the facade {@code Batch}. They may depend on later
+     * packages.
+     */
     private static final DescribedPredicate<JavaClass> FORWARDER = describe(
-            "are deprecated forwarders",
-            (JavaClass type) -> type.getPackageName().matches("dev\\.ariadne\\.(scenarios\\..*|sim\\.(hook|agent))")
-                    && type.getEnclosingClass().orElse(type).isAnnotatedWith(Deprecated.class));
+            "are forwarders",
+            (JavaClass type) -> type.getName().matches("dev\\.ariadne\\.sim\\.harness\\.Batch(\\$.*)?")
+                    || (type.getPackageName().matches("dev\\.ariadne\\.(scenarios\\..*|sim\\.(hook|agent))")
+                            && type.getEnclosingClass().orElse(type).isAnnotatedWith(Deprecated.class)));
 
     private static final String KNOSSOS = "dev.ariadne.checker.knossos";
 

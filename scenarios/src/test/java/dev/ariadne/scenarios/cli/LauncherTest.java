@@ -22,7 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The launcher is a Bash script.")
 class LauncherTest {
     private static final List<String> MODULES = List.of(
-            "raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "sim/servers/lockstep", "sim/linux", "checker", "scenarios");
+            "raft",
+            "kvstore",
+            "kvstore/cli",
+            "sim/agent",
+            "sim",
+            "sim/servers/lockstep",
+            "sim/linux",
+            "checker",
+            "scenarios");
 
     @TempDir
     private Path temporary;

@@ -397,8 +397,7 @@ public final class Diagnosis {
     private Inevitability inevitability(RunResult failed) {
         return Inevitability.of(failed.plan(), failed.violation().at(), inevitabilityRuns, branches -> {
             List<Boolean> alike = new ArrayList<>();
-            new Search(runner, Strategy.of(branches), runner.hang, (branch, run) -> alike.add(run.failsLike(failed)))
-                    .run(threads, Trace::new, planned -> {});
+            Search.of(runner, Strategy.of(branches), threads, run -> alike.add(run.failsLike(failed)));
             return Collections.frequency(alike, true);
         });
     }

@@ -3,11 +3,13 @@ package dev.ariadne.sim.batch;
 import dev.ariadne.sim.run.FailureKind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Groups the failed runs of a batch by kind, so that a bug that many seeds find is reported once. */
 public final class FailureGroups<R> {
-    private final List<Group<R>> groups = new ArrayList<>();
+    private final Map<FailureKind, Group<R>> groups = new LinkedHashMap<>();
 
     /**
      * The runs that failed in one way.
@@ -23,24 +25,18 @@ public final class FailureGroups<R> {
 
     /** Adds a failed run, and returns its group. */
     public Group<R> add(FailureKind kind, R run, long seed, boolean isOrdinary) {
-        Group<R> group = groups.stream()
-                .filter(one -> one.kind().isAlike(kind))
-                .findFirst()
-                .orElse(null);
-        if (group == null) {
-            group = new Group<>(kind, run, new ArrayList<>(), new ArrayList<>());
-            groups.add(group);
-        }
+        Group<R> group =
+                groups.computeIfAbsent(kind, any -> new Group<>(kind, run, new ArrayList<>(), new ArrayList<>()));
         (isOrdinary ? group.seeds() : group.derived()).add(seed);
         return group;
     }
 
     public List<Group<R>> inOrder() {
-        return List.copyOf(groups);
+        return List.copyOf(groups.values());
     }
 
     public List<Group<R>> largestFirst() {
-        return groups.stream()
+        return groups.values().stream()
                 .sorted(Comparator.comparingInt(group -> -group.size()))
                 .toList();
     }

@@ -4,9 +4,19 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.run.Search;
+import dev.ariadne.sim.run.Strategy;
+import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
-import java.util.function.IntFunction;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,18 +24,6 @@ import org.jspecify.annotations.Nullable;
  * not depend on the number of threads, even if the batch stops early.
  */
 public final class Batch {
-    /** Performs the run with a given index. */
-    private final IntFunction<Sim> play;
-
-    private final long[] seeds;
-    private final Duration hang;
-    private final Listener listener;
-
-    private final BatchTally tally = new BatchTally();
-
-    /** The trace hash of the first run, if it passed. */
-    private @Nullable String firstHash;
-
     /** Receives the progress and the results of a batch, on the thread that started it. */
     @FunctionalInterface
     public interface Listener {
@@ -43,13 +41,7 @@ public final class Batch {
         }
     }
 
-    private Batch(IntFunction<Sim> play, long[] seeds, Duration hang, Listener listener) {
-        checkArgument(seeds.length > 0, "a batch needs at least one seed");
-        this.play = play;
-        this.seeds = seeds.clone();
-        this.hang = hang;
-        this.listener = listener;
-    }
+    private Batch() {}
 
     /**
      * Runs all seeds, and then the first seed again to check that it is deterministic.
@@ -65,76 +57,90 @@ public final class Batch {
     /** Like {@link #run(Simulation, long[], Budget, int, Duration)}, with a listener. */
     public static BatchReport run(
             Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
-        Batch batch =
-                new Batch(index -> Sim.play(simulation, seeds[index], budget, new Trace()), seeds, hang, listener);
-        batch.run(threads);
-        batch.repeatFirst();
-        return batch.tally.report();
+        Runs runs = new Runs(simulation, budget, hang, listener);
+        BatchReport report = runs.perform(branchesOf(seeds), Trace::new, threads);
+        if (runs.firstHash == null
+                || report.failures().stream().anyMatch(failure -> failure.hash().isEmpty())) {
+            return report;
+        }
+        String again = Sim.play(simulation, seeds[0], budget, new Trace())
+                .world()
+                .trace()
+                .hashText();
+        if (!again.equals(runs.firstHash)) {
+            String detail = "two runs of the same seed have the hashes " + runs.firstHash + " and " + again
+                    + ", so the simulation is not deterministic";
+            runs.tally.failures.add(
+                    0,
+                    new SeedFailure(seeds[0], "", new Violation("Determinism", 0, detail), new AssertionError(detail)));
+        }
+        return runs.tally.report();
     }
 
     /** Runs each seed at most once, with a trace from which a {@link Fingerprint} can be taken. The caller checks determinism. */
     public static BatchReport runEach(
             Simulation simulation, long[] seeds, Budget budget, int threads, Duration hang, Listener listener) {
-        IntFunction<Sim> play =
-                index -> Sim.play(simulation, seeds[index], budget, Trace.withCheckpoints(Fingerprint.EVERY));
-        return new Batch(play, seeds, hang, listener).run(threads);
+        return new Runs(simulation, budget, hang, listener)
+                .perform(branchesOf(seeds), () -> Trace.withCheckpoints(Fingerprint.EVERY), threads);
     }
 
     /** Runs one seed once with the given trace, and ends the run if it hangs. */
     public static BatchReport runOnce(
             Simulation simulation, long seed, Budget budget, Trace trace, Duration hang, Listener listener) {
-        return new Batch(any -> Sim.play(simulation, seed, budget, trace), new long[] {seed}, hang, listener).run(1);
+        return new Runs(simulation, budget, hang, listener).perform(List.of(Branch.ofSeed(seed)), () -> trace, 1);
     }
 
     /** Runs a plan once with the given trace, and ends the run if it hangs. */
     public static BatchReport runOnce(
             Simulation simulation, Plan plan, Budget budget, Trace trace, Duration hang, Listener listener) {
-        long[] seed = {plan.seed()};
-        return new Batch(any -> Sim.play(simulation, plan, budget, trace), seed, hang, listener).run(1);
+        return new Runs(simulation, budget, hang, listener).perform(List.of(Branch.replaying(plan)), () -> trace, 1);
     }
 
-    private BatchReport run(int threads) {
-        ParallelRuns.run(seeds.length, index -> play.apply((int) index), threads, hang, new Results());
-        return tally.report();
+    private static List<Branch> branchesOf(long[] seeds) {
+        checkArgument(seeds.length > 0, "a batch needs at least one seed");
+        return LongStream.of(seeds).mapToObj(Branch::ofSeed).toList();
     }
 
-    private void repeatFirst() {
-        if (firstHash == null
-                || tally.failures.stream().anyMatch(failure -> failure.hash().isEmpty())) {
-            return;
-        }
-        String again = play.apply(0).world().trace().hashText();
-        if (!again.equals(firstHash)) {
-            String detail = "two runs of the same seed have the hashes " + firstHash + " and " + again
-                    + ", so the simulation is not deterministic";
-            tally.failures.add(
-                    0,
-                    new SeedFailure(seeds[0], "", new Violation("Determinism", 0, detail), new AssertionError(detail)));
-        }
-    }
+    /** Connects a simulation and a listener to the {@link Search} that also runs the seeds of JUnit and of the command line. It writes no files. */
+    private static final class Runs extends Runner {
+        private final Simulation simulation;
+        private final Budget budget;
+        private final Listener listener;
+        final BatchTally tally = new BatchTally();
 
-    /** Counts the runs, and passes them on to the batch's listener. */
-    private final class Results implements ParallelRuns.Listener<Sim> {
-        @Override
-        public boolean finished(long index, Sim sim) {
-            String hash = sim.world().trace().hashText();
-            Violation violation = sim.violation();
-            Throwable where = sim.checks().where();
-            SeedFailure failure = listener.ended(sim) && violation != null && where != null
-                    ? new SeedFailure(sim.seed(), hash, violation, where)
-                    : null;
-            tally.add(sim, failure);
-            firstHash = index == 0 && failure == null ? hash : firstHash;
-            return tally.runs < seeds.length && !listener.hasEnough();
+        /** The trace hash of the first run, if it passed. */
+        @Nullable
+        String firstHash;
+
+        Runs(Simulation simulation, Budget budget, Duration hang, Listener listener) {
+            super(new OutputFolder(""), new ReplayLine(options -> "", Map.of()), hang);
+            this.simulation = simulation;
+            this.budget = budget;
+            this.listener = listener;
         }
 
-        @Override
-        public void hung(long index, Throwable stack, @Nullable Sim late) {
-            tally.add(null, BatchTally.hang(seeds[(int) index], hang, stack, late));
+        BatchReport perform(List<Branch> branches, Supplier<Trace> traces, int threads) {
+            new Search(this, Strategy.of(branches), hang, (branch, run) -> {
+                        Sim sim = run.sim();
+                        tally.add(
+                                sim,
+                                sim == null ? run.failure() : listener.ended(sim) ? RunResult.failureOf(sim) : null);
+                        firstHash = tally.runs == 1 && tally.failures.isEmpty()
+                                ? run.trace().hashText()
+                                : firstHash;
+                        return sim != null && !listener.hasEnough();
+                    })
+                    .run(threads, traces, planned -> {});
+            return tally.report();
         }
 
         @Override
-        public void poll() {
+        protected RunResult play(Branch branch, Trace trace) {
+            return RunResult.of(Simulator.play(simulation, branch, budget, trace), null);
+        }
+
+        @Override
+        protected void poll() {
             listener.at(tally.runs, tally.failures.size());
         }
     }

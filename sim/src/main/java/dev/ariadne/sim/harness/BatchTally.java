@@ -2,13 +2,9 @@ package dev.ariadne.sim.harness;
 
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.Internal;
-import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Reached;
-import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.nemesis.Effect;
-import dev.ariadne.sim.thread.SpinningError;
 import dev.ariadne.sim.world.Mixer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,14 +21,6 @@ public final class BatchTally {
     private long events;
     private long nanos;
     private long hash;
-
-    /** Returns the failure of a run that hung; see {@link ParallelRuns.Listener#hung}. */
-    public static SeedFailure hang(long seed, Duration limit, Throwable stack, @Nullable Sim late) {
-        Throwable where = late != null && late.checks().where() instanceof SpinningError spinning ? spinning : stack;
-        String detail = "still running after " + limit.toSeconds() + " s of real time"
-                + (where instanceof SpinningError ? ": " + where.getMessage() : "");
-        return new SeedFailure(seed, "", new Violation(FailureType.HANG.label, 0, detail), where);
-    }
 
     /** @param sim null if the run hung */
     public void add(@Nullable Sim sim, @Nullable SeedFailure failure) {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.settings.Options;
@@ -90,7 +91,15 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
         return new BadSettingException(type().getName() + "." + method().getName() + ": " + reason);
     }
 
+    /** Returns the command that runs the test again, with the options for threads and limits that the user has set. */
     ReplayLine replayLine() {
-        return ReplayLine.ofTest(type(), method().getName());
+        ReplayLine command = ReplayLine.ofTest(type(), method().getName());
+        for (SimOption option : SimOption.values()) {
+            String value = options().get(option).orElse(null);
+            if (value != null && option.scope == SimOption.Scope.SCHEDULE) {
+                command = command.with(option, value.isEmpty() ? "true" : value);
+            }
+        }
+        return command;
     }
 }

@@ -44,7 +44,6 @@ final class OnMachineRunner {
         this.test = test;
         options = test.options();
         AnnotatedTests.begin(options, OptionCheck.TestKind.ON_MACHINE);
-        ScheduleOptions schedule = new ScheduleOptions(options, false);
         OutputFolder folder = test.folder();
         settings = AnnotatedTest.nearest(test.node(), OnMachine.class).orElseThrow();
         if (settings.seeds().length == 0 || settings.simulatedSecondsMax() <= 0 || settings.hangSeconds() <= 0) {
@@ -64,9 +63,10 @@ final class OnMachineRunner {
                 .filter(option -> option.scope == SimOption.Scope.REPLAY)
                 .map(option -> option.property)
                 .toList();
-        ReplayLine replay = schedule.addTo(new ReplayLine(
-                given -> whole.format().apply(Maps.filterKeys(given, name -> !omitted.contains(name))), Map.of()));
-        runs = new TestRuns(test, test.id(), schedule, atMost);
+        ReplayLine replay = new ReplayLine(
+                given -> whole.format().apply(Maps.filterKeys(given, name -> !omitted.contains(name))),
+                whole.options());
+        runs = new TestRuns(test, test.id(), false, atMost);
         runner = new SeedRunner(runs::run, budget, hang, folder, replay);
     }
 

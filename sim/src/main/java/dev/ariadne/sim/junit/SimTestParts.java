@@ -61,8 +61,8 @@ final class SimTestParts {
                 AnnotationSupport.findAnnotation(test.method(), SimTest.class).orElseThrow();
         Options options = test.options();
         AnnotatedTests.begin(options, OptionCheck.TestKind.SIM_TEST);
-        ScheduleOptions schedule = new ScheduleOptions(options, declared.interleaveFields());
-        TestRuns runs = new TestRuns(test, invocation, schedule, SpringTests.contain(test.type()) ? NO_LIMIT : null);
+        TestRuns runs = new TestRuns(
+                test, invocation, declared.interleaveFields(), SpringTests.contain(test.type()) ? NO_LIMIT : null);
         if (runs.isIsolated()) {
             JvmOptionsHint.printOnce();
         }
@@ -72,7 +72,7 @@ final class SimTestParts {
                 budget,
                 options.hang(Duration.ofSeconds(declared.hangSeconds())),
                 test.folder(),
-                schedule.addTo(test.replayLine()));
+                test.replayLine());
         TestParts all = new TestParts(runner, options, test.type());
         Supplier<SeedBatch.Settings> settings = () -> new SeedBatch.Settings(
                 declared.from(),

@@ -8,6 +8,7 @@ import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.run.SeededTest;
 import dev.ariadne.sim.settings.BadSettingException;
+import dev.ariadne.sim.settings.Intensity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +28,7 @@ final class TestRuns implements SeededTest {
     private final AnnotatedTest test;
     private final Class<?> type;
     private final String id;
-    private final ScheduleOptions schedule;
+    private final Intensity intensity;
     private final @Nullable Duration timeOnMachine;
     private final boolean hasClassLifecycle;
     private final boolean hasManagedStatics;
@@ -50,10 +51,10 @@ final class TestRuns implements SeededTest {
      * @param id selects the method, or one invocation of it, inside a run
      * @param timeOnMachine the simulated time after which a test on a machine fails; null if the test runs on the run's own thread
      */
-    TestRuns(AnnotatedTest test, String id, ScheduleOptions schedule, @Nullable Duration timeOnMachine) {
+    TestRuns(AnnotatedTest test, String id, boolean interleavesFields, @Nullable Duration timeOnMachine) {
         this.test = test;
         this.id = id;
-        this.schedule = schedule;
+        intensity = Intensity.ofAnnotation(interleavesFields).with(test.options());
         this.timeOnMachine = timeOnMachine;
         type = test.type();
         hasClassLifecycle = TestShape.hasClassLifecycle(type);
@@ -114,7 +115,7 @@ final class TestRuns implements SeededTest {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         sim.atEnd(() -> thread.setContextClassLoader(before));
-        schedule.applyTo(sim);
+        intensity.applyTo(sim, isIsolated);
         try {
             if (timeOnMachine != null) {
                 runOnMachine(sim, isolate(sim), timeOnMachine);
@@ -130,11 +131,10 @@ final class TestRuns implements SeededTest {
 
     private TestClasses isolate(Sim sim) {
         TestClasses classes = TestClasses.of(
-                type, schedule.interleavesFields, Simulator.of(sim).schedule().observesAccesses());
+                type,
+                intensity.interleavesFields(),
+                Simulator.of(sim).schedule().observesAccesses());
         sim.atEnd(classes::close);
-        if (schedule.interleavesFields) {
-            sim.interleaveFields();
-        }
         Thread.currentThread().setContextClassLoader(classes.loader());
         return classes;
     }

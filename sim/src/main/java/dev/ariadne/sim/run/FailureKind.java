@@ -1,6 +1,5 @@
 package dev.ariadne.sim.run;
 
-import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.SeedFailure;
@@ -8,29 +7,29 @@ import dev.ariadne.sim.machine.DeadlockError;
 import dev.ariadne.sim.world.Origin;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies the failures that probably have the same cause. A named check is identified by its name, and an assertion or exception by its source
- * line. Messages are compared only for failures that have no stack, because their values differ from seed to seed.
+ * line. Two failures belong to one group if their kinds are equal.
  *
  * @param title what failed, such as "Assertion failed"
- * @param place the frame of the user's code, or an empty string if the title alone identifies the kind
- * @param words the words of the message that have no digit; empty if the message is ignored
+ * @param place the frame of the user's code, or the opening words of an oracle's message; an empty string if the title alone identifies the kind
  */
-public record FailureKind(String title, String place, Set<String> words) {
-    /** Two messages are alike if they share at least this fraction of their words. */
-    private static final double ALIKE = 0.6;
+public record FailureKind(String title, String place) {
+    private static final Predicate<String> IS_PLAIN_WORD =
+            Pattern.compile("[A-Za-z']+[,:;]?").asMatchPredicate();
 
     private static final String ASSERTION = "Assertion failed";
 
     /** Bounds the search through an exception's causes, which can form a cycle. */
     private static final int CAUSES_MAX = 20;
 
-    /** Stands in for the stack of a failure that belongs to no source line, such as the violation of an oracle. Its message identifies the kind. */
+    /** Stands in for the stack of a failure that belongs to no source line, such as the violation of an oracle. */
     public static final class NoStack extends AssertionError {
         private static final long serialVersionUID = 1;
 
@@ -40,28 +39,22 @@ public record FailureKind(String title, String place, Set<String> words) {
         }
     }
 
-    /** Returns whether two failures belong to one group; false if the other run did not fail. */
-    public boolean isAlike(@Nullable FailureKind other) {
-        return other != null
-                && title.equals(other.title)
-                && place.equals(other.place)
-                && Sets.intersection(words, other.words).size()
-                        >= ALIKE * Sets.union(words, other.words).size();
-    }
-
     public static FailureKind of(SeedFailure failure) {
         if (failure.where() instanceof NoStack message) {
-            Set<String> words = Stream.of(String.valueOf(message.getMessage()).split("\\s+"))
-                    .filter(word -> !word.matches(".*\\d.*"))
-                    .collect(Collectors.toSet());
-            return new FailureKind(failure.violation().check(), "", words);
+            // The values in a message differ from seed to seed, so only the words before them identify the oracle's
+            // statement.
+            String opening = Stream.of(String.valueOf(message.getMessage()).split("\\s+"))
+                    .dropWhile(IS_PLAIN_WORD.negate())
+                    .takeWhile(IS_PLAIN_WORD)
+                    .collect(Collectors.joining(" "));
+            return new FailureKind(failure.violation().check(), opening);
         }
         String place = isNamed(failure) || hasArbitraryStack(failure)
                 ? ""
                 : frame(failure.where())
                         .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
                         .orElse("");
-        return new FailureKind(title(failure), place, Set.of());
+        return new FailureKind(title(failure), place);
     }
 
     /** Returns the title followed by the source line, such as "Assertion failed at StoreTest.java:31". */

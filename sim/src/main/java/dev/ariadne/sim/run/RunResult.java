@@ -1,7 +1,7 @@
 package dev.ariadne.sim.run;
 
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
-import dev.ariadne.sim.harness.BatchTally;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
@@ -10,6 +10,7 @@ import dev.ariadne.sim.nemesis.DiskCallLog;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.Survey;
+import dev.ariadne.sim.thread.SpinningError;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;
@@ -33,19 +34,29 @@ public record RunResult(
         Statistics counts) {
 
     public static RunResult of(Sim sim, @Nullable Plan given) {
-        Trace trace = sim.world().trace();
+        SeedFailure failure = failureOf(sim);
+        boolean isSkipped = failure != null && isAssumption(failure.where());
+        return new RunResult(
+                sim.seed(), given, sim.world().trace(), sim, isSkipped ? null : failure, Statistics.of(sim));
+    }
+
+    /** Returns the violation of a run, even if it is a failed assumption. */
+    public static @Nullable SeedFailure failureOf(Sim sim) {
         Violation violation = sim.violation();
         Throwable where = sim.checks().where();
-        SeedFailure failure = violation == null || where == null || isAssumption(where)
+        return violation == null || where == null
                 ? null
-                : new SeedFailure(sim.seed(), trace.hashText(), violation, where);
-        return new RunResult(sim.seed(), given, trace, sim, failure, Statistics.of(sim));
+                : new SeedFailure(sim.seed(), sim.world().trace().hashText(), violation, where);
     }
 
     /** Returns the result of a run that hung; see {@link dev.ariadne.sim.harness.ParallelRuns.Listener#hung}. */
-    static RunResult hung(Branch branch, Duration limit, Throwable where, @Nullable RunResult late) {
+    static RunResult hung(Branch branch, Duration limit, Throwable stack, @Nullable RunResult late) {
         long seed = branch.given().seed();
-        SeedFailure failure = BatchTally.hang(seed, limit, where, late == null ? null : late.sim());
+        Sim ended = late == null ? null : late.sim();
+        Throwable where = ended != null && ended.checks().where() instanceof SpinningError spinning ? spinning : stack;
+        String detail = "still running after " + limit.toSeconds() + " s of real time"
+                + (where instanceof SpinningError ? ": " + where.getMessage() : "");
+        SeedFailure failure = new SeedFailure(seed, "", new Violation(FailureType.HANG.label, 0, detail), where);
         Plan given = branch.isFresh() ? null : branch.asPlan();
         return new RunResult(seed, given, new Trace(), null, failure, new Statistics());
     }
@@ -109,8 +120,7 @@ public record RunResult(
 
     /** Returns whether both runs have failed in the same way. */
     public boolean failsLike(RunResult other) {
-        FailureKind kind = kind();
-        return kind != null && kind.isAlike(other.kind());
+        return failure != null && Objects.equals(kind(), other.kind());
     }
 
     /** Returns whether both runs had the same events and failed in the same way, if they failed. */

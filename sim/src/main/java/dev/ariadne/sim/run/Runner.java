@@ -40,6 +40,10 @@ public abstract class Runner {
         return run(seed, plan, Trace.withCheckpoints(Fingerprint.EVERY), hang);
     }
 
+    public RunResult run(Branch branch) {
+        return run(branch, Trace::new, hang);
+    }
+
     public RunResult runTraced(long seed, @Nullable Plan plan, Trace trace) {
         return run(seed, plan, trace, hang.multipliedBy(TRACED_HANG_FACTOR));
     }
@@ -54,11 +58,15 @@ public abstract class Runner {
     }
 
     private RunResult run(long seed, @Nullable Plan plan, Supplier<Trace> trace, Duration limit) {
-        Strategy one = Strategy.of(List.of(plan == null ? Branch.ofSeed(seed) : Branch.replaying(plan)));
-        List<RunResult> runs = new ArrayList<>();
-        new Search(this, one, limit, (branch, run) -> runs.add(run)).run(1, trace, planned -> {});
-        RunResult run = runs.get(0);
+        RunResult run = run(plan == null ? Branch.ofSeed(seed) : Branch.replaying(plan), trace, limit);
         return new RunResult(seed, plan, trace.get(), run.sim(), run.failure(), run.counts());
+    }
+
+    private RunResult run(Branch only, Supplier<Trace> trace, Duration limit) {
+        List<RunResult> runs = new ArrayList<>();
+        new Search(this, Strategy.of(List.of(only)), limit, (branch, run) -> runs.add(run))
+                .run(1, trace, planned -> {});
+        return runs.get(0);
     }
 
     /** Describes a failed run in two lines: its violation, and its {@link #command}. */
@@ -113,7 +121,7 @@ public abstract class Runner {
     }
 
     /** Called several times a second while runs are in progress. */
-    void poll() {}
+    protected void poll() {}
 
     /** Performs runs, and may perform them again if they reveal that the test uses machines. */
     public <T> T isolating(Supplier<T> runs) {

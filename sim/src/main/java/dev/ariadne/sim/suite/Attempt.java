@@ -49,7 +49,7 @@ record Attempt(
     }
 
     boolean failsLike(Attempt other) {
-        return failure != null && FailureKind.of(failure).isAlike(FailureKind.of(other.cause()));
+        return failure != null && FailureKind.of(failure).equals(FailureKind.of(other.cause()));
     }
 
     String headline() {

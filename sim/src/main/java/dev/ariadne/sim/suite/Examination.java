@@ -4,6 +4,7 @@ import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.settings.Intensity;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.settings.Seeds;
 import java.time.Duration;

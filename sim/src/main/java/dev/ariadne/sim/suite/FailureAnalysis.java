@@ -11,6 +11,7 @@ import dev.ariadne.sim.report.SimFailure;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.search.FailureRate;
+import dev.ariadne.sim.settings.Intensity;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.summary.Outcome;

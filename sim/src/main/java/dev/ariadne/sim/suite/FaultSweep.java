@@ -12,7 +12,6 @@ import dev.ariadne.sim.suite.FaultedTest.Result;
 import dev.ariadne.sim.summary.Advice;
 import dev.ariadne.sim.summary.Advice.Finding;
 import dev.ariadne.sim.summary.Advice.State;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -58,7 +57,7 @@ final class FaultSweep {
     private final Examination examination;
     private final SuiteSettings settings;
     private final List<Target> targets;
-    private final Duration start = Hunt.cpuTime();
+    private final CpuBudget budget;
     private final Set<Goal> selectedLines = new HashSet<>();
     private final Map<String, Finding> findings = new LinkedHashMap<>();
 
@@ -66,6 +65,7 @@ final class FaultSweep {
     FaultSweep(Examination examination, List<SelectedTest> tests) {
         this.examination = examination;
         settings = examination.settings;
+        budget = new CpuBudget(examination);
         targets = tests.stream()
                 .skip(settings.shard.before(tests.size()))
                 .limit(settings.shard.share(tests.size()))
@@ -175,11 +175,7 @@ final class FaultSweep {
     }
 
     private boolean isSpent() {
-        Duration spent = Hunt.cpuTime().minus(start);
-        settings.progress.setPhase(spent.toSeconds() + " of " + settings.cpuBudget.toSeconds() + " CPU-seconds, "
-                + Sentences.count(
-                        targets.stream().mapToLong(each -> each.tried.size()).sum(), "fault") + ", "
-                + Sentences.count(findings.size(), "finding"));
-        return spent.compareTo(settings.cpuBudget) >= 0 || examination.isLate();
+        long tried = targets.stream().mapToLong(each -> each.tried.size()).sum();
+        return budget.isSpent(Sentences.count(tried, "fault") + ", " + Sentences.count(findings.size(), "finding"));
     }
 }

@@ -8,11 +8,8 @@ import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.Search;
-import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.Survey;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -44,10 +41,8 @@ final class FaultedTest {
 
     /** Returns nothing if the run has exceeded its real time, or has not reached the test. */
     Optional<Result> run(Branch branch) {
-        List<RunResult> runs = new ArrayList<>();
         latest = null;
-        Search.of(simulation.runner, Strategy.of(List.of(branch)), 1, runs::add);
-        RunResult run = runs.get(0);
+        RunResult run = simulation.runner.run(branch);
         FaultedRun observed = latest;
         if (run.sim() == null || observed == null) {
             return Optional.empty();

@@ -3,6 +3,7 @@ package dev.ariadne.sim.suite;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Table;
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.settings.Intensity;
 import dev.ariadne.sim.settings.Seeds;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.world.Mixer;
@@ -43,7 +44,7 @@ final class Hunt {
 
     private final Examination examination;
     private final SuiteSettings settings;
-    private final Duration start = cpuTime();
+    private final CpuBudget budget;
     private final long firstSeed;
 
     /** The next seed for each intensity. All classes use the same seeds. */
@@ -57,6 +58,7 @@ final class Hunt {
     Hunt(Examination examination) {
         this.examination = examination;
         settings = examination.settings;
+        budget = new CpuBudget(examination);
         firstSeed = settings.seeds.get(0) + (settings.shard.index() - 1) * SEEDS_PER_SHARD;
         nextSeeds.put(settings.intensity, firstSeed + (settings.mode == Mode.HUNT ? 1 : settings.seeds.size()));
         nextVariation = firstSeed + 1;
@@ -69,7 +71,7 @@ final class Hunt {
             vary(round, hasOneTest && hasConcurrentTests() ? 0 : seeds, limit(3));
             searchSchedules(settings.mode == Mode.HUNT ? Intensity.HUNT : Intensity.REPRODUCE, seeds);
             boolean isLate =
-                    seeds >= LAST_RESORT_SEEDS || spent().multipliedBy(3).compareTo(settings.cpuBudget) >= 0;
+                    seeds >= LAST_RESORT_SEEDS || budget.spent().multipliedBy(3).compareTo(settings.cpuBudget) >= 0;
             if (settings.mode == Mode.REPRODUCE && isLate) {
                 searchSchedules(Intensity.LAST_RESORT, seeds);
             }
@@ -78,8 +80,8 @@ final class Hunt {
 
     /** Returns a condition that holds once the given fraction of the budget is spent from now on, if there are schedules to search too. */
     private BooleanSupplier limit(int divisor) {
-        Duration end = spent().plus(settings.cpuBudget.dividedBy(hasConcurrentTests() ? divisor : 1));
-        return () -> isSpent() || spent().compareTo(end) >= 0;
+        Duration end = budget.spent().plus(settings.cpuBudget.dividedBy(hasConcurrentTests() ? divisor : 1));
+        return () -> isSpent() || budget.spent().compareTo(end) >= 0;
     }
 
     private void vary(int round, int orders, BooleanSupplier isOver) {
@@ -167,20 +169,8 @@ final class Hunt {
     }
 
     private boolean isSpent() {
-        Duration spent = spent();
-        settings.progress.setPhase(spent.toSeconds() + " of " + settings.cpuBudget.toSeconds() + " CPU-seconds, "
-                + Sentences.count(examination.runs(), "run") + ", "
+        return budget.isSpent(Sentences.count(examination.runs(), "run") + ", "
                 + examination.all().stream().filter(each -> each.failed != null).count() + " of "
                 + Sentences.count(examination.all().size(), "test") + " failed");
-        return spent.compareTo(settings.cpuBudget) >= 0 || examination.isLate();
-    }
-
-    private Duration spent() {
-        return cpuTime().minus(start);
-    }
-
-    /** Returns the CPU time of this JVM, or a real time if the system does not report it. */
-    static Duration cpuTime() {
-        return ProcessHandle.current().info().totalCpuDuration().orElseGet(() -> Duration.ofNanos(System.nanoTime()));
     }
 }

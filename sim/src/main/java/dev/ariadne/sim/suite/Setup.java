@@ -1,6 +1,7 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.settings.Intensity;
 import java.util.List;
 
 /** The input of a run, apart from its seed. Setups are compared by identity, because their lists of tests can be long. */

@@ -209,7 +209,7 @@ final class SimulatedTests implements SeededTest {
         }
 
         void perform() {
-            setup.intensity.applyTo(sim);
+            setup.intensity.applyTo(sim, true);
             Simulator.of(sim).schedule().chargeMockCalls();
             setup.tests.forEach(
                     test -> Simulator.of(sim).schedule().declareOwn(test.type().getName()));

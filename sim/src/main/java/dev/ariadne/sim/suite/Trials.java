@@ -3,6 +3,7 @@ package dev.ariadne.sim.suite;
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.settings.Intensity;
 import dev.ariadne.sim.settings.Seeds;
 import java.util.ArrayList;
 import java.util.List;

@@ -18,7 +18,7 @@ class FailureGroupsTest {
     }
 
     @Test
-    void failures_without_a_stack_are_grouped_by_similar_messages() {
+    void failures_without_a_stack_are_grouped_by_the_opening_words_of_their_messages() {
         String start = " cannot start on a disk that is well: ";
         add(3, "Starts", "zk2" + start + "the epoch, 3, is older than the last zxid, 34359738368");
         add(4, "Starts", "zk1" + start + "the epoch, 12, is older than the last zxid, 17");

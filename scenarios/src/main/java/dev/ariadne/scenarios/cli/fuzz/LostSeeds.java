@@ -9,7 +9,6 @@ import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.ProgressLine;
 import java.io.PrintWriter;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,7 @@ final class LostSeeds {
             Violation lost = runs.apply(seed);
             if (lost != null) {
                 failed++;
-                groups.add(new FailureKind(lost.check(), summary(lost), Set.of()), lost, seed, true);
+                groups.add(new FailureKind(lost.check(), summary(lost)), lost, seed, true);
             }
             progress.done(failed);
         }

@@ -1,29 +1,28 @@
-package dev.ariadne.sim.suite;
+package dev.ariadne.sim.settings;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.settings.ReplayLine;
 import java.time.Duration;
 import java.util.List;
 
 /**
  * How strongly a run disturbs the threads of a test.
  *
- * @param holdMillis the longest time for which a thread is held at a line of code
+ * @param holdMillis the longest time for which a thread is held at a line of code; negative if the test decides
  * @param interleavesFields whether threads may switch at every field access
  * @param lags whether a thread may also be held until the sleeping threads have woken up
  * @param wakesUp whether waits may end spuriously
  */
-record Intensity(int holdMillis, boolean interleavesFields, boolean lags, boolean wakesUp) {
-    static final Intensity CALM = holds(0);
+public record Intensity(int holdMillis, boolean interleavesFields, boolean lags, boolean wakesUp) {
+    public static final Intensity CALM = holds(0);
 
     /** Longer holds often break the timing assumptions of tests that are not flaky in practice. */
-    static final Intensity USUAL = holds(2);
+    public static final Intensity USUAL = holds(2);
 
-    static final List<Intensity> HUNT = List.of(USUAL, USUAL.withFields());
+    public static final List<Intensity> HUNT = List.of(USUAL, USUAL.withFields());
 
-    static final List<Intensity> REPRODUCE = List.of(
+    public static final List<Intensity> REPRODUCE = List.of(
             USUAL,
             USUAL.withLag(),
             USUAL.withLag().withFields(),
@@ -34,7 +33,7 @@ record Intensity(int holdMillis, boolean interleavesFields, boolean lags, boolea
      * Many tests fail after a spurious wake-up or a long hold, which are rare on a real JVM. These intensities would therefore often find another
      * failure before the race that makes the test flaky.
      */
-    static final List<Intensity> LAST_RESORT = List.of(USUAL.withWakeUps(), holds(250), holds(4_000));
+    public static final List<Intensity> LAST_RESORT = List.of(USUAL.withWakeUps(), holds(250), holds(4_000));
 
     private static Intensity holds(int millis) {
         return new Intensity(millis, false, false, false);
@@ -52,9 +51,26 @@ record Intensity(int holdMillis, boolean interleavesFields, boolean lags, boolea
         return new Intensity(holdMillis, interleavesFields, lags, true);
     }
 
-    void applyTo(Sim sim) {
-        sim.holdThreads(Duration.ofMillis(holdMillis));
-        if (interleavesFields) {
+    /** Returns the intensity of a test with one of Ariadne's annotations. */
+    public static Intensity ofAnnotation(boolean interleavesFields) {
+        return new Intensity(-1, interleavesFields, false, true);
+    }
+
+    /** Returns this intensity with the changes that the options request. */
+    public Intensity with(Options options) {
+        return new Intensity(
+                options.holdMillis(holdMillis),
+                interleavesFields || options.isOn(SimOption.FIELDS, false),
+                options.isOn(SimOption.LAG, lags),
+                options.isOn(SimOption.WAKE_UPS, wakesUp));
+    }
+
+    /** @param hasMachines whether the run is known to add machines; only their classes can switch threads at fields */
+    public void applyTo(Sim sim, boolean hasMachines) {
+        if (holdMillis >= 0) {
+            sim.holdThreads(Duration.ofMillis(holdMillis));
+        }
+        if (interleavesFields && hasMachines) {
             sim.interleaveFields();
         }
         if (lags) {
@@ -66,7 +82,7 @@ record Intensity(int holdMillis, boolean interleavesFields, boolean lags, boolea
     }
 
     /** Adds the options that select this intensity to a command. */
-    ReplayLine addTo(ReplayLine command) {
+    public ReplayLine addTo(ReplayLine command) {
         ReplayLine held = holdMillis == USUAL.holdMillis
                 ? command
                 : command.with(SimOption.HOLD_MILLIS, Integer.toString(holdMillis));
