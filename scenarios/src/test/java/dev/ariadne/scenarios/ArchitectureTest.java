@@ -67,6 +67,7 @@ class ArchitectureTest {
                     "kvstore.host",
                     "kvstore.cli"),
             List.of(
+                    "sim.library",
                     "sim.hook",
                     "sim.hook.classes",
                     "sim.hook.thread",
@@ -182,6 +183,7 @@ class ArchitectureTest {
         "dev.ariadne.kvstore.host..",
         "dev.ariadne.kvstore.internal..",
         "dev.ariadne.kvstore.cli..",
+        "dev.ariadne.sim.library..",
         "dev.ariadne.sim.hook..",
         "dev.ariadne.sim.option..",
         "dev.ariadne.sim.cache..",

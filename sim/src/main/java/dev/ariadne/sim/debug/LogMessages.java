@@ -1,5 +1,6 @@
 package dev.ariadne.sim.debug;
 
+import dev.ariadne.sim.library.Logging;
 import java.lang.reflect.Method;
 import java.text.MessageFormat;
 import java.util.ArrayDeque;
@@ -63,7 +64,7 @@ final class LogMessages {
 
     private static boolean isMarker(Object argument) {
         return Arrays.stream(argument.getClass().getInterfaces())
-                .anyMatch(type -> type.getName().matches("org\\.(slf4j|apache\\.logging\\.log4j)\\.Marker"));
+                .anyMatch(type -> type.getName().matches(Logging.MARKER));
     }
 
     private static String text(Object argument) throws ReflectiveOperationException {
@@ -71,7 +72,7 @@ final class LogMessages {
             return Values.plain(supplier.get());
         }
         for (Class<?> type : argument.getClass().getInterfaces()) {
-            if (type.getName().equals("org.apache.logging.log4j.util.Supplier")) {
+            if (type.getName().equals(Logging.LAZY_ARGUMENT)) {
                 Method get = type.getMethod("get");
                 return Values.plain(get.invoke(argument));
             }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.junit;
 
 import com.google.common.base.Throwables;
+import dev.ariadne.sim.library.Spring;
 import dev.ariadne.sim.settings.BadSettingException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -9,17 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Recognizes the tests of Spring's TestContext framework. Their context opens connections and starts threads, so it must start on a machine. */
 final class SpringTests {
-    private static final String EXTENSION = "org.springframework.test.context.junit.jupiter.SpringExtension";
-
     private SpringTests() {}
 
     static boolean contain(Class<?> test) {
-        return TestShape.hasExtension(test, EXTENSION);
+        return TestShape.hasExtension(test, Spring.JUPITER_EXTENSION);
     }
 
     /** Returns the error to report if a context has failed to start because no machine offers one of its servers. */
     static Optional<BadSettingException> findMissingServer(Class<?> test, @Nullable Throwable failure) {
-        if (failure == null || !String.valueOf(failure.getMessage()).startsWith("Failed to load ApplicationContext")) {
+        if (failure == null || !Spring.isFailureOfContext(failure)) {
             return Optional.empty();
         }
         return Throwables.getCausalChain(failure).stream()

@@ -2,6 +2,7 @@ package dev.ariadne.sim.loading;
 
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.file.MachinePaths;
+import dev.ariadne.sim.library.TestJars;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -10,21 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The real files that machines may read: the JDK, the JVM's class path, and programs that were added later. */
 public final class ClassPath {
-    /**
-     * Matches the jars that a build tool, an IDE or an agent adds. Machines do not see them, so that the result of a seed does not depend on how the
-     * test was started.
-     */
-    private static final Pattern LAUNCHER =
-            Pattern.compile("/(surefire[^/]*|maven-surefire-common[^/]*|common-(java5|junit)[^/]*"
-                    + "|gradle-worker[^/]*|idea_rt|junit[56]?-rt|junit-platform-(console|reporting)-\\d[^/]*|open-test-reporting[^/]*"
-                    + "|org\\.jacoco\\.agent[^/]*|jacocoagent|ariadne-agent\\d+)\\.jar(!/|$)");
-
     private static final ClassLoader APPLICATION = ClassLoader.getSystemClassLoader();
     private static final Path JDK = Path.of(System.getProperty("java.home"));
     private static final List<Path> OF_JVM = entries();
@@ -56,7 +47,7 @@ public final class ClassPath {
     }
 
     static boolean isOfLauncher(URL resource) {
-        return LAUNCHER.matcher(resource.getPath()).find();
+        return TestJars.OF_LAUNCHERS.matcher(resource.getPath()).find();
     }
 
     /** Returns the value of {@code java.class.path} for a program whose classes come from the given loader. */
@@ -67,8 +58,9 @@ public final class ClassPath {
     /** Returns the class path of a loader, without the jars of the launcher. */
     public static List<Path> visibleEntries(ClassLoader loader) {
         return entriesOf(loader).stream()
-                .filter(entry ->
-                        !LAUNCHER.matcher(MachinePaths.text(entry.toString())).find())
+                .filter(entry -> !TestJars.OF_LAUNCHERS
+                        .matcher(MachinePaths.text(entry.toString()))
+                        .find())
                 .distinct()
                 .toList();
     }

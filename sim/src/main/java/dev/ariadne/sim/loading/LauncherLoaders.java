@@ -4,6 +4,7 @@ import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.classes.LauncherHooks;
 import dev.ariadne.sim.hook.classes.LoaderInternals;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
+import dev.ariadne.sim.library.Spring;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.HashMap;
@@ -90,8 +91,8 @@ final class LauncherLoaders {
                         .allMatch(root -> guest.files().isOutside(root.file().toString()))) {
             return false; // files on the simulated disk can change
         }
-        if (LauncherHooks.SPRING_BOOT.contains(loader.getClass().getName())) {
-            return guest.properties().getProperty("jarmode") == null; // the loader has other rules in that mode
+        if (Spring.LOADERS.contains(loader.getClass().getName())) {
+            return guest.properties().getProperty(Spring.JAR_MODE) == null;
         }
         // A program that loads its own class path again is likely to close that loader, or to wait for its collection.
         return path.roots().stream().noneMatch(root -> program.hasOnClassPath(root.file()));

@@ -6,7 +6,8 @@ import com.google.common.graph.MutableGraph;
 import com.google.common.graph.Traverser;
 import dev.ariadne.sim.file.MachinePaths;
 import dev.ariadne.sim.hook.classes.LauncherHooks;
-import java.lang.reflect.Field;
+import dev.ariadne.sim.library.Quarkus;
+import dev.ariadne.sim.library.Spring;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.net.URLDecoder;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -50,7 +50,7 @@ record SearchPath(List<Root> roots, @Nullable Set<String> parentFirstPackages) {
             Pattern.compile("file:(/[^!#?]*)()"),
             Pattern.compile("jar:file:(/[^!]+)!/()"),
             Pattern.compile("jar:file:(/[^!]+)!/([^!]+?)/?!/"),
-            Pattern.compile("jar:nested:(/[^!]+)/!([^!]+?)/?!/"));
+            Pattern.compile(Spring.NESTED_JAR));
 
     /** Returns the search path of a new loader, unless the loader has a kind of URL or a structure that is not known. */
     static Optional<SearchPath> of(ClassLoader loader) {
@@ -97,11 +97,10 @@ record SearchPath(List<Root> roots, @Nullable Set<String> parentFirstPackages) {
     /** Quarkus has a list of jars for each package. All lists follow one order, which this method reconstructs. */
     private static SearchPath ofQuarkus(ClassLoader loader) throws ReflectiveOperationException {
         MutableGraph<Root> follows = GraphBuilder.directed().build();
-        for (Object jars : ((Map<?, ?>) field(loader, "resourceDirectoryMap")).values()) {
+        for (List<String> jars : Quarkus.jarsOfPackages(loader)) {
             Root previous = null;
-            for (Object jar : (Object[]) jars) {
-                Root root = Root.of(
-                        MachinePaths.onHost(field(jar, "jarPath").toString()).normalize());
+            for (String jar : jars) {
+                Root root = Root.of(MachinePaths.onHost(jar).normalize());
                 follows.addNode(root);
                 if (previous != null && !previous.equals(root)) {
                     follows.putEdge(root, previous);
@@ -109,16 +108,9 @@ record SearchPath(List<Root> roots, @Nullable Set<String> parentFirstPackages) {
                 previous = root;
             }
         }
-        Set<String> parentFirst = new LinkedHashSet<>();
-        ((Set<?>) field(loader, "parentFirstPackages")).forEach(name -> parentFirst.add((String) name));
         return new SearchPath(
-                ImmutableList.copyOf(Traverser.forGraph(follows).depthFirstPostOrder(follows.nodes())), parentFirst);
-    }
-
-    private static Object field(Object object, String name) throws ReflectiveOperationException {
-        Field field = object.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(object);
+                ImmutableList.copyOf(Traverser.forGraph(follows).depthFirstPostOrder(follows.nodes())),
+                Quarkus.parentFirstPackages(loader));
     }
 
     /** Whether the parent's version of a class, given by its internal name, takes precedence. */

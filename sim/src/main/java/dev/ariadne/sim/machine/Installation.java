@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.agent.install.ModuleAccess;
 import dev.ariadne.sim.file.MachinePaths;
+import dev.ariadne.sim.library.TestJars;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.loading.LoaderCache;
 import dev.ariadne.sim.loading.ProgramParent;
@@ -20,7 +21,6 @@ import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +38,6 @@ record Installation(
         Predicate<Path> files,
         @Nullable Path jar) {
     static final Predicate<Path> NO_FILES = path -> false;
-
-    /** Matches the test output of Maven, Gradle, sbt and IDEs, and the jars of common test libraries. */
-    private static final Pattern FOR_TESTS = Pattern.compile("/test-classes$"
-            + "|/(classes/\\w+|resources|bin)/(test|testFixtures|\\w+Test)$|/out/test/[^/]+$"
-            + "|/(junit|opentest4j|apiguardian|assertj|mockito|hamcrest|jqwik|awaitility|testcontainers|ariadne-sim"
-            + "|spring-test|spring-boot-test)[^/]*\\.jar$|-tests\\.jar$");
 
     static Installation ofJar(Path given) {
         Path jar = existing(given);
@@ -128,8 +122,10 @@ record Installation(
 
     Installation withoutTestClasses() {
         List<Path> entries = ClassPath.visibleEntries(loader).stream()
-                .filter(entry ->
-                        !FOR_TESTS.matcher(MachinePaths.text(entry.toString())).find() && Files.exists(entry))
+                .filter(entry -> !TestJars.FOR_TESTS
+                                .matcher(MachinePaths.text(entry.toString()))
+                                .find()
+                        && Files.exists(entry))
                 .toList();
         ClassLoader main = LoaderCache.loader(entries, ProgramParent.accessOf(loader));
         checkArgument(

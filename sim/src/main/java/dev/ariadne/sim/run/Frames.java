@@ -1,5 +1,6 @@
 package dev.ariadne.sim.run;
 
+import dev.ariadne.sim.library.TestLibraries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,28 +12,8 @@ import java.util.stream.Stream;
 public final class Frames {
     private static final int SHOWN_MAX = 16;
 
-    private static final List<String> TOOLS = List.of(
-            "org.junit.",
-            "junit.framework.",
-            "org.testng.",
-            "org.spockframework.",
-            "net.jqwik.",
-            "org.opentest4j.",
-            "org.assertj.",
-            "org.hamcrest.",
-            "org.mockito.",
-            "org.awaitility.",
-            "com.google.common.truth.",
-            "com.google.common.base.Preconditions",
-            "com.google.common.base.Verify",
-            "com.antithesis.sdk.",
-            "io.kotest.",
-            "kotlin.test.",
-            "org.apache.maven.surefire.",
-            "org.gradle.",
-            "java.lang.reflect.",
-            "jdk.internal.misc.Unsafe",
-            "jdk.internal.reflect.");
+    private static final List<String> REFLECTION =
+            List.of("java.lang.reflect.", "jdk.internal.misc.Unsafe", "jdk.internal.reflect.");
 
     private static final List<String> JDK = List.of("java.", "jdk.", "sun.");
 
@@ -55,7 +36,8 @@ public final class Frames {
     private static boolean isOfTool(StackTraceElement frame) {
         return isOfAriadne(frame)
                 || (frame.getClassName() + "." + frame.getMethodName()).equals("java.lang.Thread.getStackTrace")
-                || TOOLS.stream().anyMatch(frame.getClassName()::startsWith);
+                || Stream.concat(REFLECTION.stream(), TestLibraries.FRAMES.stream())
+                        .anyMatch(frame.getClassName()::startsWith);
     }
 
     public static boolean isOfUser(StackTraceElement frame) {

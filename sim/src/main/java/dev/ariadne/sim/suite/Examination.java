@@ -3,6 +3,7 @@ package dev.ariadne.sim.suite;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.library.Spring;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.Intensity;
 import dev.ariadne.sim.settings.ReplayLine;
@@ -116,7 +117,7 @@ final class Examination {
             units.add(runnable);
         } else {
             for (List<SelectedTest> group : SelectedTest.groupsOf(runnable)) {
-                if (group.get(0).usesSpring() && !settings.separatesClasses) {
+                if (Spring.sharesContexts(group.get(0).type()) && !settings.separatesClasses) {
                     ofSpring.addAll(group);
                 } else {
                     units.add(group);

@@ -13,6 +13,7 @@ import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.Executions;
 import dev.ariadne.sim.junit.launch.Launchers;
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.library.TestLibraries;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.TestProcess;
 import dev.ariadne.sim.option.SimOption;
@@ -114,7 +115,9 @@ final class SimulatedTests implements SeededTest {
 
     /** Runs seeds until the listener returns false. */
     void runSeeds(List<Long> seeds, Predicate<RunResult> listener) {
-        int threads = setup.tests.stream().anyMatch(SelectedTest::needsJvmAlone) ? 1 : settings.options.threads();
+        int threads = setup.tests.stream().map(SelectedTest::engineClass).anyMatch(TestLibraries::needsJvmAlone)
+                ? 1
+                : settings.options.threads();
         Search.ofSeeds(runner, seeds, threads, listener);
     }
 

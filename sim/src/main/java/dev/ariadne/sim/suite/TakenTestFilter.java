@@ -1,11 +1,10 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.library.TestEngines;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.settings.Options;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.UniqueId;
@@ -60,19 +59,14 @@ public final class TakenTestFilter implements PostDiscoveryFilter, LauncherDisco
             return FilterResult.included(null);
         }
         test.getParent()
-                .filter(parent -> parent.getUniqueId().equals(UniqueId.forEngine("kotest")))
+                .filter(parent -> parent.getUniqueId().equals(UniqueId.forEngine(TestEngines.KOTEST)))
                 .ifPresent(TakenTestFilter::removeKotestSpecs);
         return FilterResult.excluded("Ariadne runs it on a machine");
     }
 
-    /** Kotest ignores filters, and executes a list that its root keeps. That list has the name "classes" before version 6. */
     private static void removeKotestSpecs(TestDescriptor root) {
         try {
-            Method getter = Stream.of(root.getClass().getMethods())
-                    .filter(method -> method.getName().matches("getSpecs|getClasses"))
-                    .findFirst()
-                    .orElseThrow(NoSuchMethodException::new);
-            ((List<?>) getter.invoke(root)).clear();
+            TestEngines.removeKotestSpecs(root);
         } catch (ReflectiveOperationException | RuntimeException e) {
             throw new BadSettingException("This version of Kotest would also run its tests without a simulation (" + e
                     + "). Exclude those tests, or remove -Dsim.all.");

@@ -5,7 +5,6 @@ import java.lang.annotation.Annotation;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,8 +28,6 @@ public record SelectedTest(
         String group,
         int position,
         boolean isMovable) {
-    private static final int META_ANNOTATIONS_MAX = 3;
-
     /** Returns the name that reports and folders use. */
     public String name() {
         return ReplayLine.nameOf(type)
@@ -43,26 +40,8 @@ public record SelectedTest(
         return type.getName() + "#" + method.replaceAll("[\\s,]", "_") + (number == 1 ? "" : "." + number);
     }
 
-    /** Returns whether the runs of this test must not overlap. jqwik keeps the state of a property in static fields that machines share. */
-    public boolean needsJvmAlone() {
-        return engineClass.startsWith("net.jqwik.");
-    }
-
     boolean isOfVintage() {
         return engineClass.startsWith("org.junit.vintage.");
-    }
-
-    /** Returns whether the test uses Spring's TestContext framework, which shares its contexts between classes. */
-    public boolean usesSpring() {
-        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
-                .anyMatch(each -> mentionsSpring(each, 0));
-    }
-
-    private static boolean mentionsSpring(Class<?> annotated, int depth) {
-        return depth < META_ANNOTATIONS_MAX
-                && Stream.of(annotated.getAnnotations())
-                        .anyMatch(each -> each.toString().contains("org.springframework.")
-                                || mentionsSpring(each.annotationType(), depth + 1));
     }
 
     /** Returns whether an annotation disables the test on every JVM. */

@@ -2,6 +2,7 @@ package dev.ariadne.sim.agent.install;
 
 import dev.ariadne.sim.agent.HookClasses;
 import dev.ariadne.sim.agent.rules.JdkRequirements;
+import dev.ariadne.sim.library.DockerClients;
 import java.io.IOException;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
@@ -54,8 +55,8 @@ public final class FenceAgent implements ClassFileTransformer {
 
     /** These libraries can reach Docker's socket through native code, which the other checks do not see. */
     private static final List<Check> OF_LIBRARIES = List.of(
-            docker("org/testcontainers/dockerclient/DockerClientProviderStrategy", "getFirstValidStrategy("),
-            docker("com/github/dockerjava/transport/DomainSocket", "get("));
+            docker(DockerClients.TESTCONTAINERS, DockerClients.FIND_DOCKER),
+            docker(DockerClients.DOCKER_JAVA, DockerClients.OPEN_SOCKET));
 
     private final Set<Check> inserted = ConcurrentHashMap.newKeySet();
 

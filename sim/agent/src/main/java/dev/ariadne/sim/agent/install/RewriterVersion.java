@@ -22,7 +22,7 @@ import org.objectweb.asm.ClassReader;
 /** Identifies the inputs of rewriting that are the same for all classes in a JVM: the code of the agent and of ASM, and the JDK. */
 final class RewriterVersion {
     private static final List<String> OWN_PACKAGES =
-            List.of("dev/ariadne/sim/agent/", "dev/ariadne/sim/cache/", HookClasses.FOLDER);
+            List.of("dev/ariadne/sim/agent/", "dev/ariadne/sim/cache/", "dev/ariadne/sim/library/", HookClasses.FOLDER);
 
     private RewriterVersion() {}
 

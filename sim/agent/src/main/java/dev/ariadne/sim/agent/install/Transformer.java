@@ -4,7 +4,6 @@ import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.agent.probe.DebuggerCalls;
 import dev.ariadne.sim.agent.rewrite.CallRewriter;
-import dev.ariadne.sim.agent.rewrite.CoverageProbes;
 import dev.ariadne.sim.agent.rewrite.Hierarchy;
 import dev.ariadne.sim.agent.rewrite.JdkClass;
 import dev.ariadne.sim.agent.rewrite.Journal;
@@ -19,6 +18,9 @@ import dev.ariadne.sim.hook.classes.LinkOrder;
 import dev.ariadne.sim.hook.classes.ProgramLoader;
 import dev.ariadne.sim.hook.classes.ProgramLoader.Definition;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
+import dev.ariadne.sim.library.JacocoProbes;
+import dev.ariadne.sim.library.Mockito;
+import dev.ariadne.sim.library.TestLibraries;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.instrument.ClassFileTransformer;
@@ -83,14 +85,14 @@ final class Transformer implements ClassFileTransformer {
             byte[] file = in == null ? null : in.readAllBytes();
             return file != null
                     && (References.toCallsOf(new ClassReader(file), rules, Journal.DIRECT)
-                            || (SharedClasses.isOfTestLibrary(type)
+                            || (TestLibraries.isShared(type)
                                     && hasInitializer(file)
                                     && InitHooks.awaitsInitialization(loaded)));
         }
     }
 
     private static boolean isShared(@Nullable ClassLoader loader, String type) {
-        if (SharedClasses.isOfTestLibrary(type)) {
+        if (TestLibraries.isShared(type)) {
             return loader != null;
         }
         return SharedClasses.isOfJdk(type)
@@ -121,9 +123,7 @@ final class Transformer implements ClassFileTransformer {
         }
         try {
             boolean isLoaded = redefined != null && !rewrittenFirst.contains(type);
-            byte[] source = redefined != null && CoverageProbes.mustBeDisconnected(type)
-                    ? CoverageProbes.disconnect(file)
-                    : null;
+            byte[] source = redefined != null && Mockito.contains(type) ? JacocoProbes.disconnect(file) : null;
             byte[] rewritten = rewriteShared(type, source == null ? file : source, isLoaded);
             if (!isLoaded) {
                 rewrittenFirst.add(type);
@@ -152,8 +152,7 @@ final class Transformer implements ClassFileTransformer {
     }
 
     private byte @Nullable [] rewriteShared(String type, byte[] file, boolean isLoaded) {
-        // Mockito and AssertJ give the classes that they generate random names.
-        RewriteCache used = type.contains("$MockitoMock$") || type.contains("$ByteBuddy$") ? RewriteCache.OFF : cache;
+        RewriteCache used = TestLibraries.hasRandomName(type) ? RewriteCache.OFF : cache;
         byte[] rewritten = used.rewrite(
                         file,
                         (isLoaded ? "loaded " : "shared ").concat(type),
@@ -187,7 +186,7 @@ final class Transformer implements ClassFileTransformer {
             }
             boolean needsAll = rules.concerns(type)
                     // Linking a method reference loads a class without initializing it.
-                    || ((!isLoaded || SharedClasses.isOfTestLibrary(type)) && hasInitializer(file))
+                    || ((!isLoaded || TestLibraries.isShared(type)) && hasInitializer(file))
                     || type.equals("java/lang/Thread")
                     || view.isThread(String.valueOf(reader.getSuperName()))
                     || References.toWaiting(reader);

@@ -6,6 +6,7 @@ import dev.ariadne.sim.agent.bytecode.MethodCode.Handler;
 import dev.ariadne.sim.agent.bytecode.MethodCode.Instruction;
 import dev.ariadne.sim.agent.bytecode.MethodCode.Variable;
 import dev.ariadne.sim.agent.rules.Rules;
+import dev.ariadne.sim.library.Logging;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,18 +23,8 @@ import org.objectweb.asm.Type;
  * clock readings and output are part of the run.
  */
 final class LogProbes {
-    private static final Set<String> LOGGERS = Set.of(
-            "org/slf4j/Logger",
-            "org/apache/logging/log4j/Logger",
-            "org/apache/commons/logging/Log",
-            "java/util/logging/Logger",
-            "java/lang/System$Logger");
-
     /** Higher levels are usually on. Formatting their arguments early would change the output of those that cache their text. */
     private static final Set<String> STATEMENTS = Set.of("trace", "debug", "finest", "finer", "fine", "config", "log");
-
-    private static final List<String> LIBRARIES =
-            List.of("org/slf4j/", "org/apache/logging/", "org/apache/commons/logging/", "ch/qos/logback/");
 
     private static final AtomicInteger GUARDS = new AtomicInteger();
 
@@ -41,14 +32,14 @@ final class LogProbes {
 
     /** Returns whether a class belongs to a logging library, whose calls only forward the program's statements. */
     static boolean isOfLogging(String type) {
-        return LIBRARIES.stream().anyMatch(type::startsWith);
+        return Logging.PACKAGES.stream().anyMatch(type::startsWith);
     }
 
     static void plan(Insertions insertions, String source) {
         List<Instruction> all = insertions.code.instructions;
         for (int at = 0; at < all.size(); at++) {
             Instruction call = all.get(at);
-            if (!LOGGERS.contains(call.owner)) {
+            if (!Logging.LOGGERS.contains(call.owner)) {
                 continue;
             }
             String place = source + ":" + call.line;

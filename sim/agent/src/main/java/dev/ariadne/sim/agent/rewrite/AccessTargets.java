@@ -1,7 +1,7 @@
 package dev.ariadne.sim.agent.rewrite;
 
-import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.agent.rules.Rules;
+import dev.ariadne.sim.library.TestLibraries;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -77,7 +77,7 @@ final class AccessTargets {
     static boolean isAccessedByCalls(String type) {
         return type.startsWith("java/lang/")
                 ? MUTABLE_IN_JAVA_LANG.contains(type)
-                : !type.startsWith("[") && !SharedClasses.isOfTestLibrary(type);
+                : !type.startsWith("[") && !TestLibraries.isShared(type);
     }
 
     void field(int opcode, String type, String name, String descriptor) {

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.HookClasses;
+import dev.ariadne.sim.library.JacocoProbes;
 import java.util.Arrays;
 import java.util.Set;
 import org.objectweb.asm.ConstantDynamic;
@@ -46,7 +47,7 @@ final class DynamicCalls extends MethodVisitor {
 
     @Override
     public void visitLdcInsn(Object value) {
-        if (value instanceof ConstantDynamic constant && !InitializationChecks.isCoverage(constant.getName())) {
+        if (value instanceof ConstantDynamic constant && !JacocoProbes.isAdded(constant.getName())) {
             retainingBootstraps.add(constant.getBootstrapMethod().getOwner());
         }
         super.visitLdcInsn(value);

@@ -2,6 +2,7 @@ package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.rules.Rules;
 import dev.ariadne.sim.hook.classes.ClassShape;
+import dev.ariadne.sim.library.JacocoProbes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,15 +43,10 @@ final class InitializationChecks extends MethodVisitor {
         this.context = context;
         hierarchy = context.hierarchy();
         hasFrames = version >= Opcodes.V1_7;
-        boolean hasCheck = context.shape().hasCheck && !method.equals("<clinit>") && !isCoverage(method);
+        boolean hasCheck = context.shape().hasCheck && !method.equals("<clinit>") && !JacocoProbes.isAdded(method);
         checksOnEntry = hasCheck && ((access & Opcodes.ACC_STATIC) != 0 || method.equals("<init>"));
         // After a thread switch, the fields can hold the values of another process.
         checksOwnFields = hasCheck && context.swapsStatics() && !isLean;
-    }
-
-    /** Whether JaCoCo added a member. Its probes belong to the JVM, not to a process. */
-    static boolean isCoverage(String member) {
-        return member.startsWith("$jacoco");
     }
 
     @Override
@@ -144,7 +140,7 @@ final class InitializationChecks extends MethodVisitor {
     public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
         boolean isStatic = opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
         String target = type;
-        if (isStatic && hierarchy.isOfProgram(type) && !isCoverage(name)) {
+        if (isStatic && hierarchy.isOfProgram(type) && !JacocoProbes.isAdded(name)) {
             String holder = context.shape().isReusable ? hierarchy.holder(type, name) : null;
             target = holder == null ? type : holder;
             checkField(target, name);

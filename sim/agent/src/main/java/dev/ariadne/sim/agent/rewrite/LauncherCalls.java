@@ -2,6 +2,8 @@ package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.rules.Rules;
 import dev.ariadne.sim.hook.classes.LauncherHooks;
+import dev.ariadne.sim.library.Quarkus;
+import dev.ariadne.sim.library.Spring;
 import java.util.ArrayDeque;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -18,9 +20,15 @@ final class LauncherCalls extends MethodVisitor {
         super(Opcodes.ASM9, next);
     }
 
+    /** Returns whether the instances of exactly this class, given by its internal name, can be launcher loaders. */
+    static boolean isLauncher(String type) {
+        String name = type.replace('/', '.');
+        return name.equals("java.net.URLClassLoader") || name.equals(Quarkus.LOADER) || Spring.LOADERS.contains(name);
+    }
+
     @Override
     public void visitTypeInsn(int opcode, String type) {
-        matched = opcode == Opcodes.NEW && LauncherHooks.isKnown(type) ? 1 : 0;
+        matched = opcode == Opcodes.NEW && isLauncher(type) ? 1 : 0;
         if (matched == 1) {
             pending.push(false);
         }
@@ -66,7 +74,7 @@ final class LauncherCalls extends MethodVisitor {
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
         matched = 0;
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-        if (!pending.isEmpty() && name.equals("<init>") && LauncherHooks.isKnown(owner) && pending.pop()) {
+        if (!pending.isEmpty() && name.equals("<init>") && isLauncher(owner) && pending.pop()) {
             String loader = "Ljava/lang/ClassLoader;";
             Rules.hook("LauncherHooks.constructed").emitCall(mv, "(" + loader + ")" + loader);
             super.visitTypeInsn(Opcodes.CHECKCAST, owner);

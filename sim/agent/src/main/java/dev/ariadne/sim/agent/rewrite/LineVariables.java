@@ -2,6 +2,7 @@ package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.agent.SourceLine.Use;
+import dev.ariadne.sim.library.JacocoProbes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ final class LineVariables {
 
     void field(int opcode, String owner, String name, String descriptor) {
         boolean isRead = opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC;
-        if (line != null && (isRead || !isInitializer) && !InitializationChecks.isCoverage(name)) {
+        if (line != null && (isRead || !isInitializer) && !JacocoProbes.isAdded(name)) {
             Operand field = new Operand(line, isRead ? Use.READS : Use.CHANGES, -1);
             field.name = name.startsWith("val$") ? name.substring("val$".length()) : name;
             field.descriptor = descriptor;

@@ -5,6 +5,7 @@ import dev.ariadne.sim.agent.bytecode.Loops;
 import dev.ariadne.sim.agent.rules.Rules;
 import dev.ariadne.sim.agent.rules.Rules.Hook;
 import dev.ariadne.sim.hook.classes.ClassShape;
+import dev.ariadne.sim.library.JacocoProbes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -158,7 +159,7 @@ public final class ProgramClass extends ClassVisitor {
     public FieldVisitor visitField(
             int access, String field, String descriptor, @Nullable String signature, @Nullable Object value) {
         boolean isState = (access & Opcodes.ACC_STATIC) != 0 && value == null;
-        if (isState && !InitializationChecks.isCoverage(field)) {
+        if (isState && !JacocoProbes.isAdded(field)) {
             shape.staticFields.put(field, descriptor);
         }
         if (isState && shape.hasCheck && (access & Opcodes.ACC_FINAL) != 0) {

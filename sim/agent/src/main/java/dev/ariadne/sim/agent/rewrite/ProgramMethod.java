@@ -4,7 +4,6 @@ import dev.ariadne.sim.agent.HookClasses;
 import dev.ariadne.sim.agent.bytecode.Loops;
 import dev.ariadne.sim.agent.bytecode.ReleaseHandlers;
 import dev.ariadne.sim.agent.rules.Rules;
-import dev.ariadne.sim.hook.classes.LauncherHooks;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -98,7 +97,7 @@ final class ProgramMethod extends CallRewriter {
             findHooks();
             loading("beginsLoading");
         }
-        if (method.equals("loadClass(Ljava/lang/String;Z)Ljava/lang/Class;") && LauncherHooks.isKnown(owner)) {
+        if (method.equals("loadClass(Ljava/lang/String;Z)Ljava/lang/Class;") && LauncherCalls.isLauncher(owner)) {
             loadIfReused();
         }
         if (counters != null) {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.agent.rules;
 
+import dev.ariadne.sim.library.Mockito;
 import java.util.List;
 
 /** Rules for class loading, class initialization, reflection and linking. */
@@ -160,21 +161,11 @@ final class ClassRules {
         rules.callWithin(builder, atomic + "Integer.incrementAndGet()I", "LinkHooks.proxyModule");
     }
 
-    /** Mockito is shared because it attaches an agent to the JVM and changes classes of the JDK for all threads. */
     private static void mockito(Rules rules) {
-        String generator = "org/mockito/internal/creation/bytebuddy/TypeCachingBytecodeGenerator.mockClass";
-        rules.outside(
-                generator + "(Lorg/mockito/internal/creation/bytebuddy/MockFeatures;)" + CLASS,
-                generator + "Static(" + CLASS + ")V",
-                generator + "Construction(" + CLASS + ")V");
-        rules.before(
-                "org/mockito/internal/handler/MockHandlerImpl.handle(Lorg/mockito/invocation/Invocation;)" + OBJECT,
-                "LoopHooks.callsMock");
-        // After the first mock, every call of Object.equals looks its receiver up in this map. That must not assign
-        // identity hashes.
+        rules.outside(Mockito.generators());
+        rules.before(Mockito.HANDLER, "LoopHooks.callsMock");
+        // A lookup must not assign identity hashes.
         rules.callWithin(
-                "org/mockito/internal/util/concurrent/WeakConcurrentMap$LatentKey",
-                "java/lang/System.identityHashCode(" + OBJECT + ")I",
-                "HashHooks.existingHash");
+                Mockito.LOOKUP_KEY, "java/lang/System.identityHashCode(" + OBJECT + ")I", "HashHooks.existingHash");
     }
 }

@@ -3,7 +3,6 @@ package dev.ariadne.sim.hook.classes;
 import dev.ariadne.sim.hook.Guest;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,20 +13,7 @@ import org.jspecify.annotations.Nullable;
  * hooks therefore replace that code in all processes. The code for finding resources is not replaced.
  */
 public final class LauncherHooks {
-    public static final String QUARKUS = "io.quarkus.bootstrap.runner.RunnerClassLoader";
-
-    /** Spring Boot renamed its loader in version 3.2. */
-    public static final Set<String> SPRING_BOOT = Set.of(
-            "org.springframework.boot.loader.launch.LaunchedClassLoader",
-            "org.springframework.boot.loader.LaunchedURLClassLoader");
-
     private LauncherHooks() {}
-
-    /** Returns whether the instances of exactly this class, given by its internal name, can be launcher loaders. */
-    public static boolean isKnown(String type) {
-        String name = type.replace('/', '.');
-        return name.equals("java.net.URLClassLoader") || name.equals(QUARKUS) || SPRING_BOOT.contains(name);
-    }
 
     /** Filters a loader that a program has just constructed. */
     public static ClassLoader constructed(ClassLoader loader) {

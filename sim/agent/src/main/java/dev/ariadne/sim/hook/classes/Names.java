@@ -1,6 +1,7 @@
 package dev.ariadne.sim.hook.classes;
 
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.library.Mockito;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +23,6 @@ public class Names {
     private static final String INITIALIZER = "$ariadne$";
 
     private static final String LAMBDA = "$$Lambda";
-
-    /** Mockito generates its classes outside the simulation, and appends this text and a random suffix to their names. */
-    private static final String MOCK = "$MockitoMock$";
 
     protected Names() {}
 
@@ -67,9 +65,9 @@ public class Names {
 
     /** Returns the part of a name that is the same in every JVM. Only the name of a hidden class has an address, and possibly a counter. */
     static String stable(String name) {
-        int mock = name.indexOf(MOCK);
+        int mock = name.indexOf(Mockito.MOCK_SUFFIX);
         if (mock >= 0) {
-            return withoutAliases(name.substring(0, mock + MOCK.length()));
+            return withoutAliases(name.substring(0, mock + Mockito.MOCK_SUFFIX.length()));
         }
         int address = name.indexOf('/');
         if (address < 0) {

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.agent.rewrite;
+package dev.ariadne.sim.library;
 
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -11,21 +11,22 @@ import org.objectweb.asm.Opcodes;
  * Disconnects a class of Mockito from JaCoCo before the class is transformed again.
  *
  * <p>A transformed class requests its probes from JaCoCo anew, by a call of {@code Object.equals}. Once a mock exists, that method calls Mockito,
- * whose classes would then request their probes in an endless recursion.
+ * whose classes would then request their probes in an endless recursion. Tested with JaCoCo 0.8.16.
  */
-public final class CoverageProbes extends ClassVisitor {
-    private CoverageProbes(ClassVisitor next) {
+public final class JacocoProbes extends ClassVisitor {
+    private JacocoProbes(ClassVisitor next) {
         super(Opcodes.ASM9, next);
     }
 
-    public static boolean mustBeDisconnected(String type) {
-        return type.startsWith("org/mockito/");
+    /** Whether JaCoCo added a field or method. Its probes belong to the JVM, not to a process. */
+    public static boolean isAdded(String member) {
+        return member.startsWith("$jacoco");
     }
 
     /** Returns the class file with probes that belong to no coverage report. */
     public static byte[] disconnect(byte[] file) {
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        new ClassReader(file).accept(new CoverageProbes(writer), 0);
+        new ClassReader(file).accept(new JacocoProbes(writer), 0);
         return writer.toByteArray();
     }
 
