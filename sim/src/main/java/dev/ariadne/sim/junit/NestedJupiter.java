@@ -41,7 +41,7 @@ final class NestedJupiter {
 
     /** The outer execution has already evaluated JUnit's execution conditions, and it enforces timeouts in real time. */
     private static final Map<String, String> OVERRIDES =
-            Map.of(IS_NESTED, "true", Conditions.DEACTIVATE, "*", TIMEOUT_MODE, "disabled");
+            Map.of(IS_NESTED, "true", MethodConditions.DEACTIVATE, "*", TIMEOUT_MODE, "disabled");
 
     final Execution execution;
 

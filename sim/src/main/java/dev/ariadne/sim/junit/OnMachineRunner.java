@@ -43,7 +43,7 @@ final class OnMachineRunner {
     OnMachineRunner(AnnotatedTest test) {
         this.test = test;
         options = test.options();
-        AnnotatedTests.begin(options, OptionCheck.TestKind.ON_MACHINE);
+        AnnotatedTestCount.begin(options, OptionCheck.TestKind.ON_MACHINE);
         OutputFolder folder = test.folder();
         settings = AnnotatedTest.nearest(test.node(), OnMachine.class).orElseThrow();
         if (settings.seeds().length == 0 || settings.simulatedSecondsMax() <= 0 || settings.hangSeconds() <= 0) {

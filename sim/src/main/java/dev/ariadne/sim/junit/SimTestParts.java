@@ -60,7 +60,7 @@ final class SimTestParts {
         SimTest declared =
                 AnnotationSupport.findAnnotation(test.method(), SimTest.class).orElseThrow();
         Options options = test.options();
-        AnnotatedTests.begin(options, OptionCheck.TestKind.SIM_TEST);
+        AnnotatedTestCount.begin(options, OptionCheck.TestKind.SIM_TEST);
         TestRuns runs = new TestRuns(
                 test, invocation, declared.interleaveFields(), SpringTests.contain(test.type()) ? NO_LIMIT : null);
         if (runs.isIsolated()) {

@@ -95,7 +95,7 @@ final class SimulatedNode extends ProxyNode {
             skip = asCurrent(() -> steps.shouldBeSkipped(prepared));
         } catch (NoInstance expected) {
             try {
-                skip = Conditions.evaluate(test());
+                skip = MethodConditions.evaluate(test());
             } catch (JUnitException lacksInstance) {
                 needsInstance = true;
                 return prepare(parent);

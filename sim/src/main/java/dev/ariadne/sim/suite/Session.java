@@ -1,6 +1,6 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.junit.AnnotatedTests;
+import dev.ariadne.sim.junit.AnnotatedTestCount;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.OutputFolder;
@@ -53,7 +53,7 @@ public final class Session implements LauncherSessionListener {
     @Nullable
     SuiteSettings settings;
 
-    private final int earlierAnnotatedTests = AnnotatedTests.count();
+    private final int earlierAnnotatedTests = AnnotatedTestCount.count();
 
     /** Whether the launcher has discovered a test with {@code @SimTest} or {@code @OnMachine}, which may run after the other tests. */
     boolean hasAnnotatedTests;
@@ -93,7 +93,7 @@ public final class Session implements LauncherSessionListener {
         return new JvmResults(
                 BuildTool.withSlashes(BuildTool.top().relativize(BuildTool.module())),
                 results,
-                AnnotatedTests.count() - earlierAnnotatedTests,
+                AnnotatedTestCount.count() - earlierAnnotatedTests,
                 advice,
                 List.copyOf(differences));
     }

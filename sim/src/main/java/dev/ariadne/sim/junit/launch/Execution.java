@@ -42,7 +42,7 @@ public final class Execution {
     /** The servers and programs that a plain JVM has kept the test's class from using, until the test ended. */
     public List<String> blocked = List.of();
 
-    /** What the test has published through its {@code TestReporter}. */
+    /** The entries that the test has published through its {@code TestReporter}. */
     public final List<Map<String, String>> entries = new ArrayList<>();
 
     Execution(SelectedTest test) {

@@ -7,10 +7,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts the tests with {@link SimTest} or {@link OnMachine} that this JVM has run. A build that has only such tests has simulated something. */
 @Internal
-public final class AnnotatedTests {
+public final class AnnotatedTestCount {
     private static final AtomicInteger BEGUN = new AtomicInteger();
 
-    private AnnotatedTests() {}
+    private AnnotatedTestCount() {}
 
     /** Counts a test, and checks the options for it. */
     static void begin(Options options, OptionCheck.TestKind kind) {

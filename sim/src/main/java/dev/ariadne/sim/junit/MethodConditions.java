@@ -17,10 +17,10 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.support.hierarchical.Node.SkipResult;
 
 /** Evaluates the execution conditions of a test method on the real JVM. Jupiter does that only after it has created an instance of the test. */
-final class Conditions {
+final class MethodConditions {
     static final String DEACTIVATE = "junit.jupiter.conditions.deactivate";
 
-    private Conditions() {}
+    private MethodConditions() {}
 
     static SkipResult evaluate(AnnotatedTest test) {
         Optional<Disabled> disabled = AnnotationSupport.findAnnotation(test.method(), Disabled.class);
