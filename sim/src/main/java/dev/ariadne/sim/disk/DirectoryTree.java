@@ -1,5 +1,7 @@
 package dev.ariadne.sim.disk;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,9 @@ final class DirectoryTree {
 
     /** A sync has covered all changes before this index. */
     private int decided;
+
+    /** The number of visible names of each node; null if they must be counted again. */
+    private @Nullable Multiset<Long> links;
 
     DirectoryTree() {
         this(new Folder(ROOT));
@@ -66,6 +71,7 @@ final class DirectoryTree {
     }
 
     void clear() {
+        links = null;
         root.visible.clear();
         root.certain.clear();
         changes.clear();
@@ -143,19 +149,20 @@ final class DirectoryTree {
 
     /** Returns the number of names of a file. */
     int links(SimFile file) {
-        return links(root, file);
+        if (links == null) {
+            links = HashMultiset.create();
+            countLinks(root, links);
+        }
+        return links.count(file.id);
     }
 
-    private static int links(Folder below, SimFile file) {
-        int links = 0;
-        for (Node node : below.visible.values()) {
-            if (node == file) {
-                links++;
-            } else if (node instanceof Folder folder) {
-                links += links(folder, file);
+    private static void countLinks(Folder folder, Multiset<Long> counts) {
+        for (Node node : folder.visible.values()) {
+            counts.add(node.id);
+            if (node instanceof Folder child) {
+                countLinks(child, counts);
             }
         }
-        return links;
     }
 
     /** Returns the corrupted ranges of all reachable files, ordered by file. */
@@ -270,6 +277,7 @@ final class DirectoryTree {
     }
 
     private void showCertain() {
+        links = null;
         for (Node node : nodes().values()) {
             if (node instanceof Folder folder) {
                 folder.visible = new TreeMap<>(folder.certain);
@@ -296,12 +304,21 @@ final class DirectoryTree {
         return durable;
     }
 
-    private static void apply(Change.OfNames change, boolean certain) {
+    private void apply(Change.OfNames change, boolean certain) {
         if (change.from != null && change.removed != null) {
-            (certain ? change.from.certain : change.from.visible).remove(change.removed);
+            Node removed = (certain ? change.from.certain : change.from.visible).remove(change.removed);
+            countLink(removed, -1, certain);
         }
         if (change.to != null && change.added != null && change.node != null) {
-            (certain ? change.to.certain : change.to.visible).put(change.added, change.node);
+            Node replaced = (certain ? change.to.certain : change.to.visible).put(change.added, change.node);
+            countLink(replaced, -1, certain);
+            countLink(change.node, 1, certain);
+        }
+    }
+
+    private void countLink(@Nullable Node node, int change, boolean certain) {
+        if (node != null && links != null && !certain) {
+            links.setCount(node.id, Math.max(0, links.count(node.id) + change));
         }
     }
 }

@@ -142,8 +142,11 @@ final class Inode {
             int from = (int) ((offset + done) % PAGE);
             int count = Math.min(bytes.length - done, PAGE - from);
             Page page = pages.computeIfAbsent(index, any -> new Page());
-            byte[] next = Arrays.copyOf(page.cached, Math.max(page.cached.length, from + count));
-            System.arraycopy(bytes, done, next, from, count);
+            byte[] next = bytes;
+            if (count != PAGE || bytes.length != PAGE) {
+                next = Arrays.copyOf(page.cached, Math.max(page.cached.length, from + count));
+                System.arraycopy(bytes, done, next, from, count);
+            }
             page.cached = trimmed(next, next.length);
             dirty.add(index);
             done += count;

@@ -497,6 +497,8 @@ final class SimFile extends Node {
         verify(from >= change.offset && to <= change.offset + change.length, "range %s to %s not changed", from, to);
         if (change.bytes == null) {
             image.clear(from, to);
+        } else if (from % PAGE == 0 && to - from == PAGE && change.bytes.length == PAGE) {
+            image.setPage(from / PAGE, change.bytes); // the bytes of a change are never modified
         } else {
             image.write(from, to, change.bytes, (int) (from - change.offset));
         }

@@ -73,7 +73,7 @@ final class SparseBytes {
     void setPage(long index, byte[] page) {
         if (index < NEAR_CHUNKS) {
             growTo((int) index);
-            chunks[(int) index] = page;
+            chunks[(int) index] = Arrays.equals(page, FULL_OF_ZEROS) ? FULL_OF_ZEROS : page;
             shared[(int) index] = true;
         } else {
             write(index << CHUNK_BITS, (index << CHUNK_BITS) + page.length, page, 0);
