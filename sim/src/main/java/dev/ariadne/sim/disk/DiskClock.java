@@ -167,6 +167,11 @@ final class DiskClock {
         return Math.max(lastEnd, world.now());
     }
 
+    /** Returns the time at which all calls that have begun are complete. */
+    long latestEnd() {
+        return Math.max(lastEnd, lastSyncEnd);
+    }
+
     /** Returns the number of timed reads, writes and syncs so far. */
     long completions() {
         return completions;

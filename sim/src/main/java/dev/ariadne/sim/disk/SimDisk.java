@@ -42,6 +42,7 @@ public final class SimDisk {
     private long lostByPower;
     private int powerLosses;
     private int wipes;
+    private long finishedUntil;
 
     /** The durable state before a wipe; null if the disk was not wiped. */
     private @Nullable SimDisk wiped;
@@ -127,6 +128,12 @@ public final class SimDisk {
         }
     }
 
+    /** Declares the calls that have begun to be complete, so that no crash undoes them. */
+    @Internal
+    public void finishCalls() {
+        finishedUntil = clock.latestEnd();
+    }
+
     /** Returns a view of all directories with the given working directory. */
     @Internal
     public FileTree tree(String workingDirectory) {
@@ -196,7 +203,7 @@ public final class SimDisk {
      */
     public void crash(long time, Crash crash, Draws draws) {
         Survival survival = new Survival(draws);
-        calls.crash(time, crash, survival);
+        calls.crash(Math.max(time, finishedUntil), crash, survival);
         lostByPower += survival.lost();
         powerLosses += crash == Crash.POWER_FAILURE ? 1 : 0;
     }

@@ -28,12 +28,15 @@ public final class DiskImage {
 
     private DiskImage() {}
 
-    /** Copies a directory whose parent is the root directory. */
+    /** Copies a directory. Its parent must exist on the machines that install the copy. */
     public static DiskImage of(Machine machine, String directory) {
         SimDisk disk = machine.process().disk();
         return disk.aside(() -> {
             DiskImage image = new DiskImage();
-            image.add(disk.tree("/"), directory);
+            FileTree tree = disk.tree("/");
+            for (String name : directory.equals("/") ? tree.list("/") : List.of(directory.substring(1))) {
+                image.add(tree, "/" + name);
+            }
             return image;
         });
     }

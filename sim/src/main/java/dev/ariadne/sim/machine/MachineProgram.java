@@ -8,6 +8,7 @@ import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Host;
 import dev.ariadne.sim.process.Program;
 import dev.ariadne.sim.process.ThreadedHost;
+import dev.ariadne.sim.world.World;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,13 @@ final class MachineProgram implements Program {
         return machine.body() instanceof Body.Installed installed
                 ? source.withParent(installed.installation().loader())
                 : source;
+    }
+
+    /** Returns the current time of the wall clock, even before the first boot. */
+    long epochNanosAt(World world) {
+        return clockOrigin == Long.MIN_VALUE
+                ? world.epochNanos() + world.now() + machine.process().wallClockAhead()
+                : epochNanos(machine.process().clockAt(world.now()));
     }
 
     /** Converts a time of the local monotonic clock to wall clock time, in nanoseconds since the epoch. */

@@ -18,6 +18,7 @@ import dev.ariadne.sim.world.World;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -167,6 +168,10 @@ public final class Machines {
     MachineProcess lastProcess(int id) {
         MachineProgram program = programs.get(id);
         return program == null ? null : program.last();
+    }
+
+    MachineProgram program(int id) {
+        return Objects.requireNonNull(programs.get(id));
     }
 
     HttpProbe probe() {

@@ -6,6 +6,7 @@ import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.process.MachineHooks;
 import dev.ariadne.sim.socket.Routing;
+import dev.ariadne.sim.thread.FrozenTime;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -94,6 +95,36 @@ public final class Services {
                 machine.machines().world(),
                 () -> Objects.requireNonNull(machine.machines().lastProcess(machine.id()))
                         .startTask(name, task));
+    }
+
+    /** Completes a machine's boot, and returns the means to run its threads in frozen time. The result is null if the machine is down. */
+    public static @Nullable FrozenTime frozenTime(Machine machine) {
+        machine.process().finishBoot();
+        return machine.process().booted() instanceof MachineProcess process ? process.threads.frozenTime : null;
+    }
+
+    /** Returns whether the current process of a server meets its readiness conditions, even if it is being stopped. */
+    public static boolean meetsConditions(Machine machine) {
+        Server server = Objects.requireNonNull(machine.server());
+        return machine.process().booted() instanceof MachineProcess process
+                && server.conditions.stream().allMatch(condition -> condition.missing(machine, process) == null);
+    }
+
+    /** Returns the time of a machine's wall clock, even if the machine is down. */
+    public static long epochNanos(Machine machine) {
+        return machine.machines()
+                .program(machine.id())
+                .epochNanosAt(machine.machines().world());
+    }
+
+    /** Makes all files of a machine durable. */
+    public static void syncAll(Machine machine) {
+        machine.machines().files(machine.id()).syncAll();
+    }
+
+    /** Makes an additional host name resolve to a machine from now on. */
+    public static void alias(Machine machine, String name) {
+        machine.machines().names().alias(machine.id(), name);
     }
 
     /** Sets the routing of a machine's later processes. */

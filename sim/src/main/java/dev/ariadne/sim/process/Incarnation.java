@@ -64,6 +64,7 @@ final class Incarnation implements ThreadedHost, Receiver {
     /** Set by {@link #halt}, so that the process ends even if the code under test catches the error. */
     private @Nullable HaltError halting;
 
+    private @Nullable Runnable restOfBoot;
     private @Nullable Booted booted;
 
     Incarnation(Supervisor supervisor, SimProcess process, int number) {
@@ -88,7 +89,7 @@ final class Incarnation implements ThreadedHost, Receiver {
         Cursor.Notes notes = cursor.close();
         Booted running = result;
         Throwable failure = cause;
-        at(notes.end(), () -> {
+        restOfBoot = () -> {
             notes.into(supervisor.world.trace(), "boot", id(), failure == null ? "done" : "failed");
             if (failure != null) {
                 supervisor.ended(this, failure);
@@ -100,7 +101,17 @@ final class Incarnation implements ThreadedHost, Receiver {
                     release();
                 }
             }
-        });
+        };
+        at(notes.end(), this::finishBoot);
+    }
+
+    /** Completes the boot, unless it is complete already. */
+    void finishBoot() {
+        Runnable rest = restOfBoot;
+        restOfBoot = null;
+        if (rest != null) {
+            rest.run();
+        }
     }
 
     /** Schedules an event that runs only if this incarnation is still alive. The event runs even if the incarnation is paused. */

@@ -102,6 +102,14 @@ public final class SimProcess {
         return incarnation == null ? null : incarnation.booted();
     }
 
+    /** Completes a boot that is in progress, without waiting for its event. */
+    @Internal
+    public void finishBoot() {
+        if (current != null) {
+            current.finishBoot();
+        }
+    }
+
     int nextIncarnation() {
         return ++incarnations;
     }

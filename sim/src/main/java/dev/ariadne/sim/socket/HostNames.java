@@ -32,6 +32,12 @@ public final class HostNames {
         names.put(host, name);
     }
 
+    /** Makes an additional name resolve to a host. A later call can move the name to another host. */
+    public void alias(int host, String name) {
+        checkArgument(!names.containsValue(name), "there is a host %s already", name);
+        hosts.put(Ascii.toLowerCase(name), host);
+    }
+
     /** Returns the name and address of every named host, ordered by host number. {@code localhost} is not included. */
     public Map<String, InetAddress> all() {
         Map<String, InetAddress> all = new LinkedHashMap<>();

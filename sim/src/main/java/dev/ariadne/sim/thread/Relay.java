@@ -93,6 +93,20 @@ public final class Relay {
         }
     }
 
+    /** Gives a thread a turn inside the current event, and waits until it yields. The caller may be the driver or a simulated thread. */
+    void lendTurn(SimThread next) {
+        SimThread outerFirst = first;
+        SimThread outerRunning = running;
+        first = next;
+        running = next;
+        try {
+            next.execution.goOn();
+        } finally {
+            first = outerFirst;
+            running = outerRunning;
+        }
+    }
+
     private void close() {
         SimThread last = running;
         if (isOpen && last != null) {
@@ -107,7 +121,7 @@ public final class Relay {
      */
     @Nullable
     SimThread runOn(SimThread thread) {
-        if (isRecalled || thread.threads.isStuck() || !world.canRunOn()) {
+        if (isRecalled || thread.threads.frozenTime.isEnabled() || thread.threads.isStuck() || !world.canRunOn()) {
             return null;
         }
         isMoved = true;

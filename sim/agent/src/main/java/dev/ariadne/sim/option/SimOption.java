@@ -253,6 +253,12 @@ public enum SimOption {
             JVM,
             "120",
             "Sets the real seconds for which a native server may compute without a system call. The default is 30."),
+    SERVERS_FALLBACK(
+            "sim.servers.fallback",
+            FLAG,
+            JVM,
+            "",
+            "Runs PostgreSQL and Redis in the fallback mode, to replay a failure from a computer that needs it."),
     SERVERS_FOLDER(
             "sim.servers.folder", PATH, JVM, "DIR", "Chooses the parent of the native servers' temporary folders."),
     SERVERS_CACHE("sim.servers.cache", PATH, JVM, "DIR", "Chooses the cache of compiled native code."),

@@ -126,6 +126,9 @@ final class PollCalls {
             throws IOException {
         Epoll epoll = set.file(Epoll.class, Errno.EINVAL);
         Errno.EINVAL.unless(most > 0);
+        if (call.process.tap != null && epoll.events() == 0 && deadline > call.kernel.clock.now()) {
+            call.process.tap.waits();
+        }
         call.task.await(() -> epoll.events() != 0, deadline, Errno.EINTR, List.of(epoll.changes));
         return events.storeFilled(epoll.collect(most)) / Epoll.EVENT_BYTES;
     }

@@ -94,7 +94,7 @@ final class SocketCalls {
                 (type == LinuxSocket.SOCK_RAW ? Errno.EPERM : Errno.ESOCKTNOSUPPORT).unless(isStream || isDatagram);
                 Errno.EPROTONOSUPPORT.unless(
                         protocol.integer() == 0 || protocol.integer() == (isStream ? IPPROTO_TCP : IPPROTO_UDP));
-                yield new NetworkSocket(call.kernel.sockets, family.integer(), type);
+                yield new NetworkSocket(call.kernel.sockets, call.kernel.service, family.integer(), type);
             }
             case LinuxSocket.AF_NETLINK -> {
                 Errno.ESOCKTNOSUPPORT.unless(isDatagram || type == LinuxSocket.SOCK_RAW);

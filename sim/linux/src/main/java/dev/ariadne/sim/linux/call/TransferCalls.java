@@ -10,6 +10,7 @@ import dev.ariadne.sim.linux.file.DiskInode;
 import dev.ariadne.sim.linux.file.Message;
 import dev.ariadne.sim.linux.file.RegularFile;
 import dev.ariadne.sim.linux.net.LinuxSocket;
+import dev.ariadne.sim.linux.net.NetworkSocket;
 import dev.ariadne.sim.linux.time.Clock;
 import java.io.IOException;
 import java.util.List;
@@ -101,6 +102,9 @@ final class TransferCalls {
     /** Repeats an attempt whenever the file has an event, until it succeeds. */
     static <T> T retry(Call call, Description file, int event, boolean mayBlock, Attempt<T> attempt)
             throws IOException {
+        if (file instanceof NetworkSocket socket && socket.tap() != null) {
+            call.process.tap = socket.tap();
+        }
         long timeout = file.timeoutNanos(event);
         long deadline = call.kernel.clock.after(timeout);
         Errno interruption = timeout == Clock.NEVER ? Errno.ERESTARTSYS : Errno.EINTR;

@@ -7,6 +7,7 @@ import dev.ariadne.sim.linux.abi.Unsupported;
 import dev.ariadne.sim.linux.file.Caller;
 import dev.ariadne.sim.linux.file.Message;
 import dev.ariadne.sim.linux.tracer.Memory;
+import dev.ariadne.sim.lockstep.ClientConnection.Addresses;
 import dev.ariadne.sim.socket.Sockets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,6 +47,7 @@ public final class NetworkSocket extends LinuxSocket {
     }
 
     private final Sockets sockets;
+    private final @Nullable ServicePort service;
 
     /** The options that were set, which a new attempt to connect applies again. */
     private final Map<SocketOption<?>, Object> appliedOptions = new LinkedHashMap<>();
@@ -64,13 +66,19 @@ public final class NetworkSocket extends LinuxSocket {
     /** Data that MSG_PEEK has taken from the network. */
     private @Nullable Message peeked;
 
-    public NetworkSocket(Sockets sockets, int family, int type) {
-        this(sockets, family, type, sockets.socket(type == SOCK_STREAM, family == AF_INET6));
+    private @Nullable Tap tap;
+
+    /** The number of bytes that the tap has seen and that the program must send again, because the send buffer was full. */
+    private int unsentBytes;
+
+    public NetworkSocket(Sockets sockets, @Nullable ServicePort service, int family, int type) {
+        this(sockets, service, family, type, sockets.socket(type == SOCK_STREAM, family == AF_INET6));
     }
 
-    private NetworkSocket(Sockets sockets, int family, int type, int descriptor) {
+    private NetworkSocket(Sockets sockets, @Nullable ServicePort service, int family, int type, int descriptor) {
         super(family, type);
         this.sockets = sockets;
+        this.service = service;
         use(descriptor);
     }
 
@@ -105,7 +113,11 @@ public final class NetworkSocket extends LinuxSocket {
         return new InetSocketAddress(InetAddress.getByAddress(host), port);
     }
 
-    private byte[] encode(InetSocketAddress address) {
+    InetAddress loopback() {
+        return sockets.loopback();
+    }
+
+    byte[] encode(InetSocketAddress address) {
         byte[] host = address.getAddress().getAddress();
         ByteBuffer struct = Memory.struct(family == AF_INET ? 16 : 28).putShort((short) family);
         struct.putShort(Short.reverseBytes((short) address.getPort()));
@@ -146,18 +158,40 @@ public final class NetworkSocket extends LinuxSocket {
         Errno.EINVAL.unless(state == State.UNCONNECTED);
         sockets.listen(descriptor, backlog);
         isListening = true;
+        if (service != null && service.number == port() && (service.listener == null || service.listener.isClosed())) {
+            service.listener = this;
+        }
+    }
+
+    private int port() {
+        return sockets.localAddress(descriptor).getPort();
+    }
+
+    private boolean hasDirectConnection() {
+        return service != null && service.listener == this && !service.unaccepted.isEmpty();
+    }
+
+    public @Nullable Tap tap() {
+        return tap;
     }
 
     @Override
     @Nullable
     public LinuxSocket accept() throws IOException {
+        if (service != null && hasDirectConnection()) {
+            return service.unaccepted.remove();
+        }
         int accepted = sockets.accept(descriptor);
         if (accepted == NetCalls.UNAVAILABLE) {
             return null;
         }
-        NetworkSocket socket = new NetworkSocket(sockets, family, type, accepted);
+        NetworkSocket socket = new NetworkSocket(sockets, null, family, type, accepted);
         socket.state = State.CONNECTED;
         socket.options.inherit(options);
+        InetSocketAddress client = sockets.remoteAddress(accepted);
+        if (service != null && service.number == port() && client != null) {
+            socket.tap = service.taps.apply(new Addresses(client, sockets.localAddress(accepted)));
+        }
         return socket;
     }
 
@@ -272,7 +306,11 @@ public final class NetworkSocket extends LinuxSocket {
 
     private byte @Nullable [] readStream(int most) throws IOException {
         try {
-            return sockets.read(descriptor, most);
+            byte[] data = sockets.read(descriptor, most);
+            if (tap != null && data != null && data.length > 0) {
+                tap.received(data);
+            }
+            return data;
         } catch (IOException e) {
             if (isFailureReported) {
                 return new byte[0];
@@ -362,7 +400,14 @@ public final class NetworkSocket extends LinuxSocket {
             return data.length;
         }
         try {
+            if (tap != null && data.length > unsentBytes) {
+                if (!tap.sends(Arrays.copyOfRange(data, unsentBytes, data.length))) {
+                    sockets.injectReset(descriptor);
+                }
+                unsentBytes = data.length;
+            }
             int count = sockets.write(descriptor, data);
+            unsentBytes = Math.max(0, unsentBytes - count);
             return count == 0 && data.length > 0 ? -1 : count;
         } catch (IOException e) {
             throw isFailureReported ? Errno.EPIPE.failure() : reported(e);
@@ -401,7 +446,7 @@ public final class NetworkSocket extends LinuxSocket {
 
     @Override
     public int events() {
-        int events = sockets.events(descriptor) | (peeked == null ? 0 : IN);
+        int events = sockets.events(descriptor) | (peeked != null || hasDirectConnection() ? IN : 0);
         boolean isShutBothWays = isOutputShut && (events & PEER_FINISHED) != 0;
         return (isFailureReported ? events & ~ERROR : events) | (isShutBothWays ? HANG_UP : 0);
     }

@@ -60,7 +60,7 @@ public final class SocketOptions {
     }
 
     private boolean has(Option.Level level) {
-        boolean isInternet = socket instanceof NetworkSocket;
+        boolean isInternet = socket.family == LinuxSocket.AF_INET || socket.family == LinuxSocket.AF_INET6;
         return switch (level) {
             case SOCKET -> true;
             case IP -> isInternet;

@@ -5,10 +5,12 @@ import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.linux.abi.Errno;
 import dev.ariadne.sim.linux.abi.OpenFlags;
 import dev.ariadne.sim.linux.abi.Signal;
+import dev.ariadne.sim.linux.file.Description;
 import dev.ariadne.sim.linux.file.FileLocks;
 import dev.ariadne.sim.linux.file.FileSystem;
 import dev.ariadne.sim.linux.file.Inode;
 import dev.ariadne.sim.linux.net.NetworkInterfaces;
+import dev.ariadne.sim.linux.net.ServicePort;
 import dev.ariadne.sim.linux.net.UnixSocket;
 import dev.ariadne.sim.linux.time.Clock;
 import dev.ariadne.sim.linux.tracer.Tracer;
@@ -18,12 +20,14 @@ import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.WaitingThreads;
 import dev.ariadne.sim.world.Draws;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The operating system of one boot of a machine. The machine's process ends when the first program does. */
 public final class Kernel {
@@ -60,10 +64,15 @@ public final class Kernel {
     /** The mean number of clock readings between two switch points. It varies by boot, because only some bugs need frequent switches. */
     final int readingsPerSwitch;
 
+    /** The port of a server whose protocol Ariadne knows. */
+    public @Nullable ServicePort service;
+
     private final SimThread main;
     private final WaitingThreads untilExit = new WaitingThreads();
     private final LinuxProcess first;
     private int lastId;
+    private boolean isStopping;
+    private boolean hasExited;
 
     private Kernel(SimThread main, Syscalls syscalls, Tracer tracer, Path program) throws IOException {
         this.main = main;
@@ -109,6 +118,11 @@ public final class Kernel {
         for (String device : List.of("/dev/stdout", "/dev/stderr")) {
             first.descriptors.add(files.ofMachine(device).open(OpenFlags.O_WRONLY), 0, false);
         }
+        BootListener listener = BootListener.of(main.host().trace(), main.host().id());
+        if (listener != null) {
+            main.frozenTime().enable();
+            listener.boots(this);
+        }
         List<String> words =
                 Stream.concat(Stream.of(program.toString()), arguments.stream()).toList();
         Inode file = first.resolve(program.toString(), true).existing();
@@ -134,9 +148,29 @@ public final class Kernel {
     /** Runs as the machine's shutdown hook, and waits until the program has exited. */
     private void terminate(int signal) {
         SimThread thread = (SimThread) Objects.requireNonNull(Guest.current());
+        isStopping = true;
         SimThread.simulate(() -> first.send(new Signal(signal, Signal.SI_USER, 1, 0)));
         while (true) {
             untilExit.await(thread);
+        }
+    }
+
+    /** Returns whether the program has received the signal for a graceful stop. */
+    public boolean isStopping() {
+        return isStopping;
+    }
+
+    /** Returns whether the first program has exited or the machine's process has been killed. */
+    public boolean hasEnded() {
+        return hasExited || main.isKilled();
+    }
+
+    /** Gives the first program a further open file, whose number is 3. */
+    public void passFile(Description file) {
+        try {
+            first.descriptors.add(file, 0, false);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -180,6 +214,7 @@ public final class Kernel {
     /** Ends the machine's process if the first program has ended. */
     void ended(LinuxProcess process, Task current, int status) {
         if (process == first) {
+            hasExited = true;
             current.thread().exit(status, false);
         }
     }

@@ -7,6 +7,7 @@ import dev.ariadne.sim.linux.file.Description;
 import dev.ariadne.sim.linux.file.Descriptors;
 import dev.ariadne.sim.linux.file.Inode;
 import dev.ariadne.sim.linux.file.Location;
+import dev.ariadne.sim.linux.net.Tap;
 import dev.ariadne.sim.linux.time.IntervalTimer;
 import dev.ariadne.sim.linux.time.ProcessorClock;
 import dev.ariadne.sim.linux.time.WaitQueue;
@@ -26,6 +27,9 @@ public final class LinuxProcess implements Caller {
     public final int id;
     public final int realId;
     public final List<Task> tasks = new ArrayList<>();
+    /** Observes the connection that this process has used last. */
+    public @Nullable Tap tap;
+
     public final Descriptors descriptors;
     public final PendingSignals signals = new PendingSignals();
     public final SignalActions actions;

@@ -5,6 +5,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.machine.DiskImage;
+import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.world.Trace;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Prepares the data directories from which servers start. Each is prepared once in a JVM, in a simulation of its own. */
@@ -68,8 +70,16 @@ public final class Images {
 
     /** Runs a program that creates the data directory and exits, and returns the directory. */
     public static DiskImage initialized(Sim user, String program, String... arguments) {
-        return of(user, List.of(Linux.path(program), List.of(arguments)), sim -> {
-                    Machine machine = inThePast(sim.server("init", Linux.program(program), arguments), 3);
+        List<Object> key = List.of(Linux.path(program), List.of(arguments));
+        return initialized(user, key, Linux.program(program), List.of(arguments), machine -> {});
+    }
+
+    /** @param preparation writes the files that the program needs */
+    public static DiskImage initialized(
+            Sim user, Object key, JavaProgram program, List<String> arguments, Consumer<Machine> preparation) {
+        return of(user, key, sim -> {
+                    Machine machine = inThePast(sim.server("init", program, arguments.toArray(String[]::new)), 3);
+                    preparation.accept(machine);
                     sim.await(
                             "the initialization has finished",
                             Duration.ofMinutes(10),

@@ -1,4 +1,4 @@
-/** The parts that the modules for MySQL, MongoDB and PostgreSQL share. */
+/** The parts that the modules for MySQL, MongoDB, PostgreSQL and Redis share. */
 @Internal
 @NullMarked
 package dev.ariadne.sim.linux.server;

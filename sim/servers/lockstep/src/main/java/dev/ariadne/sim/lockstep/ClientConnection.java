@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated TCP connection, as a {@link RealServer} sees it. The server can write to any connection during any of its calls. */
+/** A simulated TCP connection, as a server sees it. A {@link RealServer} can write to any connection during any of its calls. */
 public final class ClientConnection {
     private final World world;
     private final int server;
@@ -52,7 +52,7 @@ public final class ClientConnection {
         }
     }
 
-    ClientConnection(World world, String protocol, int server, Addresses addresses) {
+    public ClientConnection(World world, String protocol, int server, Addresses addresses) {
         this.world = world;
         this.protocol = protocol;
         this.server = server;
@@ -73,14 +73,22 @@ public final class ClientConnection {
     }
 
     /**
-     * Queues data for the client, and adds it to the hash of the run. If the server responds differently in two runs, their hashes therefore diverge
-     * at this point.
+     * Adds a response to the hash of the run. If the server responds differently in two runs, their hashes therefore diverge at this point.
      *
      * @param text describes the data and its request in the trace; it is called only if the trace needs it
      */
-    public void send(byte[] data, Supplier<String> text) {
+    public void record(byte[] data, Supplier<String> text) {
         String line = world.trace().isTold() ? text.get() : "";
         world.trace().recordUnhashed(world.now(), protocol, server, client, Arrays.hashCode(data), line);
+    }
+
+    /** {@linkplain #record Records} data, and queues it for the client. */
+    public void send(byte[] data, Supplier<String> text) {
+        record(data, text);
+        queue(data);
+    }
+
+    public void queue(byte[] data) {
         if (!isClosed && data.length > 0) {
             output.add(ByteBuffer.wrap(data));
         }
