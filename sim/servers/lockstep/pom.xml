@@ -12,7 +12,7 @@
 
   <artifactId>ariadne-sim-lockstep</artifactId>
   <name>Ariadne sim lockstep</name>
-  <description>Runs a real server process in lockstep with a simulation. The PostgreSQL and Redis modules are built on it.</description>
+  <description>Runs a real server process in lockstep with a simulation. The PostgreSQL and Redis modules use it as their fallback.</description>
 
   <properties>
     <module.name>dev.ariadne.sim.lockstep</module.name>

@@ -12,7 +12,7 @@
 
   <artifactId>ariadne-sim-redis</artifactId>
   <name>Ariadne sim Redis</name>
-  <description>Runs a real Redis or Valkey server in lockstep with a simulation.</description>
+  <description>The real Redis or Valkey server as a machine of a deterministic simulation.</description>
 
   <properties>
     <module.name>dev.ariadne.sim.redis</module.name>
@@ -35,7 +35,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.ariadne</groupId>
-      <artifactId>ariadne-sim-lockstep</artifactId>
+      <artifactId>ariadne-sim-linux</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

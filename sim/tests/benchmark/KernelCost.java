@@ -1,7 +1,9 @@
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +13,8 @@ import java.util.Map;
 /** Prints the CPU time of a few programs on the real kernel and on a machine. .ci/linux-speed starts it in its own namespace of processes. */
 public final class KernelCost {
     private static final int CALLS = 200_000;
+    private static final int WARM_UP_SEEDS = 10;
+    private static final int MEASURED_SEEDS = 20;
     private static final double TICKS_PER_SECOND = 100;
 
     /** The positions of utime and cstime in /proc/PID/stat, counted from the field after the command. */
@@ -22,6 +26,7 @@ public final class KernelCost {
 
     /** The argument is an empty folder for the data of the real programs. */
     public static void main(String[] arguments) throws Exception {
+        comparePostgres();
         String copy = "dd if=/dev/zero of=/dev/null bs=1 count=" + CALLS / 2 + " && echo finished";
         onMachine(copy, "finished"); // warms up the JVM
         System.out.printf("%-28s %10s %10s %7s%n", "CPU time", "Linux", "machine", "ratio");
@@ -37,6 +42,29 @@ public final class KernelCost {
         print("RabbitMQ's boot, cold JVM", "s", linux, onMachine(rabbit, ready));
         print("RabbitMQ's boot, warm JVM", "s", linux, onMachine(rabbit, ready));
         System.exit(0);
+    }
+
+    /** Runs the same seeds in turns, and omits the first ones, which prepare the data directory and warm up the JVM. */
+    private static void comparePostgres() throws IOException {
+        double[] seconds = new double[2];
+        for (int seed = 0; seed < WARM_UP_SEEDS + MEASURED_SEEDS; seed++) {
+            for (int mode = 0; mode < seconds.length; mode++) {
+                System.setProperty("sim.servers.fallback", Boolean.toString(mode == 0));
+                double cost = cpuSecondsOf(KernelCost::runStatements, seed);
+                seconds[mode] += seed < WARM_UP_SEEDS ? 0 : cost / MEASURED_SEEDS;
+                if (Boolean.getBoolean("v")) System.out.println(seed + " " + mode + " " + cost);
+            }
+        }
+        System.out.printf("%-28s %10s %10s %7s%n", "CPU time", "fallback", "machine", "ratio");
+        print("PostgreSQL, one warm seed", "ms", 1e3 * seconds[0], 1e3 * seconds[1]);
+        if (Boolean.getBoolean("v")) System.exit(0);
+    }
+
+    /** Machines run only test code that was loaded for the simulation. */
+    private static void runStatements(Sim sim) throws Exception {
+        TestClasses classes = TestClasses.of(Statements.class);
+        sim.atEnd(classes::close);
+        ((Simulation) classes.find(Statements.class).getConstructor().newInstance()).run(sim);
     }
 
     private static void print(String subject, String unit, double linux, double machine) {
@@ -60,16 +88,18 @@ public final class KernelCost {
     }
 
     private static double onMachine(String script, String lastText) throws IOException {
-        double before = cpuSeconds();
-        Sim run = Sim.play(
+        return cpuSecondsOf(
                 sim -> {
                     Machine box = sim.server("box", Linux.program("sh"), "-c", "(" + script + ") && sleep 1000");
                     box.readyOnLog(lastText);
                     sim.awaitReady();
                 },
-                1,
-                Budget.USUAL,
-                new Trace());
+                1);
+    }
+
+    private static double cpuSecondsOf(Simulation simulation, long seed) throws IOException {
+        double before = cpuSeconds();
+        Sim run = Sim.play(simulation, seed, Budget.USUAL, new Trace());
         if (run.violation() != null) {
             throw new IllegalStateException(run.violation().detail());
         }

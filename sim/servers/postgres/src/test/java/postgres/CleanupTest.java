@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that no process or folder outlives a run or a JVM, and tests the error message for a missing program. */
+/** Tests that no process or folder of the fallback mode outlives a run or a JVM, and tests the error message for a missing program. */
 @NeedsPostgres
 @Timeout(300)
 class CleanupTest {
@@ -45,6 +45,7 @@ class CleanupTest {
                 new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.add("-Dsim.postgres=" + System.getProperty("sim.postgres", ""));
+        command.add("-D" + InFallback.PROPERTY + "=true");
         command.addAll(List.of(options));
         command.add(Victim.class.getName());
         return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
@@ -70,6 +71,7 @@ class CleanupTest {
     }
 
     @Test
+    @InFallback
     void no_process_or_file_survives_a_failed_run() {
         List<Path> data = new ArrayList<>();
         Sim.play(

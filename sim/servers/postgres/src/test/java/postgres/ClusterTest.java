@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.PostgresCluster;
 import dev.ariadne.sim.postgres.Schema;
 import java.sql.Connection;
@@ -18,23 +19,27 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Checks what PostgreSQL's manual says about replication, durability and concurrent statements. */
 @NeedsPostgres
+@DisabledIfSystemProperty(named = InFallback.PROPERTY, matches = "true")
 class ClusterTest {
     private static final Schema SCHEMA = Schema.sql(
             "create table orders (id int); create table stock as select id, 0 as count from generate_series(1, 2) id");
 
     @SimTest(seeds = 3)
     void a_failover_to_a_synchronous_standby_keeps_every_acknowledged_order(Sim sim) {
-        PostgresCluster db = PostgresCluster.withStandby(sim, "db", SCHEMA).synchronous();
+        Postgres db = Postgres.withStandby(sim, "db", SCHEMA).synchronous();
         assertThat(lostAfterFailover(sim, db, Faults.of(CRASH, POWER_LOSS, PARTITION)))
                 .isEmpty();
     }
 
     @SimTest(seeds = 2)
     void a_failover_to_an_asynchronous_standby_loses_an_acknowledged_order(Sim sim) {
-        PostgresCluster db = PostgresCluster.withStandby(sim, "db", SCHEMA);
+        Postgres db = Postgres.withStandby(sim, "db", SCHEMA);
         sim.awaitReady();
         sim.after(
                 Duration.ofMillis(500),
@@ -42,7 +47,7 @@ class ClusterTest {
         assertThat(lostAfterFailover(sim, db, Faults.of(DRIFT))).isNotEmpty();
     }
 
-    private static List<String> lostAfterFailover(Sim sim, PostgresCluster db, Faults faults) {
+    private static List<String> lostAfterFailover(Sim sim, Postgres db, Faults faults) {
         sim.awaitReady();
         sim.after(Duration.ofMillis(sim.pick("failover", 1_000, 5_000)), db::failover);
         List<String> lost = lostOrders(sim, db, faults);
@@ -54,16 +59,18 @@ class ClusterTest {
 
     @SimTest(seeds = 2, reachAll = true)
     void a_power_loss_loses_a_commit_without_synchronous_commit(Sim sim) {
-        PostgresCluster db = PostgresCluster.on(sim, "db", SCHEMA).setting("synchronous_commit", "off");
+        Postgres db = Postgres.on(sim, "db", SCHEMA).setting("synchronous_commit", "off");
         sim.sometimes(
                 "a commit is lost", !lostOrders(sim, db, Faults.of(POWER_LOSS)).isEmpty());
     }
 
-    private static Connection connect(PostgresCluster db) throws SQLException {
-        return DriverManager.getConnection(db.url() + "&connectTimeout=1&socketTimeout=2", "app", "");
+    private static Connection connect(Postgres db) throws SQLException {
+        Properties properties = new Properties();
+        properties.putAll(Map.of("user", "app", "connectTimeout", "1", "socketTimeout", "2"));
+        return DriverManager.getConnection(db.url(), properties);
     }
 
-    private static List<String> lostOrders(Sim sim, PostgresCluster db, Faults faults) {
+    private static List<String> lostOrders(Sim sim, Postgres db, Faults faults) {
         List<String> acknowledged = new ArrayList<>();
         sim.clients(2, client -> {
             for (int batch = 0; client.faultsAreActive(); batch++) {
@@ -89,7 +96,7 @@ class ClusterTest {
 
     @SimTest(seeds = 3, reachAll = true)
     void statements_of_different_sessions_overlap(Sim sim) {
-        PostgresCluster db = PostgresCluster.on(sim, "db", SCHEMA).setting("deadlock_timeout", "10ms");
+        Postgres db = Postgres.on(sim, "db", SCHEMA).setting("deadlock_timeout", "10ms");
         sim.declare("two batches deadlock");
         sim.clients(2, client -> {
             try (Connection connection = connect(db);
@@ -121,12 +128,25 @@ class ClusterTest {
 
     @SimTest(seeds = 1)
     void a_slot_for_logical_decoding_survives_a_power_loss(Sim sim) {
-        PostgresCluster db = PostgresCluster.on(sim, "db", SCHEMA).setting("wal_level", "logical");
+        Postgres db = Postgres.on(sim, "db", SCHEMA).setting("wal_level", "logical");
+        sim.awaitReady();
         db.execute("select pg_create_logical_replication_slot('changes', 'test_decoding')");
         db.execute("insert into orders values (7)");
         db.primary().powerOff();
         db.primary().start();
         assertThat(db.queryColumn("select data from pg_logical_slot_get_changes('changes', null, null)"))
                 .contains("table public.orders: INSERT: id[integer]:7");
+    }
+
+    @SimTest(seeds = 1)
+    @SuppressWarnings("deprecation")
+    void the_former_class_waits_in_its_statements_and_changes_a_setting_between_starts(Sim sim) {
+        PostgresCluster db = PostgresCluster.on(sim, "db", SCHEMA);
+        db.execute("select pg_sleep(2)");
+        assertThat(sim.world().now()).isGreaterThan(2_000_000_000L);
+        db.setting("work_mem", "7MB").primary().kill();
+        db.primary().start();
+        assertThat(db.queryColumn("show work_mem")).containsExactly("7MB");
+        assertThat(db.url()).isEqualTo("jdbc:postgresql://db/app?targetServerType=primary");
     }
 }

@@ -73,6 +73,7 @@ class DeterminismTest {
     }
 
     @Test
+    @InFallback
     void runs_diverge_at_the_first_response_that_differs() {
         Runs runs = new Runs(DeterminismTest.class, "readsRealPath");
         List<String> one = new ArrayList<>();

@@ -88,6 +88,7 @@ class PreemptionTest {
     }
 
     @SimTest(seeds = 1)
+    @InFallback
     void statement_of_the_test_gets_the_lock_of_a_preempted_session(Sim sim) {
         Postgres db = Postgres.on(sim, "db", SCHEMA);
         awaitPreemptedUpdate(sim, db);
@@ -97,6 +98,7 @@ class PreemptionTest {
     }
 
     @SimTest(seeds = 1)
+    @InFallback
     void crash_before_the_commit_rolls_the_statement_back(Sim sim) {
         Postgres db = Postgres.on(sim, "db", SCHEMA);
         awaitPreemptedUpdate(sim, db);

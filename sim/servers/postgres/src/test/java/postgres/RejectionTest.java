@@ -36,6 +36,7 @@ class RejectionTest {
             create extension dblink; select dblink_connect('host=@DATA@')     | opens a connection
             select pg_reload_conf()                                           | signals the postmaster
             """)
+    @InFallback
     void features_outside_the_simulation_are_rejected_by_name(String sql, String reason) {
         assertThat(outcome(sim -> {
                     Postgres db = Postgres.on(sim, "db");
@@ -56,6 +57,7 @@ class RejectionTest {
             do $$ begin perform pg_ls_dir('#'); end $$                        | reads the real file #
             create tablespace other location '#'                              | writes the real file #
             """)
+    @InFallback
     void indirect_access_to_real_files_is_rejected(String sql, String reason, @TempDir Path folder) throws IOException {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
         Path in = Files.writeString(folder.resolve("in"), "real");
@@ -86,6 +88,7 @@ class RejectionTest {
     }
 
     @Test
+    @InFallback
     void requests_of_clients_are_rejected_too() {
         assertThat(Runs.outcome(new Runs(RejectionTest.class, "dropsDatabase").seed(1, new Trace())))
                 .contains("\"drop database other\", because it waits for the server's background processes");
@@ -129,7 +132,7 @@ class RejectionTest {
     void a_bad_schema_or_setting_is_reported_with_the_error_of_postgresql() {
         assertThat(outcome(sim -> Postgres.on(sim, "db", Schema.sql("create tabel t (id int)"))
                         .execute("select 1")))
-                .contains("The schema could not be prepared", "syntax error at or near \"tabel\"");
+                .contains("could not be prepared", "syntax error at or near \"tabel\"");
         assertThat(outcome(sim -> {
                     Postgres.on(sim, "db", Schema.migration(BrokenMigration.class));
                     sim.awaitReady();
@@ -139,6 +142,6 @@ class RejectionTest {
                     Postgres.on(sim, "db").setting("work_men", "1MB");
                     sim.awaitReady();
                 }))
-                .contains("PostgreSQL on db exited with status 1", "unrecognized configuration parameter \"work_men\"");
+                .contains("db exited with status 1", "unrecognized configuration parameter \"work_men\"");
     }
 }

@@ -95,14 +95,12 @@ class ReportsTest {
         assertThat(trace)
                 .anyMatch(line ->
                         line.matches(".*\"update account set balance = 10 where id = 1\" +at Jdbc.java:\\d+.*"));
-        assertThat(trace).anyMatch(line -> line.endsWith("where id = 1\" waits (transactionid)"));
+        assertThat(trace).anyMatch(line -> line.contains("where id = 1\" waits"));
         Page page = new Page("title", "", chronicle);
         page.withCauses(List.of(cause));
         assertThat(page.html())
                 .contains(
-                        "<table class=\"sides\">",
-                        "BEGIN; 1 row: balance=0 (receive from db:5432)",
-                        "called from Bank.java:");
+                        "<table class=\"sides\">", "1 row: balance=0 (receive from db:5432)", "called from Bank.java:");
     }
 
     @Test

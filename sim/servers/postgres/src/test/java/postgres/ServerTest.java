@@ -142,6 +142,7 @@ class ServerTest {
     }
 
     @SimTest(seeds = 1)
+    @InFallback
     void the_real_server_has_no_tcp_port(Sim sim) {
         Postgres db = Postgres.on(sim, "db");
         assertThatThrownBy(() -> db.setting("listen_addresses", "localhost")).hasMessageContaining("must remain");
@@ -152,7 +153,7 @@ class ServerTest {
     @SimTest(seeds = 1)
     void mistakes_of_the_test_are_explained(Sim sim) {
         Postgres db = Postgres.on(sim, "db", SCHEMA);
-        assertThatThrownBy(() -> db.setting("autovacuum", "on")).hasMessageContaining("autovacuum must remain 'off'");
+        assertThatThrownBy(() -> db.setting("ssl", "on")).hasMessageContaining("ssl must remain 'off'");
         assertThatThrownBy(() -> Schema.resources("missing.sql"))
                 .hasMessageContaining("missing.sql is not on the class path");
         assertThatThrownBy(() -> db.query("select * from nothing"))

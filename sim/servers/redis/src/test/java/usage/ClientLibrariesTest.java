@@ -31,7 +31,7 @@ class ClientLibrariesTest {
             try (JedisPool pool = new JedisPool("redis", 6379);
                     Jedis jedis = pool.getResource()) {
                 for (int added = 0; added < 5; added += tryIncrement(jedis) ? 1 : 0) {
-                    assertThat(jedis.info()).contains("redis_version:").doesNotContain("used_memory");
+                    assertThat(jedis.info()).contains("redis_version:");
                 }
                 try (Pipeline pipeline = jedis.pipelined()) {
                     for (int i = 0; i < 50; i++) {

@@ -12,7 +12,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.ClientKillParams;
 
-/** Tests that the server behaves like an ordinary installation, despite its Unix socket, its gate and the test's connection. */
+/** Tests that the server behaves like an ordinary installation, despite the test's connection. */
 @NeedsServer
 class OrdinaryRedisTest {
     private static void restartGracefully(Sim sim, Redis redis) {
@@ -49,9 +49,9 @@ class OrdinaryRedisTest {
         Redis redis = Redis.on(sim, "redis").setting("save", "5 2").setting("save", "100 1");
         redis.command("INCR", "count");
         redis.command("INCR", "count");
-        sim.runFor(ofSeconds(6));
+        sim.runFor(ofSeconds(7));
         redis.command("INCR", "count");
-        sim.runFor(ofSeconds(6));
+        sim.runFor(ofSeconds(7));
         crash(sim, redis);
         assertThat(redis.get("count")).isEqualTo("2");
 
@@ -122,6 +122,7 @@ class OrdinaryRedisTest {
 
     /** Redis 8 also delays the reply to a synchronous flush until a background thread has finished. */
     @SimTest(seeds = 1)
+    @InFallback
     void background_threads_finish_within_the_turn(Sim sim) {
         Redis redis = Redis.on(sim, "redis");
         sim.awaitReady();

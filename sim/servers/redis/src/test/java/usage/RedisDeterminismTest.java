@@ -147,6 +147,7 @@ class RedisDeterminismTest {
     }
 
     @Test
+    @InFallback
     void reply_that_cannot_repeat_is_the_first_line_in_which_two_traces_differ() {
         // A script can call INFO, whose unfiltered result contains the name of the temporary folder.
         Simulation leak = sim -> Redis.on(sim, "redis")

@@ -61,6 +61,8 @@ class RedisFaultsTest {
         redis.machine().kill();
         redis.machine().start();
         sim.runFor(ofMillis(1_500));
+        set(sim, "before the kill"); // the first write after an idle second is synced at once
+        sim.runFor(ofMillis(100));
 
         set(sim, "before the power loss");
         redis.machine().powerOff();
@@ -68,6 +70,16 @@ class RedisFaultsTest {
         sim.awaitReady();
 
         assertThat(redis.command("KEYS", "*")).isEqualTo(List.of("before the kill"));
+    }
+
+    @SimTest(seeds = 1)
+    void command_while_the_machine_is_down_reaches_its_next_start(Sim sim) {
+        Redis redis = Redis.on(sim, "redis");
+        sim.awaitReady();
+        redis.machine().kill();
+        redis.command("SET", "key", "value");
+        redis.machine().start();
+        assertThat(sim.call(() -> new Jedis("redis", 6379).get("key"))).isEqualTo("value");
     }
 
     @SimTest(seeds = 1)

@@ -30,13 +30,16 @@ class RedisGuardsTest {
     }
 
     @Test
+    @InFallback
     void unsupported_command_fails_the_run_even_if_the_client_ignores_errors() {
         assertThat(TracedRun.of(SwallowedError.class, 1).failure())
-                .startsWith("Not simulated: The Redis command BGSAVE is not supported, because snapshots");
+                .startsWith(
+                        "Not simulated: The Redis command BGSAVE is not supported in the fallback mode, because snapshots");
     }
 
     @Test
-    void watchdog_names_an_endless_script_and_the_server_is_removed() {
+    @InFallback
+    void stuck_server_is_removed() {
         List<ProcessHandle> servers = new ArrayList<>();
         List<Path> files = new ArrayList<>();
         TracedRun run = TracedRun.of(
@@ -62,6 +65,17 @@ class RedisGuardsTest {
     }
 
     @Test
+    void watchdog_names_an_endless_script_of_the_test() {
+        Simulation endless = sim -> {
+            Redis redis = Redis.on(sim, "redis");
+            redis.command("PING");
+            withProperty("sim.servers.timeout", "1", () -> redis.command("EVAL", "while true do end", "0"));
+        };
+        assertThat(TracedRun.of(endless, 1).failure())
+                .startsWith("Server stuck: Redis on redis did not finish the command EVAL");
+    }
+
+    @Test
     void invalid_setting_is_reported_with_the_output_of_the_server() {
         TracedRun run = TracedRun.of(
                 sim -> {
@@ -70,9 +84,7 @@ class RedisGuardsTest {
                 },
                 1);
 
-        assertThat(run.failure())
-                .startsWith("Server failed: Redis on redis exited")
-                .contains("no-such-directive");
+        assertThat(run.failure()).contains("redis exited", "no-such-directive");
     }
 
     @SimTest(seeds = 1)

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.containers;
 
 import dev.ariadne.sim.harness.TestMachine;
+import dev.ariadne.sim.linux.server.Fallback;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.postgres.Initdb;
 import dev.ariadne.sim.postgres.Postgres;
@@ -27,11 +28,9 @@ final class PostgresImage {
             psql=(docker_process_sql)
             """;
 
-    /** Finds the settings that a script has changed with ALTER SYSTEM, and that the server's command line overrides. */
-    private static final String OVERRIDDEN = """
-            select name from pg_file_settings join pg_settings using (name)
-            where pg_file_settings.sourcefile like '%auto.conf' and source = 'command line' order by name
-            """;
+    /** Finds the settings that a script has changed with ALTER SYSTEM. */
+    private static final String ALTERED =
+            "select name from pg_file_settings where sourcefile like '%auto.conf' order by name";
 
     private static final Map<String, String> READERS = Map.of("gz", "gzip -dc", "xz", "xz -dc", "zst", "zstd -dc");
 
@@ -90,12 +89,14 @@ final class PostgresImage {
         SortedMap<String, ContainerFile> scripts = configuration.initScripts();
         scripts.forEach((path, script) -> run(path, script, server.shell, postgres));
         if (!scripts.isEmpty()) {
+            // The image's command line overrides ALTER SYSTEM.
+            List<String> overridden = postgres.queryColumn(ALTERED).stream()
+                    .map(String::valueOf)
+                    .filter(name -> settings.containsKey(name) || postgres.isFixed(name))
+                    .toList();
+            overridden.forEach(name -> postgres.execute("alter system reset " + name));
+            configuration.noteIgnored("setting", overridden);
             server.restart();
-            configuration.noteIgnored(
-                    "setting",
-                    postgres.query(OVERRIDDEN).stream()
-                            .map(row -> String.valueOf(row.get(0)))
-                            .toList());
         }
         return server;
     }
@@ -137,8 +138,8 @@ final class PostgresImage {
     private void applySettings(Postgres postgres) {
         Configuration.require(!settings.getOrDefault("ssl", "").matches("(?i)on|true|yes|1"), "TLS is not supported.");
         Configuration.require(
-                !settings.getOrDefault("wal_level", "").equalsIgnoreCase("logical"),
-                "Logical decoding is not supported in a container. Use PostgresCluster instead.");
+                !Fallback.isUsed() || !settings.getOrDefault("wal_level", "").equalsIgnoreCase("logical"),
+                "Logical decoding is not supported in the fallback mode.");
         settings.remove("listen_addresses", "*");
         List<String> ignored = new ArrayList<>();
         settings.forEach((name, value) -> {

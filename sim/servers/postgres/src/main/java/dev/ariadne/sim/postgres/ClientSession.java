@@ -4,41 +4,34 @@ import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.lockstep.RealServer;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Serves one simulated connection. It handles the postmaster's part of the protocol, and then relays all bytes between the client and a backend. */
-final class ClientSession implements RealServer.Session, Backend.Owner, Conversation.Listener {
+final class ClientSession implements RealServer.Session, Backend.Owner {
     private static final byte[] NO_ENCRYPTION = {'N'};
     private static final Set<String> FALSE = Set.of("false", "off", "no", "0");
 
     private final PostgresServer server;
     private final ClientConnection client;
     private final MessageStream requests = new MessageStream(true);
-    private final Conversation conversation;
-
-    /** The statements and events that are reported by the output that is currently being processed. */
-    private final List<Object> reported = new ArrayList<>();
+    private final SessionObserver observer;
 
     private @Nullable Backend backend;
-    private boolean hasCommittedWrites;
 
     ClientSession(PostgresServer server, ClientConnection client) {
         this.server = server;
         this.client = client;
-        conversation = new Conversation(server::worldNanos, this);
+        observer = new SessionObserver(client, server::worldNanos, server.history(), server.lostCommitResponse());
     }
 
     @Override
     public void receive(byte[] data) throws IOException {
         requests.add(data, data.length);
         for (Message message; (message = requests.next()) != null; ) {
-            String sql = conversation.request(message);
+            String sql = observer.conversation.request(message);
             if (sql != null) {
                 Unsupported.check(server.name(), sql);
                 server.beforeClientStatement(sql);
@@ -86,7 +79,7 @@ final class ClientSession implements RealServer.Session, Backend.Owner, Conversa
 
     /** Cancels the current statement if the key is this session's. */
     void cancel(byte[] key) {
-        if (backend != null && Arrays.equals(key, conversation.cancelKey())) {
+        if (backend != null && Arrays.equals(key, observer.conversation.cancelKey())) {
             backend.signal(Backend.SIGINT);
         }
     }
@@ -101,23 +94,16 @@ final class ClientSession implements RealServer.Session, Backend.Owner, Conversa
 
     @Override
     public void output(byte[] data) {
-        conversation.response(data, data.length);
-        client.send(data, () -> reported.stream().map(Object::toString).collect(Collectors.joining("; ")));
-        reported.clear();
-        if (hasCommittedWrites
-                && backend != null
-                && client.isOpen()
-                && server.lostCommitResponse().strikes()) {
+        client.queue(data);
+        if (!observer.respond(data) && backend != null) {
             client.reset();
             backend.hangUp();
         }
-        hasCommittedWrites = false;
     }
 
     @Override
     public void waits(String event) {
-        conversation.backendWaits();
-        client.trace(() -> task() + " waits (" + event + ")");
+        observer.waits(" (" + event + ")");
     }
 
     @Override
@@ -140,24 +126,6 @@ final class ClientSession implements RealServer.Session, Backend.Owner, Conversa
 
     @Override
     public String task() {
-        Statement current = conversation.current();
-        return current == null ? "a request" : current.task();
-    }
-
-    @Override
-    public void completed(Statement statement) {
-        reported.add(statement);
-        server.history().add(statement);
-    }
-
-    @Override
-    public void transactionEnded(List<Statement> statements, boolean isCommitted, long position) {
-        hasCommittedWrites |= isCommitted && statements.stream().anyMatch(Statement::hasWritten);
-        server.history().add(client, statements, isCommitted, position);
-    }
-
-    @Override
-    public void noted(String text) {
-        reported.add(text);
+        return observer.task();
     }
 }

@@ -49,13 +49,7 @@ final class Cluster implements Closeable {
     static Cluster initialize(Installation installation, Initdb initdb) throws IOException {
         Cluster cluster = new Cluster(installation, initdb, null);
         List<String> command = new ArrayList<>(List.of(installation.program("initdb")));
-        command.addAll(initdb.arguments());
-        command.addAll(List.of(
-                "--pgdata=" + DATA,
-                "--username=" + initdb.superuser(),
-                "--auth=trust",
-                "--no-sync",
-                "--wal-segsize=1"));
+        command.addAll(initdb.argumentsFor(DATA));
         cluster.folder.run(cluster.environment(Bridge.START_EPOCH_MICROS), command);
         Files.writeString(cluster.folder.path().resolve(DATA + "/pg_hba.conf"), initdb.hostRules(), APPEND);
         return cluster;

@@ -3,46 +3,64 @@ package dev.ariadne.sim.postgres;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.linux.server.Images;
 import dev.ariadne.sim.machine.DiskImage;
-import dev.ariadne.sim.machine.Machine;
 import java.util.List;
+import java.util.function.BiConsumer;
 
-/** Prepares the data directories of a {@link PostgresCluster}. */
-final class ClusterImages {
-    private static final Schema.Recipe EMPTY = new Schema.Scripts(List.of());
-
-    private ClusterImages() {}
-
-    static DiskImage of(Sim user, Installation installation, Schema.Recipe recipe) {
-        return Images.of(user, List.of(installation, recipe), sim -> prepare(sim, installation, recipe))
-                .get(0);
-    }
-
-    private static List<Machine> prepare(Sim sim, Installation installation, Schema.Recipe recipe) {
-        boolean isEmpty = recipe.equals(EMPTY);
-        DiskImage data = isEmpty ? initialized(sim, installation) : of(sim, installation, EMPTY);
-        PostgresCluster db = new PostgresCluster(sim, List.of("db"), installation, data);
-        Images.inThePast(db.primary(), isEmpty ? 2 : 1);
-        if (isEmpty) {
-            db.query("postgres", "create role app superuser login");
-            db.query("postgres", "create database app owner app strategy file_copy");
-        } else if (recipe instanceof Schema.Scripts scripts) {
-            scripts.texts().forEach(db::execute);
-        } else {
-            ((Schema.Migration) recipe).program().run(sim);
+/** Prepares the data directory of a {@link KernelServer} in steps. The result of each step is kept for all runs of the JVM. */
+record DataDirectories(Installation installation, Initdb initdb) {
+    DiskImage of(Sim user, Schema.Recipe recipe, Settings settings) {
+        DiskImage data = empty(user);
+        Settings applied = settings.forSchema();
+        List<Object> key = List.of(this, recipe, applied.text());
+        if (recipe instanceof Schema.Migration migration) {
+            data = changed(
+                    user,
+                    key,
+                    data,
+                    applied,
+                    (sim, server) -> migration.program().run(sim));
+        } else if (recipe instanceof Schema.Scripts scripts && !scripts.texts().isEmpty()) {
+            data = changed(
+                    user, key, data, applied, (sim, server) -> server.execute(Settings.DATABASE, scripts.texts()));
         }
-        return db.machines();
+        if (!settings.database.equals(Settings.DATABASE)) {
+            List<String> renaming = List.of(
+                    "drop database if exists " + SqlToken.quoted(settings.database),
+                    "alter database " + Settings.DATABASE + " rename to " + SqlToken.quoted(settings.database));
+            data = changed(
+                    user,
+                    List.of(data, renaming),
+                    data,
+                    applied,
+                    (sim, server) -> server.execute("template1", renaming));
+        }
+        return data;
     }
 
-    private static DiskImage initialized(Sim sim, Installation installation) {
-        return Images.initialized(
-                sim,
-                installation.program("initdb"),
-                "--pgdata=" + Images.DIRECTORY,
-                "--username=postgres",
-                "--auth=trust",
-                "--encoding=UTF8",
-                "--locale=C",
-                "--wal-segsize=1",
-                "--no-sync");
+    private DiskImage empty(Sim user) {
+        DiskImage initialized = Images.initialized(
+                user,
+                List.of(this, "initdb"),
+                initdb.program(installation.program("initdb")),
+                initdb.argumentsFor(Images.DIRECTORY),
+                initdb::installLocales);
+        List<String> creation = initdb.equals(Initdb.USUAL)
+                ? List.of("create role app superuser login", "create database app owner app strategy file_copy")
+                : List.of("create database app strategy file_copy");
+        return changed(user, this, initialized, new Settings(false), (sim, server) -> {
+            server.execute("template1", List.of(TestSession.HIDE));
+            server.execute("postgres", List.of(TestSession.HIDE));
+            server.execute("postgres", creation);
+        });
+    }
+
+    private DiskImage changed(
+            Sim user, Object key, DiskImage data, Settings settings, BiConsumer<Sim, KernelServer> change) {
+        return Images.of(user, key, sim -> {
+                    KernelServer server = new KernelServer(sim, "db", installation, initdb, settings, () -> data, null);
+                    change.accept(sim, server);
+                    return List.of(server.machine());
+                })
+                .get(0);
     }
 }

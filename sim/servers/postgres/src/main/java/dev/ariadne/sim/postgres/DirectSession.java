@@ -1,7 +1,6 @@
 package dev.ariadne.sim.postgres;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,13 +9,9 @@ final class DirectSession implements Backend.Owner {
     private final String serverName;
     private final Backends backends;
     private final Backend backend;
-    private final MessageStream responses = new MessageStream(false);
+    private final Results results = new Results();
 
     private String sql = "(connect)";
-    private List<List<@Nullable String>> rows = new ArrayList<>();
-    private @Nullable String error;
-    private boolean isReady;
-    private boolean isInTransaction;
 
     DirectSession(String serverName, Backends backends, String database) throws IOException {
         this(serverName, backends, database, backends::open);
@@ -39,7 +34,7 @@ final class DirectSession implements Backend.Owner {
     }
 
     boolean isInTransaction() {
-        return isInTransaction;
+        return results.isInTransaction;
     }
 
     /**
@@ -48,32 +43,26 @@ final class DirectSession implements Backend.Owner {
      * @throws IllegalStateException if a statement fails or would have to wait
      */
     List<List<@Nullable String>> query(String statements) throws IOException {
-        if (statements.indexOf(0) >= 0) {
-            throw new IllegalArgumentException("SQL must not contain the character NUL.");
-        }
         Unsupported.check(serverName, statements);
         sql = statements;
         exchange(Message.query(statements));
-        return rows;
+        return results.rows;
     }
 
     private void exchange(byte[] request) throws IOException {
-        rows = new ArrayList<>();
-        error = null;
-        isReady = false;
+        results.clear();
         backend.write(request);
         backends.settle();
-        if (!isReady && isOpen()) {
+        if (!results.isReady && isOpen()) {
             backends.settleWithoutPreemption(); // a preempted backend may hold the lock that this session needs
         }
-        if (!isReady && isOpen()) {
+        if (!results.isReady && isOpen()) {
             String event = backend.waitEvent();
             backend.signal(Backend.SIGTERM);
             backends.settle();
-            throw new IllegalStateException(serverName + " cannot run " + task() + ": it would wait (" + event
-                    + "), but no time passes during the test's own statements. Run it in a client instead.");
-        } else if (error != null) {
-            throw new IllegalStateException(serverName + " cannot run " + task() + ": " + error);
+            throw Results.failure(serverName, sql, Results.wouldWait(event));
+        } else if (results.error != null) {
+            throw Results.failure(serverName, sql, results.error);
         }
     }
 
@@ -84,19 +73,7 @@ final class DirectSession implements Backend.Owner {
 
     @Override
     public void output(byte[] data) {
-        responses.add(data, data.length);
-        for (Message message; (message = responses.next()) != null; ) {
-            switch (message.type) {
-                case 'T' -> rows = new ArrayList<>();
-                case 'D' -> rows.add(message.readTexts());
-                case 'E' -> error = message.readError();
-                case 'Z' -> {
-                    isReady = true;
-                    isInTransaction = message.readChar() != 'I';
-                }
-                default -> {}
-            }
-        }
+        results.add(data, data.length);
     }
 
     @Override

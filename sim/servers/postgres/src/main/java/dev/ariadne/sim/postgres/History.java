@@ -4,6 +4,7 @@ import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Origin;
+import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +25,15 @@ final class History {
 
     History(boolean isOn) {
         this.isOn = isOn;
+    }
+
+    /** Returns a history whose analyses are attached to a run's trace. */
+    static History analyzedBy(Trace trace, int server) {
+        History history = new History(trace.keepsActivities());
+        trace.attach(new LostUpdates(history));
+        trace.attach(new LostCommits(history, server));
+        trace.attach(new DualWrites(history, server));
+        return history;
     }
 
     void add(Statement completed) {

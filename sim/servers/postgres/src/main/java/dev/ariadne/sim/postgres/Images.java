@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prepares the database clusters from which runs start. Each is prepared only once per JVM. Every run needs a fresh copy of a whole cluster, because
+ * Prepares the database clusters from which the fallback starts. Each is prepared only once per JVM. Every run needs a fresh copy of a whole cluster, because
  * transaction IDs and OIDs are visible to clients and are shared by all databases of a cluster.
  */
 final class Images {
@@ -32,14 +32,15 @@ final class Images {
 
     /** Returns a cluster that is shut down, and whose database "app" is empty. */
     static Cluster empty(Installation installation) throws IOException {
-        return of(installation, EMPTY, new Settings());
+        return of(installation, EMPTY, new Settings(true));
     }
 
     /** Returns a cluster that is shut down, and whose database "app" has the given contents. */
     static synchronized Cluster of(Installation installation, Schema.Recipe recipe, Settings serverSettings)
             throws IOException {
-        Settings settings =
-                recipe.equals(EMPTY) || recipe instanceof Schema.Custom ? new Settings() : serverSettings.forSchema();
+        Settings settings = recipe.equals(EMPTY) || recipe instanceof Schema.Custom
+                ? new Settings(true)
+                : serverSettings.forSchema();
         Key key = new Key(installation, recipe, settings.options(installation));
         ServerException failure = failures.get(key);
         if (failure != null) {
@@ -70,7 +71,7 @@ final class Images {
             return initialize(installation, custom.initdb(), "create database app strategy file_copy");
         } else if (recipe instanceof Schema.Scripts scripts) {
             Cluster cluster = empty(installation).copy();
-            runScripts(cluster, settings, PostgresServer.DATABASE, scripts.texts());
+            runScripts(cluster, settings, Settings.DATABASE, scripts.texts());
             return cluster;
         }
         return migrate(empty(installation), settings, (Schema.Migration) recipe);
@@ -78,7 +79,7 @@ final class Images {
 
     private static Cluster initialize(Installation installation, Initdb initdb, String... scripts) throws IOException {
         Cluster cluster = Cluster.initialize(installation, initdb);
-        runScripts(cluster, new Settings(), "template1", List.of(scripts));
+        runScripts(cluster, new Settings(true), "template1", List.of(scripts));
         cluster.setBuiltInDatabasesAside();
         return cluster;
     }

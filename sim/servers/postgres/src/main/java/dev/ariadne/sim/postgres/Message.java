@@ -33,8 +33,11 @@ final class Message {
         this.body = ByteBuffer.wrap(body);
     }
 
-    static byte[] startup(String user, String database) {
-        byte[] text = ("user\0" + user + "\0database\0" + database + "\0\0").getBytes(UTF_8);
+    /** @param parameters further names and values, in turns */
+    static byte[] startup(String user, String database, String... parameters) {
+        List<String> words = new ArrayList<>(List.of("user", user, "database", database));
+        words.addAll(List.of(parameters));
+        byte[] text = (String.join("\0", words) + "\0\0").getBytes(UTF_8);
         return ByteBuffer.allocate(8 + text.length)
                 .putInt(8 + text.length)
                 .putInt(PROTOCOL_3_0)
@@ -43,6 +46,9 @@ final class Message {
     }
 
     static byte[] query(String sql) {
+        if (sql.indexOf(0) >= 0) {
+            throw new IllegalArgumentException("SQL must not contain the character NUL.");
+        }
         return new Message('Q', 0, (sql + "\0").getBytes(UTF_8)).encode();
     }
 
@@ -139,6 +145,17 @@ final class Message {
             parameters.put(name, readString());
         }
         return parameters;
+    }
+
+    /** Returns the user that a startup message names, or an empty string. */
+    String user() {
+        try {
+            return fromStart().readInt() >> 16 == PROTOCOL_3_0 >> 16
+                    ? readParameters().getOrDefault("user", "")
+                    : "";
+        } catch (BufferUnderflowException e) {
+            return "";
+        }
     }
 
     /** Reads an error response as text, such as {@code ERROR 40P01: deadlock detected}. */

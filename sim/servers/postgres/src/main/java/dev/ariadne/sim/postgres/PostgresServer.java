@@ -2,10 +2,12 @@ package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.linux.server.Fallback;
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.lockstep.RealServer;
 import dev.ariadne.sim.lockstep.ServerException;
+import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
@@ -15,20 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The PostgreSQL server of one machine in one run. It works on its own copy of a prepared cluster. */
-final class PostgresServer implements RealServer {
-    static final int PORT = 5432;
-    static final String DATABASE = "app";
-
+/** The fallback for one machine: a server that runs outside the simulation, in lockstep with it. It works on its own copy of a prepared cluster. */
+final class PostgresServer implements RealServer, Server {
     /** The simulated duration of a restart. The real recovery happens at its beginning. */
     private static final long RECOVERY_MICROS = 20_000;
-
-    /** These statements fail if another session is connected to their database. */
-    private static final Pattern NEEDS_UNUSED_DATABASE = Pattern.compile(
-            "(?i)\\b(create\\s+database\\b[^;]*\\btemplate|alter\\s+database\\b[^;]*\\brename|drop\\s+database)\\b");
 
     /** Supplies the prepared cluster from which the server starts. */
     interface ImageSource {
@@ -45,10 +39,7 @@ final class PostgresServer implements RealServer {
     /** The sessions of clients, by the process IDs of their backends. */
     private final Map<Integer, ClientSession> sessions = new HashMap<>();
 
-    private final Set<String> knownRoles = new HashSet<>(Set.of("", "postgres", DATABASE));
-
-    /** The name that the database {@link #DATABASE} gets when the server first starts. */
-    String database = DATABASE;
+    private final Set<String> knownRoles = new HashSet<>(Set.of("", "postgres", Settings.DATABASE));
 
     private @Nullable Cluster image;
     private @Nullable Cluster cluster;
@@ -64,23 +55,30 @@ final class PostgresServer implements RealServer {
         testSeeds = bridge.sim().draws("postgres.test", bridge.machine().id());
         lostCommitResponse = new LostCommitResponse(bridge.sim().world(), bridge.machine());
         Trace trace = bridge.sim().world().trace();
-        history = new History(trace.keepsActivities());
-        trace.decode(bridge.machine().id(), PORT, SqlDecoder::new);
-        trace.attach(new LostUpdates(history));
-        trace.attach(new LostCommits(history, bridge.machine().id()));
-        trace.attach(new DualWrites(history, bridge.machine().id()));
+        history = History.analyzedBy(trace, bridge.machine().id());
+        trace.decode(bridge.machine().id(), Postgres.PORT, SqlDecoder::new);
+    }
+
+    static PostgresServer add(Sim sim, String name, Installation installation, Schema.Recipe recipe, Settings settings)
+            throws IOException {
+        Fallback.warn(sim, "PostgreSQL on " + name);
+        if (!(recipe instanceof Schema.Custom)) {
+            Images.empty(installation); // reports a missing program at once
+        }
+        return add(sim, name, settings, () -> Images.of(installation, recipe, settings))
+                .server();
     }
 
     /** Adds a machine whose server starts from a copy of a prepared cluster. */
     static Bridge<PostgresServer> add(Sim sim, String name, Settings settings, ImageSource imageSource) {
-        Bridge<PostgresServer> added =
-                new Bridge<>(sim, name, "postgres", PORT, bridge -> new PostgresServer(bridge, settings, imageSource));
+        Bridge<PostgresServer> added = new Bridge<>(
+                sim, name, "postgres", Postgres.PORT, bridge -> new PostgresServer(bridge, settings, imageSource));
         Simulator.of(sim).beforeServersStart(added.server()::prepare);
         return added;
     }
 
     /** Prepares the schema once the settings are final. A migration runs a simulation of its own, so this must not run on a simulated thread. */
-    void prepare() {
+    private void prepare() {
         if (image == null) {
             image = Simulator.of(bridge.sim()).onDriver(() -> {
                 try {
@@ -101,6 +99,7 @@ final class PostgresServer implements RealServer {
                             + ", whose data is not on the simulated disk. Aim it at other machines with Faults.on.");
         }
         boolean isFirstStart = cluster == null;
+        String database = settings.database;
         if (cluster == null) {
             cluster = (image == null ? imageSource.get() : image).copy();
             backends = new Backends(
@@ -111,18 +110,14 @@ final class PostgresServer implements RealServer {
         }
         cluster.start(name(), settings, bridge.epochMicros());
         recoveredAtMicros = isFirstStart ? 0 : bridge.monotonicMicros() + RECOVERY_MICROS;
-        if (isFirstStart && !database.equals(DATABASE)) {
+        if (isFirstStart && !database.equals(Settings.DATABASE)) {
             DirectSession session = new DirectSession(name(), backends(), "template1");
-            if (database.equals("postgres")) { // DROP DATABASE would wait for the background processes
+            if (database.equals("postgres")) { // DROP Settings.DATABASE would wait for the background processes
                 session.query("delete from pg_database where datname = 'postgres'");
             }
-            session.query("alter database " + DATABASE + " rename to " + quoted(database));
+            session.query("alter database " + Settings.DATABASE + " rename to " + SqlToken.quoted(database));
             session.close();
         }
-    }
-
-    private static String quoted(String identifier) {
-        return "\"" + identifier.replace("\"", "\"\"") + "\"";
     }
 
     @Override
@@ -174,25 +169,34 @@ final class PostgresServer implements RealServer {
         return Objects.requireNonNull(cluster).copy();
     }
 
-    /** Runs the test's own statements. */
-    List<List<@Nullable String>> query(String sql) throws IOException {
-        return testSession().query(sql);
+    @Override
+    public Machine machine() {
+        return bridge.machine();
+    }
+
+    @Override
+    public boolean hasStarted() {
+        return bridge.hasStarted();
+    }
+
+    @Override
+    public List<List<@Nullable String>> query(String sql) {
+        if (isClosed) {
+            throw new IllegalStateException(name() + " no longer exists, because its run has ended.");
+        }
+        prepare();
+        return bridge.call(self -> testSession().query(sql));
     }
 
     private DirectSession testSession() throws IOException {
         if (testSession == null || !testSession.isOpen()) {
             testSession = new DirectSession(
-                    name(), backends(), database, owner -> backends().openForTest(owner, testSeeds.nextLong()));
+                    name(),
+                    backends(),
+                    settings.database,
+                    owner -> backends().openForTest(owner, testSeeds.nextLong()));
         }
         return testSession;
-    }
-
-    boolean isClosed() {
-        return isClosed;
-    }
-
-    Settings settings() {
-        return settings;
     }
 
     // For the sessions of clients.
@@ -217,7 +221,8 @@ final class PostgresServer implements RealServer {
         return history;
     }
 
-    LostCommitResponse lostCommitResponse() {
+    @Override
+    public LostCommitResponse lostCommitResponse() {
         return lostCommitResponse;
     }
 
@@ -226,7 +231,7 @@ final class PostgresServer implements RealServer {
         if (testSession != null
                 && testSession.isOpen()
                 && !testSession.isInTransaction()
-                && NEEDS_UNUSED_DATABASE.matcher(sql).find()) {
+                && Statement.needsUnusedDatabase(sql)) {
             testSession.close();
         }
     }
@@ -261,8 +266,8 @@ final class PostgresServer implements RealServer {
         }
         DirectSession session = null;
         try {
-            session = new DirectSession(name(), backends(), database);
-            session.query("create role " + quoted(user) + " superuser login");
+            session = new DirectSession(name(), backends(), settings.database);
+            session.query("create role " + SqlToken.quoted(user) + " superuser login");
         } catch (IllegalStateException e) {
             // Either the role exists, or PostgreSQL now tells the client that it does not.
             if (session == null) {

@@ -7,10 +7,31 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The configuration parameters of one server. */
+/** The configuration of a server, or of a primary and its standby. */
 final class Settings {
-    /** These values prevent outside access to the server, and prevent processes other than the backends from doing work that clients can observe. */
+    /** The name under which the database is prepared. */
+    static final String DATABASE = "app";
+
+    /** Ariadne must reach the server, read its protocol and see its log. */
     private static final Map<String, String> FIXED = table("""
+            listen_addresses=*
+            port=5432
+            ssl=off
+            logging_collector=off
+            """);
+
+    /** The last two values only save system calls: a start opens as many files as it may, and by default a recovery syncs each file separately. */
+    private static final Map<String, String> DEFAULTS = table("""
+            unix_socket_directories=
+            shared_buffers=16MB
+            jit=off
+            wal_keep_size=1GB
+            max_files_per_process=128
+            recovery_init_sync_method=syncfs
+            """);
+
+    /** In the fallback, these values prevent outside access, and prevent processes other than the backends from doing work that clients can observe. */
+    private static final Map<String, String> FIXED_IN_FALLBACK = table("""
             listen_addresses=
             unix_socket_directories=..
             port=5432
@@ -33,7 +54,7 @@ final class Settings {
             io_method=sync
             """);
 
-    private static final Map<String, String> DEFAULTS = table("""
+    private static final Map<String, String> DEFAULTS_IN_FALLBACK = table("""
             shared_buffers=16MB
             full_page_writes=off
             jit=off
@@ -44,11 +65,22 @@ final class Settings {
 
     /** These settings could only make a schema fail, and tests often vary them by seed. Each value would otherwise need its own prepared cluster. */
     private static final Pattern SESSION_LIMITS =
-            Pattern.compile(".*_timeout|tcp_.*|.*_connections|default_transaction_.*|log_.*");
+            Pattern.compile(".*_timeout|tcp_.*|.*_connections|default_transaction_.*|log_.*|synchronous_.*");
 
     private static final int FIRST_VERSION_WITH_IO_METHOD = 18;
 
-    private final Map<String, String> values = new TreeMap<>(DEFAULTS);
+    private final boolean isFallback;
+    private final Map<String, String> fixed;
+    private final Map<String, String> values;
+
+    /** The name of the database from the first start on. */
+    String database = DATABASE;
+
+    Settings(boolean isFallback) {
+        this.isFallback = isFallback;
+        fixed = isFallback ? FIXED_IN_FALLBACK : FIXED;
+        values = new TreeMap<>(isFallback ? DEFAULTS_IN_FALLBACK : DEFAULTS);
+    }
 
     private static Map<String, String> table(String lines) {
         Map<String, String> table = new TreeMap<>();
@@ -58,18 +90,47 @@ final class Settings {
 
     void put(String name, String value) {
         String key = name.toLowerCase(Locale.ROOT);
-        if (!key.matches("[a-z][a-z0-9_.]*")) {
-            throw new IllegalArgumentException("'" + name + "' is not the name of a PostgreSQL setting.");
-        } else if (FIXED.containsKey(key) && !FIXED.get(key).equals(value)) {
-            throw new IllegalArgumentException("The PostgreSQL setting " + key + " must remain '" + FIXED.get(key)
-                    + "', because the server must be private and deterministic. Remove this call.");
+        if (fixed.containsKey(key) && !fixed.get(key).equals(value)) {
+            throw new IllegalArgumentException("The PostgreSQL setting " + key + " must remain '" + fixed.get(key)
+                    + (isFallback ? "' in the fallback mode" : "'")
+                    + ", so that Ariadne can control and observe the server. Remove this call.");
         }
-        values.put(key, value);
+        putEvenIfFixed(name, value);
+    }
+
+    void putEvenIfFixed(String name, String value) {
+        if (!name.matches("[A-Za-z][\\w.]*") || value.contains("\n")) {
+            throw new IllegalArgumentException(
+                    "'" + name + "' must be the name of a PostgreSQL setting, and its value must be one line.");
+        }
+        values.put(name.toLowerCase(Locale.ROOT), value);
+    }
+
+    boolean isFixed(String name) {
+        return fixed.containsKey(name) || (isFallback && values.containsKey(name));
+    }
+
+    /** Returns whether a power loss may lose a commit. */
+    boolean mayLoseCommits() {
+        return values.containsKey("fsync") || values.containsKey("synchronous_commit");
+    }
+
+    /** Returns the lines of a configuration file. */
+    String text() {
+        Map<String, String> all = new TreeMap<>(fixed);
+        if ("minimal".equals(values.get("wal_level"))) {
+            all.put("max_wal_senders", "0"); // otherwise the server does not start
+        }
+        all.putAll(values);
+        StringBuilder text = new StringBuilder();
+        all.forEach((name, value) ->
+                text.append(name + " = '" + value.replace("\\", "\\\\").replace("'", "''") + "'\n"));
+        return text.toString();
     }
 
     /** Returns the settings that apply while a schema is prepared. */
     Settings forSchema() {
-        Settings result = new Settings();
+        Settings result = new Settings(isFallback);
         values.forEach((name, value) -> {
             if (!SESSION_LIMITS.matcher(name).matches()) {
                 result.values.put(name, value);
@@ -78,10 +139,10 @@ final class Settings {
         return result;
     }
 
-    /** Returns the options of the program {@code postgres}. */
+    /** Returns the options of the program {@code postgres} in the fallback. */
     List<String> options(Installation installation) {
         Map<String, String> all = new TreeMap<>(values);
-        all.putAll(FIXED);
+        all.putAll(fixed);
         if (installation.majorVersion() < FIRST_VERSION_WITH_IO_METHOD) {
             all.remove("io_method");
         }

@@ -76,4 +76,9 @@ record SqlToken(String text, int start, int depth) {
     int end() {
         return start + text.length();
     }
+
+    /** Returns an identifier in double quotes. */
+    static String quoted(String identifier) {
+        return "\"" + identifier.replace("\"", "\"\"") + "\"";
+    }
 }

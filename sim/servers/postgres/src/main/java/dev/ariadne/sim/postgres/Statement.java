@@ -19,6 +19,9 @@ final class Statement {
     private static final Pattern WRITE_IN_WITH =
             Pattern.compile("(?is)\\s*with\\b.*\\(\\s*(insert|update|delete)\\s.*");
 
+    private static final Pattern NEEDS_UNUSED_DATABASE = Pattern.compile(
+            "(?i)\\b(create\\s+database\\b[^;]*\\btemplate|alter\\s+database\\b[^;]*\\brename|drop\\s+database)\\b");
+
     /** The text with placeholders. */
     final String sql;
 
@@ -123,6 +126,11 @@ final class Statement {
     /** Names the statement in a sentence. */
     String task() {
         return "the statement \"" + text() + "\"";
+    }
+
+    /** Returns whether a statement fails if another session is connected to the database that it names. */
+    static boolean needsUnusedDatabase(String sql) {
+        return NEEDS_UNUSED_DATABASE.matcher(sql).find();
     }
 
     static String task(String sql) {

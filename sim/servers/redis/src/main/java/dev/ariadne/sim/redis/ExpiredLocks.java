@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Explains a failure in which a second machine acquired a lock while the first holder still relied on it. This happens when the lock key expires or
- * is lost in a restart.
+ * is lost in a restart or a failover.
  */
 final class ExpiredLocks implements CauseFinder {
     /** Bounds the work for a long run. The latest expiries are examined. */
@@ -71,7 +71,7 @@ final class ExpiredLocks implements CauseFinder {
                 .mapToLong(Event::time)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
-        Pause pause = lease.isLost ? null : pauseAt(lease.expiresAt, events, first.machine());
+        Pause pause = lease.loss != null ? null : pauseAt(lease.expiresAt, events, first.machine());
         Request late = lease.lateRequest;
         boolean reliesOnLock = late != null
                 && late.time() > second.time()
@@ -88,9 +88,7 @@ final class ExpiredLocks implements CauseFinder {
         if (pause != null) {
             evidence.add(pause.start, holder + " was paused for " + duration(pause.end - pause.start));
         }
-        evidence.add(
-                lease.expiresAt,
-                lease.isLost ? chronicle.nameOf(server) + " restarted without the key" : "the key expired");
+        evidence.add(lease.expiresAt, lease.loss == null ? "the key expired" : "the key was lost in " + lease.loss);
         evidence.add(second, other + " acquired the lock with " + second.command());
         long actsFrom = Math.max(second.time(), pause == null ? 0 : pause.end);
         long actsUntil = reliesOnLock && late != null ? late.time() : holderEnd;
@@ -121,7 +119,8 @@ final class ExpiredLocks implements CauseFinder {
             return Optional.empty();
         }
         String summary = "The Redis lock " + Display.quoted(lease.key)
-                + (lease.isLost ? " was lost in a restart at " : " expired at ") + seconds(lease.expiresAt)
+                + (lease.loss == null ? " expired at " : " was lost in " + lease.loss + " at ")
+                + seconds(lease.expiresAt)
                 + " while its holder " + holder + (pause != null ? " was paused" : " was still working") + ", and "
                 + other + " then acquired it.";
         return Optional.of(new Cause(

@@ -5,12 +5,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the keys that have a time to live during a traced run. It reads the writes that the server has logged. In that log, each expiry is an
- * absolute time, a script appears as its effects, and commands that had no effect are omitted.
+ * Tracks the keys that have a time to live during a traced run. It reads the server's writes in the form of an append-only file: each expiry is
+ * an absolute time, a script appears as its effects, and commands that had no effect are omitted.
  */
 final class Leases {
     /**
@@ -33,8 +34,9 @@ final class Leases {
         /** When the key expires or was lost, in nanoseconds of simulated time. */
         long expiresAt;
 
-        /** Whether the server restarted with a loss of data before the key expired. */
-        boolean isLost;
+        /** The event in which the key was lost before it expired, such as "a restart"; null if it was not lost. */
+        @Nullable
+        String loss;
 
         /** Whether another machine has changed the time to live, as it would for a cache entry or a counter. */
         boolean isShared;
@@ -84,14 +86,20 @@ final class Leases {
         return expired.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Must be called when the server has lost writes in a restart. Any key may be among them. */
-    void lostWrites(long now) {
+    /**
+     * Ends the leases whose keys the server no longer has after a restart or a failover.
+     *
+     * @param kept the database and the name of each key that still has a time to live
+     */
+    void keepOnly(Set<List<String>> kept, long time, String event) {
         live.forEach((key, lease) -> {
-            lease.isLost = now < lease.expiresAt;
-            lease.expiresAt = Math.min(now, lease.expiresAt);
-            vacate(key, lease);
+            if (!kept.contains(key)) {
+                lease.loss = time < lease.expiresAt ? event : null;
+                lease.expiresAt = Math.min(time, lease.expiresAt);
+                vacate(key, lease);
+            }
         });
-        live.clear();
+        live.keySet().retainAll(kept);
     }
 
     private void vacate(List<String> key, Lease lease) {

@@ -3,10 +3,14 @@ package dev.ariadne.sim.redis;
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.linux.server.Fallback;
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.thread.SimThread;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The server is {@code redis-server} or {@code valkey-server} on the {@code PATH}, or the program that the system property {@code sim.redis}
- * names. Each run has a process of its own, which listens only on a private Unix socket.
+ * names. Its files are on the simulated disk.
  */
 public final class Redis {
     /** The simulated TCP port of the server. */
@@ -35,23 +39,65 @@ public final class Redis {
     /** After these commands, the test's connection would no longer receive exactly one reply for each command. */
     private static final Set<String> STREAMING = Set.of("SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "MONITOR", "HELLO");
 
-    private final Settings settings = new Settings();
-    private final Bridge<RedisServer> bridge;
+    private final Sim sim;
+    private final String host;
+    private final Settings settings = new Settings(Fallback.isUsed());
 
-    private Redis(Sim sim, String name) {
-        bridge = new Bridge<>(sim, name, PROTOCOL, PORT, self -> new RedisServer(self, settings));
+    /** The first primary, and its standby if there is one. */
+    private final List<Server> servers;
+
+    private boolean hasFailedOver;
+
+    private Redis(Sim sim, String host, boolean hasStandby) throws IOException {
+        this.sim = sim;
+        this.host = host;
+        if (Fallback.isUsed()) {
+            Fallback.warn(sim, "Redis on " + host);
+            servers =
+                    List.of(new Bridge<RedisServer>(sim, host, PROTOCOL, PORT, self -> new RedisServer(self, settings))
+                            .server());
+        } else if (hasStandby) {
+            KernelServer primary = new KernelServer(sim, host + 1, settings, null);
+            servers = List.of(primary, new KernelServer(sim, host + 2, settings, primary));
+            Services.alias(primary.machine(), host);
+        } else {
+            servers = List.of(new KernelServer(sim, host, settings, null));
+        }
     }
 
     /** Adds a server with no data, which programs reach at {@code name:6379}. The run fails if no server is installed. */
     public static Redis on(Sim sim, String name) {
-        return Simulator.of(sim).onDriver(() -> new Redis(sim, name));
+        return add(sim, name, false);
+    }
+
+    /**
+     * Adds a primary and an asynchronous replica, whose host names are {@code name} followed by 1 and 2. The host name {@code name} resolves to the
+     * current primary, as the endpoint of a managed service does.
+     */
+    public static Redis withStandby(Sim sim, String name) {
+        Fallback.reject(sim, "A standby");
+        return add(sim, name, true);
+    }
+
+    private static Redis add(Sim sim, String name, boolean hasStandby) {
+        return Simulator.of(sim).onDriver(() -> {
+            try {
+                return new Redis(sim, name, hasStandby);
+            } catch (IOException e) {
+                throw sim.fail(String.valueOf(e.getMessage()));
+            }
+        });
     }
 
     /** Returns a sentence that says what to install, or nothing if this computer can run Redis or Valkey in a simulation. */
     public static Optional<String> whyUnavailable() {
         try {
             ServerProgram.find();
-            GatedProcess.library();
+            if (Fallback.isUsed()) {
+                GatedProcess.library();
+            } else {
+                KernelServer.module();
+            }
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -83,12 +129,6 @@ public final class Redis {
         }
     }
 
-    /** Returns whether {@link #setting} supports a directive. */
-    @Internal
-    public static boolean supports(String name, String value) {
-        return Settings.objection(name, value).isEmpty();
-    }
-
     /**
      * Adds a directive to {@code redis.conf}. Directives such as {@code user} and {@code save} can be repeated. By default, a crash loses all
      * writes since the last snapshot; {@code appendonly yes} changes that.
@@ -97,7 +137,7 @@ public final class Redis {
      * @throws IllegalStateException if the server has already started
      */
     public Redis setting(String name, Object value) {
-        if (bridge.hasStarted()) {
+        if (servers.get(0).hasStarted()) {
             throw new IllegalStateException(
                     "Redis on " + machine()
                             + " has already started. Call setting() before its first command and before simulated time passes.");
@@ -106,14 +146,47 @@ public final class Redis {
         return this;
     }
 
-    /** Returns the server's machine, to aim faults at it or to script them. */
-    public Machine machine() {
-        return bridge.machine();
+    /**
+     * Cuts the power of the first primary permanently, promotes the standby, and makes the host name of {@link #url} resolve to it. The call does
+     * not wait, so it can be the action of a fault. Further calls have no effect.
+     */
+    public void failover() {
+        if (servers.size() == 1) {
+            throw new IllegalStateException(
+                    "failover() needs a standby, but " + machine() + " has none. Add it with Redis.withStandby.");
+        } else if (!hasFailedOver) {
+            hasFailedOver = true;
+            machine().powerOff();
+            SimThread.simulate(() -> {
+                sim.supervisor().retire(machine().id());
+                Services.alias(primary(), host);
+                ((KernelServer) servers.get(1)).promote();
+            });
+        }
     }
 
-    /** Returns {@code redis://name:6379}. */
+    /** Returns the machine of the only server or of the first primary, to aim faults at it or to script them. */
+    public Machine machine() {
+        return servers.get(0).machine();
+    }
+
+    /** Returns the machine of the first primary, and that of the standby if there is one. */
+    public List<Machine> machines() {
+        return servers.stream().map(Server::machine).toList();
+    }
+
+    /** Returns the machine of the first primary, or that of the former standby after a {@link #failover}. */
+    public Machine primary() {
+        return current().machine();
+    }
+
+    private Server current() {
+        return servers.get(hasFailedOver ? 1 : 0);
+    }
+
+    /** Returns {@code redis://name:6379}, which leads to the current primary. */
     public String url() {
-        return "redis://" + machine().name() + ":" + PORT;
+        return "redis://" + host + ":" + settings.port();
     }
 
     /**
@@ -128,7 +201,7 @@ public final class Redis {
     }
 
     /**
-     * Executes a command directly, to prepare or check data. The call takes no simulated time and works regardless of active faults.
+     * Executes a command directly on the primary, to prepare or check data. The call takes no simulated time and works regardless of active faults.
      *
      * @return null, a {@code Long}, a {@code String}, or a {@code List} of such values
      * @throws IllegalArgumentException if the server replies with an error, or if the command would wait or subscribe
@@ -140,8 +213,7 @@ public final class Redis {
         Command command = Command.of(words);
         Reply reply = STREAMING.contains(command.name())
                 ? null
-                : bridge.call(server -> Optional.ofNullable(server.executeForTest(command)))
-                        .orElse(null);
+                : current().execute(command).orElse(null);
         if (reply == null) {
             throw new IllegalArgumentException(
                     "The test cannot wait for the replies to " + command + ". Send this command from a client.");

@@ -5,6 +5,7 @@ import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.lockstep.RealServer;
 import dev.ariadne.sim.lockstep.ServerFolder;
+import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.redis.GatedProcess.Connection;
 import dev.ariadne.sim.stack.IpAddress;
 import dev.ariadne.sim.world.Draws;
@@ -21,11 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The real server behind a machine, across its restarts. It executes one command at a time, and passes each reply to its client. */
-final class RedisServer implements RealServer {
-    /** After these commands, later commands of the test may depend on the state of its connection. */
-    private static final Set<String> STATEFUL = Set.of("SELECT", "MULTI", "WATCH", "AUTH", "CLIENT");
-
+/** The fallback for one machine: a server that runs outside the simulation, in lockstep with it. It executes one command at a time, and passes each reply to its client. */
+final class RedisServer implements RealServer, Server {
     private final Bridge<?> bridge;
     private final Sim sim;
     private final Trace trace;
@@ -94,7 +92,7 @@ final class RedisServer implements RealServer {
                             ? "restarts without its unsynced writes"
                             : "restarts without its unsaved data");
             if (leases != null) {
-                leases.lostWrites(sim.world().now());
+                leases.keepOnly(Set.of(), sim.world().now(), "a restart");
             }
         }
         Path configuration = Files.writeString(folder.path().resolve("redis.conf"), settings.toText());
@@ -170,9 +168,22 @@ final class RedisServer implements RealServer {
         return session;
     }
 
-    /** Executes a command of the test on a connection of its own, which clients see only if it must stay open. Returns null if the command blocks. */
-    @Nullable
-    Reply executeForTest(Command command) throws IOException {
+    @Override
+    public Machine machine() {
+        return bridge.machine();
+    }
+
+    @Override
+    public boolean hasStarted() {
+        return bridge.hasStarted();
+    }
+
+    @Override
+    public Optional<Reply> execute(Command command) {
+        return bridge.call(self -> Optional.ofNullable(executeForTest(command)));
+    }
+
+    private @Nullable Reply executeForTest(Command command) throws IOException {
         UnsupportedCommands.check(command, false);
         runTimers();
         process().finishLoading();

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.redis;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -8,13 +9,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The configuration of a server, and the directives that a simulation cannot allow. */
+/** The configuration of a server, and the directives that the fallback cannot allow. */
 final class Settings {
+    private static final String DEFAULTS = """
+            protected-mode no
+            dir /data
+            repl-diskless-sync-delay 0
+            """;
+
     /**
-     * The real server always writes an append-only file; see {@link AppendOnlyFile}. The gate replaces the TCP port with a private Unix socket.
+     * In the fallback, the real server always writes an append-only file; see {@link AppendOnlyFile}. The gate replaces the TCP port with a private Unix socket.
      * No computer has the address below, so a server without the gate fails instead of opening a real port.
      */
-    private static final String FIXED = """
+    private static final String FIXED_IN_FALLBACK = """
             port %s
             bind 192.0.2.1
             protected-mode no
@@ -60,7 +67,13 @@ final class Settings {
 
     private List<SavePoint> savePoints = SavePoint.DEFAULTS;
 
-    /** Returns the reason why a directive cannot have the given value, or an empty result if the value is allowed. */
+    private final boolean isFallback;
+
+    Settings(boolean isFallback) {
+        this.isFallback = isFallback;
+    }
+
+    /** Returns the reason why the fallback cannot give a directive a value, or an empty result if the value is allowed. */
     static Optional<String> objection(String name, String value) {
         String lowerCase = name.toLowerCase(Locale.ROOT);
         if (OFF.getOrDefault(lowerCase, List.of()).contains(value)) {
@@ -72,7 +85,7 @@ final class Settings {
                 .findFirst();
     }
 
-    /** Returns whether the simulation applies a directive itself, instead of passing it to the server. */
+    /** Returns whether the fallback applies a directive itself, instead of passing it to the server. */
     static boolean isSimulated(String name) {
         return name.equalsIgnoreCase("appendonly") || name.equalsIgnoreCase("appendfsync");
     }
@@ -83,10 +96,21 @@ final class Settings {
                     "A setting must be one directive of redis.conf and its value on one line, but its name is '" + name
                             + "'.");
         }
-        objection(name, value).ifPresent(reason -> {
-            throw new IllegalArgumentException("The setting " + name + " is not supported, because " + reason + ".");
-        });
         String key = name.toLowerCase(Locale.ROOT);
+        if (key.equals("daemonize") && value.equalsIgnoreCase("yes")) {
+            throw new IllegalArgumentException(
+                    "The setting daemonize must be no, because the machine's process would end.");
+        } else if (key.equals("port") && !value.matches("\\d{1,5}")) {
+            throw new IllegalArgumentException("The setting port must be a number, but is '" + value + "'.");
+        } else if (!isFallback) {
+            addLine(key, value);
+            directives.put(key, value);
+            return;
+        }
+        objection(name, value).ifPresent(reason -> {
+            throw new IllegalArgumentException(
+                    "The setting " + name + " is not supported in the fallback mode, because " + reason + ".");
+        });
         List<String> choices = key.equals("appendonly") ? List.of("yes", "no") : List.of("always", "everysec", "no");
         if (isSimulated(key) && !choices.contains(value)) {
             throw new IllegalArgumentException(
@@ -102,12 +126,30 @@ final class Settings {
                     ? added
                     : Stream.concat(savePoints.stream(), added.stream()).toList();
         } else if (!isSimulated(key)) {
-            lines.append(key)
-                    .append(' ')
-                    .append(value.isEmpty() ? "\"\"" : value)
-                    .append('\n');
+            addLine(key, value);
         }
         directives.put(key, value);
+    }
+
+    private void addLine(String name, String value) {
+        lines.append(name).append(' ').append(value.isEmpty() ? "\"\"" : value).append('\n');
+    }
+
+    private Optional<String> unquoted(String name) {
+        return Optional.ofNullable(directives.get(name)).map(value -> value.replaceAll("^\"(.*)\"$", "$1"));
+    }
+
+    int port() {
+        return unquoted("port").map(Integer::valueOf).orElse(Redis.PORT);
+    }
+
+    String directory() {
+        return Path.of("/data").resolve(unquoted("dir").orElse("")).normalize().toString();
+    }
+
+    /** Returns whether the machine's log shows the progress of replication. */
+    boolean logsReplication() {
+        return !directives.containsKey("loglevel") && !directives.containsKey("logfile");
     }
 
     List<SavePoint> savePoints() {
@@ -128,11 +170,11 @@ final class Settings {
     }
 
     Optional<String> password() {
-        return Optional.ofNullable(directives.get("requirepass")).map(value -> value.replaceAll("^\"(.*)\"$", "$1"));
+        return unquoted("requirepass");
     }
 
     /** Returns the real server's redis.conf. */
     String toText() {
-        return FIXED + lines;
+        return (isFallback ? FIXED_IN_FALLBACK : DEFAULTS) + lines;
     }
 }

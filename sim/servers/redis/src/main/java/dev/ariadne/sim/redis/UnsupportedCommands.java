@@ -3,7 +3,7 @@ package dev.ariadne.sim.redis;
 import dev.ariadne.sim.lockstep.ServerException;
 import java.util.Optional;
 
-/** Rejects the commands that would leave the simulation, or whose results would not follow the seed. */
+/** Rejects the commands that would leave the simulation in the fallback, or whose results would not follow the seed. */
 final class UnsupportedCommands {
     private static final String PERSISTENCE = "declare persistence with setting(\"appendonly\", \"yes\")";
 
@@ -14,7 +14,8 @@ final class UnsupportedCommands {
         if (reason.isPresent()) {
             throw new ServerException(
                     ServerException.Reason.NOT_SIMULATED,
-                    "The Redis command " + command + " is not supported, because " + reason.get() + ".");
+                    "The Redis command " + command + " is not supported in the fallback mode, because " + reason.get()
+                            + ".");
         }
     }
 

@@ -25,7 +25,8 @@ class RejectionsTest {
             })
     void unsupported_command_is_rejected_by_name(String text) {
         assertThatThrownBy(() -> UnsupportedCommands.check(Command.of(text.split(" ")), false))
-                .hasMessageStartingWith("The Redis command " + text + " is not supported, because ");
+                .hasMessageStartingWith(
+                        "The Redis command " + text + " is not supported in the fallback mode, because ");
     }
 
     @ParameterizedTest
@@ -58,7 +59,7 @@ class RejectionsTest {
     })
     void unsupported_setting_is_rejected_by_name(String name, String value, String message) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new Settings().put(name, value))
+                .isThrownBy(() -> new Settings(true).put(name, value))
                 .withMessageStartingWith(message);
     }
 
