@@ -143,7 +143,9 @@ public final class LinuxConformance {
             String end = run.violation() == null
                     ? "ends the process"
                     : "ends the run: " + run.violation().detail().lines().findFirst().orElse("");
-            outcomes.putAll(suite.outcomes(module, lines, end));
+            String warnings = run.warnings().isEmpty() ? "" : " " + run.warnings();
+            suite.outcomes(module, lines, end)
+                    .forEach((test, outcome) -> outcomes.put(test, outcome.equals(Suite.PASS) ? outcome : outcome + warnings));
             log.addAll(lines);
             log.add(end);
             if (!left.removeAll(outcomes.keySet()) || suite.isComplete(lines)) {

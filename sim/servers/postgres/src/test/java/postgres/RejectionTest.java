@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +95,14 @@ class RejectionTest {
                 .contains("\"drop database other\", because it waits for the server's background processes");
         assertThat(Runs.outcome(new Runs(RejectionTest.class, "replicates").seed(1, new Trace())))
                 .contains("cannot run a replication connection");
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = InFallback.PROPERTY, matches = "true")
+    void a_statement_of_the_test_names_a_system_call_that_is_not_simulated() {
+        assertThat(outcome(sim -> Postgres.on(sim, "db").execute("copy (select 1) to program 'ipcmk -Q'")))
+                .startsWith("Not simulated: PostgreSQL on db cannot finish the statement")
+                .contains("ipcmk calls the system call msgget");
     }
 
     @Test

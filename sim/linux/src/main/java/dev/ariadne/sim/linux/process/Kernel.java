@@ -67,6 +67,9 @@ public final class Kernel {
     /** The port of a server whose protocol Ariadne knows. */
     public @Nullable ServicePort service;
 
+    /** Describes the request that has ended the run because it is not simulated. */
+    public @Nullable String obstacle;
+
     private final SimThread main;
     private final WaitingThreads untilExit = new WaitingThreads();
     private final LinuxProcess first;

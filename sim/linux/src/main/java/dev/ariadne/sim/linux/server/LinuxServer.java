@@ -17,7 +17,6 @@ import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.thread.FrozenTime;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -199,6 +198,11 @@ public final class LinuxServer extends BootListener {
             time.runUntil(
                     () -> condition.getAsBoolean() || hasFailed(watchdog),
                     kernel != null && isRunning ? kernel.clock.delayUntil(kernel.clock.after(sleepNanos)) : sleepNanos);
+            if (kernel != null && kernel.obstacle != null) {
+                throw stop(
+                        FailureType.NOT_SIMULATED,
+                        name() + " cannot finish " + task.get() + ": " + kernel.obstacle + ".");
+            }
         }
     }
 
@@ -208,10 +212,15 @@ public final class LinuxServer extends BootListener {
             watchdog.remainingMillis();
             return false;
         } catch (IOException e) {
-            String message = String.valueOf(e.getMessage());
-            (original == null ? sim : original.sim).checks().violated(FailureType.SERVER_STUCK.label, message, e);
-            throw new UncheckedIOException(message, e);
+            throw stop(FailureType.SERVER_STUCK, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Ends the run even if the caller catches the returned exception. */
+    private IllegalStateException stop(FailureType type, String message) {
+        IllegalStateException failure = new IllegalStateException(message);
+        (original == null ? sim : original.sim).checks().violated(type.label, message, failure);
+        return failure;
     }
 
     /** Adds a response to the run's hash, and returns it. */
