@@ -68,6 +68,7 @@
     <assertj.version>3.27.7</assertj.version>
     <clojure.version>1.12.7</clojure.version>
     <errorprone.version>2.42.0</errorprone.version> <!-- Later versions need JDK 21. -->
+    <gson.version>2.14.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.23.0</jackson.version>
@@ -101,6 +102,11 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
@@ -230,6 +236,12 @@
       <artifactId>guava</artifactId>
     </dependency>
     <dependency>
+      <!-- The modules that run the simulator's plain classes need Gson. Its jar contains a relocated copy, so users do not inherit it. -->
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -304,6 +316,7 @@
                 <minimizeJar>true</minimizeJar>
                 <artifactSet>
                   <includes>
+                    <include>com.google.code.gson:gson</include>
                     <include>com.google.guava:guava</include>
                     <include>com.google.guava:failureaccess</include>
                   </includes>
@@ -314,13 +327,17 @@
                     <shadedPattern>${module.name}.shaded.guava</shadedPattern>
                   </relocation>
                   <relocation>
+                    <pattern>com.google.gson</pattern>
+                    <shadedPattern>${module.name}.shaded.gson</shadedPattern>
+                  </relocation>
+                  <relocation>
                     <pattern>org.objectweb.asm</pattern>
                     <shadedPattern>dev.ariadne.sim.agent.shaded.asm</shadedPattern>
                   </relocation>
                 </relocations>
                 <filters>
                   <filter>
-                    <artifact>com.google.guava:*</artifact>
+                    <artifact>com.google.*:*</artifact>
                     <excludes>
                       <exclude>META-INF/**</exclude>
                       <exclude>**/package-info.class</exclude>

@@ -4,7 +4,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 
 /**
- * Skips test jars and the relocated copies of ASM and Guava. They are on the class path only if the build packages the
+ * Skips test jars and the relocated copies of libraries. They are on the class path only if the build packages the
  * modules.
  */
 public final class OwnMainClasses implements ImportOption {

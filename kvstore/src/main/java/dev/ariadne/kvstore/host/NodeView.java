@@ -1,6 +1,7 @@
 package dev.ariadne.kvstore.host;
 
-import dev.ariadne.kvstore.internal.http.JsonObject;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import dev.ariadne.kvstore.internal.http.Membership;
 import dev.ariadne.kvstore.internal.metrics.NodeSample;
 import dev.ariadne.kvstore.server.KvServer;
@@ -11,7 +12,6 @@ import dev.ariadne.raft.host.TcpTransport;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -86,39 +86,42 @@ final class NodeView {
         Status status = node.status();
         NodeId leader = status.leader();
         JsonObject dropped = new JsonObject();
-        dropped().forEach(dropped::with);
-        return new JsonObject()
-                .with("id", status.id().value())
-                .with("role", status.role().toString())
-                .with("term", status.hardState().term())
-                .with("leader", leader == null ? null : leader.value())
-                .with("commit", status.hardState().commit())
-                .with("applied", status.applied())
-                .with("diskFull", node.isDiskFull())
-                .with("dropped", dropped)
-                .with("log", log(node, status))
-                .with("diskHung", node.isDiskHung())
-                .with("store", store());
+        dropped().forEach(dropped::addProperty);
+        JsonObject json = new JsonObject();
+        json.addProperty("id", status.id().value());
+        json.addProperty("role", status.role().toString());
+        json.addProperty("term", status.hardState().term());
+        json.addProperty("leader", leader == null ? null : leader.value());
+        json.addProperty("commit", status.hardState().commit());
+        json.addProperty("applied", status.applied());
+        json.addProperty("diskFull", node.isDiskFull());
+        json.add("dropped", dropped);
+        json.add("log", log(node, status));
+        json.addProperty("diskHung", node.isDiskHung());
+        json.add("store", store());
+        return json;
     }
 
     private JsonObject store() {
         MemberQuotas.Quota quota = server.quotas().smallest();
-        return new JsonObject()
-                .with("bytes", server.storedBytes())
-                .with("quota", quota.bytes())
-                .with("quotaNode", quota.member().value())
-                .with("rejected", server.rejectedWrites());
+        JsonObject json = new JsonObject();
+        json.addProperty("bytes", server.storedBytes());
+        json.addProperty("quota", quota.bytes());
+        json.addProperty("quotaNode", quota.member().value());
+        json.addProperty("rejected", server.rejectedWrites());
+        return json;
     }
 
     private static JsonObject log(RaftNode node, Status status) {
         long last = status.last().index();
-        List<Long> terms = LongStream.rangeClosed(Math.max(status.firstIndex(), last - TERMS_MAX + 1), last)
-                .mapToObj(node::termAt)
-                .toList();
-        return new JsonObject()
-                .with("first", status.firstIndex())
-                .with("last", last)
-                .with("snapshot", node.snapshotIndex())
-                .with("terms", terms);
+        JsonArray terms = new JsonArray();
+        LongStream.rangeClosed(Math.max(status.firstIndex(), last - TERMS_MAX + 1), last)
+                .forEach(index -> terms.add(node.termAt(index)));
+        JsonObject json = new JsonObject();
+        json.addProperty("first", status.firstIndex());
+        json.addProperty("last", last);
+        json.addProperty("snapshot", node.snapshotIndex());
+        json.add("terms", terms);
+        return json;
     }
 }

@@ -1,83 +1,62 @@
 package dev.ariadne.sim.story;
 
-import java.util.Collection;
+import com.google.gson.stream.JsonWriter;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Writes lists, maps, strings, numbers, booleans and null as JSON. The text is also safe inside an HTML script element. */
+/**
+ * Converts lists, maps, strings, numbers, booleans and null to JSON. The text is also safe inside an HTML script element. It uses only Gson's
+ * stream writer, which has no caches, so code on a machine may call it.
+ */
 public final class JsonText {
-    private final StringBuilder out = new StringBuilder();
+    /** Matches the start of a tag, and a surrogate without its partner, which UTF-8 cannot encode. */
+    private static final Pattern UNSAFE = Pattern.compile("[<\\p{Cs}]");
 
-    private final boolean isIndented;
-    private int depth;
-
-    private JsonText(boolean isIndented) {
-        this.isIndented = isIndented;
-    }
+    private JsonText() {}
 
     /** Returns JSON with a line for each member and element. */
     public static String indented(Object value) {
-        JsonText json = new JsonText(true);
-        json.write(value);
-        return json.out.append('\n').toString();
+        return of(value, "  ") + "\n";
     }
 
-    static String of(Object value) {
-        JsonText json = new JsonText(false);
-        json.write(value);
-        return json.out.toString();
+    public static String of(@Nullable Object value) {
+        return of(value, "");
     }
 
-    private void write(@Nullable Object value) {
+    private static String of(@Nullable Object value, String indent) {
+        StringWriter text = new StringWriter();
+        try (JsonWriter json = new JsonWriter(text)) {
+            json.setIndent(indent);
+            write(value, json);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return UNSAFE.matcher(text.toString())
+                .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
+    }
+
+    private static void write(@Nullable Object value, JsonWriter json) throws IOException {
         if (value instanceof Map<?, ?> map) {
-            write('{', map.entrySet(), '}', entry -> {
-                write(String.valueOf(entry.getKey()));
-                out.append(isIndented ? ": " : ":");
-                write(entry.getValue());
-            });
-        } else if (value instanceof List<?> list) {
-            write('[', list, ']', this::write);
-        } else if (value instanceof String text) {
-            write(text);
-        } else {
-            out.append(value); // a number, a boolean or null
-        }
-    }
-
-    private <T> void write(char open, Collection<T> items, char close, Consumer<T> writeItem) {
-        out.append(open);
-        depth++;
-        String separator = "";
-        for (T item : items) {
-            out.append(separator).append(lineBreak());
-            writeItem.accept(item);
-            separator = ",";
-        }
-        depth--;
-        out.append(items.isEmpty() ? "" : lineBreak()).append(close);
-    }
-
-    private String lineBreak() {
-        return isIndented ? "\n" + "  ".repeat(depth) : "";
-    }
-
-    private void write(String text) {
-        out.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                out.append('\\').append(c);
-            } else if (c == '\n') {
-                out.append("\\n");
-            } else if (c < ' ' || c == '<' || c == '\u2028' || c == '\u2029' || Character.isSurrogate(c)) {
-                out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-            } else {
-                out.append(c);
+            json.beginObject();
+            for (Map.Entry<?, ?> member : map.entrySet()) {
+                write(member.getValue(), json.name(String.valueOf(member.getKey())));
             }
+            json.endObject();
+        } else if (value instanceof List<?> list) {
+            json.beginArray();
+            for (Object element : list) {
+                write(element, json);
+            }
+            json.endArray();
+        } else if (value instanceof String text) {
+            json.value(text);
+        } else {
+            json.jsonValue(String.valueOf(value));
         }
-        out.append('"');
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.internal.http;
 
+import com.google.gson.JsonObject;
 import dev.ariadne.raft.log.Bytes;
 import java.util.Map;
 import java.util.TreeMap;
@@ -79,9 +80,9 @@ record ApiResponse(
         if (!contentType.equals(TEXT)) {
             return this;
         }
-        JsonObject json = new JsonObject()
-                .with("error", error(status))
-                .with("message", body.toUtf8().strip());
+        JsonObject json = new JsonObject();
+        json.addProperty("error", error(status));
+        json.addProperty("message", body.toUtf8().strip());
         ApiResponse answer = json(status, json);
         return new ApiResponse(status, JSON, answer.body(), headers);
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.internal.http;
 
+import com.google.gson.JsonObject;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation.Get;
 import dev.ariadne.kvstore.command.KvOperation.Put;

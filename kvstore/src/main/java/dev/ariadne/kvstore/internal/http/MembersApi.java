@@ -2,6 +2,8 @@ package dev.ariadne.kvstore.internal.http;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.kvstore.command.Administration.Promote;
@@ -147,20 +149,25 @@ final class MembersApi {
 
     private static JsonObject describe(Membership now) {
         Configuration configuration = now.configuration();
-        List<JsonObject> members = configuration.members().stream()
-                .map(id -> describe(id, configuration, now.addresses().get(id)))
-                .toList();
-        return new JsonObject()
-                .with("leader", now.leader() == null ? null : now.leader().value())
-                .with("joint", configuration.isJoint())
-                .with("members", members);
+        JsonArray members = new JsonArray();
+        configuration
+                .members()
+                .forEach(id ->
+                        members.add(describe(id, configuration, now.addresses().get(id))));
+        JsonObject json = new JsonObject();
+        json.addProperty("leader", now.leader() == null ? null : now.leader().value());
+        json.addProperty("joint", configuration.isJoint());
+        json.add("members", members);
+        return json;
     }
 
     private static JsonObject describe(NodeId id, Configuration configuration, @Nullable Contact contact) {
-        JsonObject member =
-                new JsonObject().with("id", id.value()).with("role", configuration.isVoter(id) ? "voter" : "learner");
-        return member.with("address", contact == null ? null : contact.address())
-                .with("joined", contact != null && contact.incarnation() != 0);
+        JsonObject json = new JsonObject();
+        json.addProperty("id", id.value());
+        json.addProperty("role", configuration.isVoter(id) ? "voter" : "learner");
+        json.addProperty("address", contact == null ? null : contact.address());
+        json.addProperty("joined", contact != null && contact.incarnation() != 0);
+        return json;
     }
 
     private CompletableFuture<ApiResponse> change(Kind kind, NodeId id, @Nullable Contact contact) {

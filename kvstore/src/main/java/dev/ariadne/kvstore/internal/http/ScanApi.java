@@ -1,5 +1,7 @@
 package dev.ariadne.kvstore.internal.http;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.KvOperation.Leased;
@@ -40,13 +42,17 @@ final class ScanApi {
         if (!(outcome instanceof Outcome.Done done && done.result() instanceof Result.Page page)) {
             return OutcomeResponses.of(range, outcome);
         }
-        int last = page.pairs().size() - 1;
-        return ApiResponse.json(new JsonObject()
-                .with("revision", page.revision())
-                .with("pairs", page.pairs().stream().map(ScanApi::json).toList())
-                .with(
-                        "next",
-                        page.more() ? PercentCode.encode(page.pairs().get(last).key()) : null));
+        JsonArray pairs = new JsonArray();
+        page.pairs().forEach(pair -> pairs.add(json(pair.key(), pair.value(), pair.revision())));
+        JsonObject json = new JsonObject();
+        json.addProperty("revision", page.revision());
+        json.add("pairs", pairs);
+        json.addProperty(
+                "next",
+                page.more()
+                        ? PercentCode.encode(page.pairs().get(pairs.size() - 1).key())
+                        : null);
+        return ApiResponse.json(json);
     }
 
     /** @param gone completes when the client disconnects */
@@ -61,9 +67,12 @@ final class ScanApi {
 
     private static ApiResponse answer(Watch watch, Outcome outcome) {
         if (outcome instanceof Outcome.Done done && done.result() instanceof Result.Changes found) {
-            return ApiResponse.json(new JsonObject()
-                    .with("revision", found.revision())
-                    .with("changes", found.changes().stream().map(ScanApi::json).toList()));
+            JsonArray changes = new JsonArray();
+            found.changes().forEach(change -> changes.add(json(change.key(), change.value(), change.revision())));
+            JsonObject json = new JsonObject();
+            json.addProperty("revision", found.revision());
+            json.add("changes", changes);
+            return ApiResponse.json(json);
         } else if (outcome instanceof Outcome.Done done && done.result() instanceof Result.Forgotten forgotten) {
             return ApiResponse.line(
                     410,
@@ -91,19 +100,11 @@ final class ScanApi {
         return (int) query.number("limit", LIMIT, 1, KvOperation.PAGE_MAX);
     }
 
-    private static JsonObject json(Result.Pair pair) {
-        return json(pair.key(), pair.value(), pair.revision());
-    }
-
-    private static JsonObject json(Result.Change change) {
-        return json(change.key(), change.value(), change.revision());
-    }
-
     private static JsonObject json(Bytes key, @Nullable Bytes value, long revision) {
-        String base64 = value == null ? null : Base64.getEncoder().encodeToString(value.toByteArray());
-        return new JsonObject()
-                .with("key", PercentCode.encode(key))
-                .with("value", base64)
-                .with("revision", revision);
+        JsonObject json = new JsonObject();
+        json.addProperty("key", PercentCode.encode(key));
+        json.addProperty("value", value == null ? null : Base64.getEncoder().encodeToString(value.toByteArray()));
+        json.addProperty("revision", revision);
+        return json;
     }
 }

@@ -2,6 +2,7 @@ package dev.ariadne.kvstore.internal.http;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.gson.JsonObject;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.Administration;
 import dev.ariadne.kvstore.command.Command.InSession;
@@ -177,11 +178,14 @@ public final class V1Api {
 
     private CompletableFuture<ApiResponse> openSession(String query) {
         Query.none(query);
-        return backend.execute(new OpenSession())
-                .thenApply(outcome ->
-                        outcome instanceof Outcome.Done done && done.result() instanceof Result.SessionOpened opened
-                                ? ApiResponse.json(new JsonObject().with("session", opened.session()))
-                                : OutcomeResponses.of(new OpenSession(), outcome));
+        return backend.execute(new OpenSession()).thenApply(outcome -> {
+            if (!(outcome instanceof Outcome.Done done && done.result() instanceof Result.SessionOpened opened)) {
+                return OutcomeResponses.of(new OpenSession(), outcome);
+            }
+            JsonObject json = new JsonObject();
+            json.addProperty("session", opened.session());
+            return ApiResponse.json(json);
+        });
     }
 
     private CompletableFuture<ApiResponse> answerMember(String method, String path, String query, Bytes body) {

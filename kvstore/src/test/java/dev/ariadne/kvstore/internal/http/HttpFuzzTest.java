@@ -3,6 +3,7 @@ package dev.ariadne.kvstore.internal.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvCodec;
 import dev.ariadne.kvstore.command.KvOperation.Get;
@@ -44,7 +45,7 @@ class HttpFuzzTest implements EmptyBackend {
 
     @Override
     public CompletableFuture<Optional<JsonObject>> status() {
-        return CompletableFuture.completedFuture(Optional.of(new JsonObject().with("id", 1)));
+        return CompletableFuture.completedFuture(Optional.of(new JsonObject()));
     }
 
     @Override

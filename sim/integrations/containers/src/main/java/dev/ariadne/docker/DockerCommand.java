@@ -2,6 +2,7 @@ package dev.ariadne.docker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ariadne.sim.story.JsonText;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -31,7 +32,7 @@ public final class DockerCommand implements Function<List<String>, Process> {
             default -> throw Daemon.unsupported("the command '" + String.join(" ", words) + "'");
         };
         return new Exited(lines.stream()
-                .map(line -> (line instanceof String text ? text : Documents.json(line)) + "\n")
+                .map(line -> (line instanceof String text ? text : JsonText.of(line)) + "\n")
                 .collect(Collectors.joining()));
     }
 

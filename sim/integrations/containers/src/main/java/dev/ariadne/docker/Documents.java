@@ -3,7 +3,6 @@ package dev.ariadne.docker;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -13,7 +12,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/** Reads YAML and JSON, and writes JSON. A document consists of maps, lists and scalars. */
+/** Reads YAML and JSON. A document consists of maps, lists and scalars. */
 final class Documents {
     private Documents() {}
 
@@ -63,20 +62,5 @@ final class Documents {
 
     static List<String> strings(@Nullable Object value) {
         return list(value).stream().map(String::valueOf).toList();
-    }
-
-    static String json(@Nullable Object value) {
-        if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream()
-                    .map(entry -> json(entry.getKey()) + ":" + json(entry.getValue()))
-                    .collect(Collectors.joining(",", "{", "}"));
-        } else if (value instanceof List<?> list) {
-            return list.stream().map(Documents::json).collect(Collectors.joining(",", "[", "]"));
-        } else if (value instanceof String text) {
-            return text.chars()
-                    .mapToObj(c -> c < ' ' || c == '"' || c == '\\' ? "\\u%04x".formatted(c) : String.valueOf((char) c))
-                    .collect(Collectors.joining("", "\"", "\""));
-        }
-        return String.valueOf(value);
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.dockerjava.transport.DockerHttpClient;
 import dev.ariadne.sim.containers.Command;
 import dev.ariadne.sim.containers.ContainerFile;
+import dev.ariadne.sim.story.JsonText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -53,7 +54,7 @@ final class EngineApi implements DockerHttpClient {
         static final Reply EMPTY = new Reply(200, new byte[0]);
 
         static Reply of(Object document) {
-            return new Reply(200, Documents.json(document).getBytes(UTF_8));
+            return new Reply(200, JsonText.of(document).getBytes(UTF_8));
         }
 
         @Override
