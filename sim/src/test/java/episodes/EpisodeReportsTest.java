@@ -47,35 +47,18 @@ class EpisodeReportsTest {
 
     @Test
     @Tag("live")
-    void shrinking_keeps_only_the_failing_episode_even_if_the_fault_must_hit_a_narrow_window() {
-        int shrunk = 0;
-        for (int seed = 1; seed <= 3; seed++) {
-            String report = report("torn_ledger", "seeds=" + seed + ".." + seed);
-            String episode = find("\\(seed " + seed + ", episode (\\d+), at ", report);
-            if (!episode.equals("1")) {
-                assertThat(report).contains("-Dsim.episodes=" + episode + " ", "Minimal faults (1 of");
-                shrunk++;
-            }
-            assertReplays("torn_ledger", report);
-        }
-        assertThat(shrunk).isGreaterThanOrEqualTo(2);
+    void failure_in_a_later_episode_is_shrunk_and_replays_from_its_replay_line() {
+        String report = report("torn_ledger", "seeds=2..2");
+        assertThat(report).containsPattern("\\(seed 2, episode (?!1,)\\d+, at ").contains("Minimal faults (1 of");
+        assertReplays("torn_ledger", report);
     }
 
     @Test
     @Tag("live")
-    void shrinking_keeps_an_earlier_episode_that_the_failure_needs() {
-        String report = report("two_rare_steps");
-        String last = find("\\(seed 1, episode (\\d+), at ", report);
-        assertThat(report)
-                .containsPattern("Episodes that remain after shrinking: \\d+," + last + " \\(of " + last + "\\)")
-                .contains("-Dsim.faults=none");
-        assertReplays("two_rare_steps", report);
-    }
-
-    @Test
-    @Tag("live")
-    void failure_after_the_episodes_keeps_all_of_them() {
-        assertThat(report("fails_after_the_episodes")).contains("(seed 1, at ").doesNotContain("-Dsim.episodes");
+    void option_selects_the_episodes_that_run() {
+        assertThat(report("fails_after_the_episodes", "seed=1", "faults=none")).contains("(seed 1, at ", "but was: 15");
+        assertThat(report("fails_after_the_episodes", "seed=1", "episodes=1,3", "faults=none"))
+                .contains("but was: 10");
     }
 
     @Test

@@ -11,14 +11,11 @@ import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Faults;
-import dev.ariadne.sim.world.Draws;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import planted.Lines;
@@ -83,26 +80,11 @@ class EpisodeSamples {
         sim.episodes(3, () -> transfer(sim, ledger, Faults.of(CRASH)));
     }
 
-    /** Fails in the second episode that chooses a rare step, so the failure needs two episodes. */
-    @SimTest(seeds = 1)
-    void two_rare_steps(Sim sim) {
-        Machine ledger = sim.server("ledger", Ledger.class, "repair").readyOnPort(Lines.PORT);
-        Draws steps = sim.draws("steps");
-        List<String> rare = new ArrayList<>();
-        sim.episodes(100, () -> {
-            transfer(sim, ledger, Faults.of(PAUSE));
-            if (steps.nextInt(6) == 0) {
-                rare.add("step");
-            }
-            assertThat(rare).hasSizeLessThan(2);
-        });
-    }
-
     @SimTest(seeds = 1)
     void fails_after_the_episodes(Sim sim) {
         Machine ledger = sim.server("ledger", Ledger.class, "repair").readyOnPort(Lines.PORT);
         sim.episodes(3, () -> transfer(sim, ledger, Faults.of(PAUSE)));
-        assertThat(ledger.read("debits")).isEmpty();
+        assertThat(ledger.read("debits").lines().count()).isZero();
     }
 
     @SimTest(seeds = 2)

@@ -5,10 +5,8 @@ import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.cause.Experiment;
 import dev.ariadne.sim.cause.Races;
-import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -28,12 +26,10 @@ import dev.ariadne.sim.run.Search;
 import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.search.Inevitability;
 import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.EpisodeSelection;
 import dev.ariadne.sim.settings.FaultSelection;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.shrink.AnchoredShrinker;
-import dev.ariadne.sim.shrink.EpisodeShrinker;
 import dev.ariadne.sim.shrink.Experiments;
 import dev.ariadne.sim.shrink.PlanShrinker;
 import dev.ariadne.sim.shrink.PlanShrinker.Shrunk;
@@ -217,7 +213,8 @@ public final class Diagnosis {
         if (runner.hasCompletePlans() || swept != null || (isSmaller && whole.given() != null)) {
             exact = withPlan(stem);
         } else if (isSmaller) {
-            exact = selecting(command, Objects.requireNonNull(shrunk.run().given()), whole.plan());
+            Plan part = Objects.requireNonNull(shrunk.run().given());
+            exact = command.with(SimOption.FAULTS, FaultSelection.of(part, whole.plan()));
         }
         traced = examine(traced);
         boolean mayBeRace = !shrinkTime.isZero()
@@ -256,24 +253,12 @@ public final class Diagnosis {
         return cause.kind() == Cause.Kind.DEADLOCK || (cause.kind() == Cause.Kind.RACE && cause.concernsFailure());
     }
 
-    /** Adds the options that select a part of a seed's plan. */
-    private static ReplayLine selecting(ReplayLine command, Plan part, Plan whole) {
-        if (EpisodePlan.of(part).equals(EpisodePlan.of(whole))) {
-            return command.with(SimOption.FAULTS, FaultSelection.of(part, whole));
-        }
-        return command.with(SimOption.EPISODES, EpisodeSelection.of(part))
-                .with(SimOption.FAULTS, FaultSelection.of(part, EpisodePlan.keep(whole, EpisodePlan.numbers(part))));
-    }
-
     private Shrunk shrink(RunResult whole) {
         Variants variants = new Variants(runner, shrinkTime, Duration.ZERO); // all steps share the time limit
-        FairClock clock = new FairClock();
-        RunResult fewer = EpisodeShrinker.shrink(runner, variants, whole);
-        Duration left = shrinkTime.minusNanos(clock.update());
-        Shrunk shrunk = PlanShrinker.shrink(runner, fewer, left.isNegative() ? Duration.ZERO : left, threads);
+        Shrunk shrunk = PlanShrinker.shrink(runner, whole, shrinkTime, threads);
         return runner.hasCompletePlans() || !Objects.requireNonNull(whole.sim()).hasMachines()
                 ? shrunk
-                : AnchoredShrinker.improve(variants, fewer, shrunk);
+                : AnchoredShrinker.improve(variants, whole, shrunk);
     }
 
     /** The sweep's lines follow a role from machine to machine, which helps shrinking. A report needs the machines that they have hit. */
@@ -326,11 +311,6 @@ public final class Diagnosis {
         String invariant = runner.invariant(shown.violation().check());
         if (!invariant.isEmpty()) {
             report.section(Sentences.wrap("Invariant: " + invariant, Explanation.WIDTH));
-        }
-        int episodes = EpisodePlan.of(whole.plan()).size();
-        if (EpisodePlan.of(shown.plan()).size() < episodes) {
-            report.section(List.of("Episodes that remain after shrinking: " + EpisodeSelection.of(shown.plan())
-                    + " (of " + episodes + ")"));
         }
         Plan begun = shown.plan().upTo(shown.violation().at());
         List<TimedFault> faults = Switches.otherFaults(begun);

@@ -11,14 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs the episodes of a test. Each episode has its own random streams and begins with fresh clients, so that it behaves much the same after
- * shrinking has removed earlier episodes.
+ * Runs the episodes of a test. Each episode has its own random streams and begins with fresh clients, so that it behaves much the same if a plan
+ * omits earlier episodes or their faults.
  *
  * <p>Servers keep their processes and data. Clients reuse the names and numbers of the previous episode, and {@code Sim.pick} has the same
  * value in all episodes. The limits on events and time apply to the whole seed.
  *
- * <p>Shrinking first tries the failing episode alone, directly after the boot, and then removes groups of the earlier episodes. A plan
- * lists the remaining episodes with their start times, as in {@code knob episodes 3@TIME,7@TIME}.
+ * <p>A plan lists its episodes with their start times; see {@link EpisodePlan}.
  */
 final class Episodes {
     private final Sim sim;

@@ -50,10 +50,6 @@ public final class EpisodePlan {
         return episodes;
     }
 
-    public static List<Integer> numbers(Plan plan) {
-        return of(plan).stream().map(Episode::number).toList();
-    }
-
     /** Returns the value of the knob. */
     public static String text(List<Episode> episodes) {
         return episodes.stream()

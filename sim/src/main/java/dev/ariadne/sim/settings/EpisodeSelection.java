@@ -1,6 +1,5 @@
 package dev.ariadne.sim.settings;
 
-import com.google.common.base.Joiner;
 import com.google.common.primitives.Ints;
 import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.Plan;
@@ -11,16 +10,11 @@ import java.util.List;
 
 /** The value of {@code -Dsim.episodes}, which lists the numbers of the seed's episodes to keep. {@link FaultSelection} then applies to their faults. */
 public final class EpisodeSelection {
-
     private EpisodeSelection() {}
 
-    /** Returns the value that selects the episodes of a plan. */
-    public static String of(Plan part) {
-        return Joiner.on(',').join(EpisodePlan.numbers(part));
-    }
-
     public static Plan apply(String value, Plan whole) {
-        List<Integer> all = EpisodePlan.numbers(whole);
+        List<Integer> all =
+                EpisodePlan.of(whole).stream().map(EpisodePlan.Episode::number).toList();
         List<Integer> kept = new ArrayList<>();
         for (String item : value.split(",", -1)) {
             Integer number = Ints.tryParse(item.strip());
