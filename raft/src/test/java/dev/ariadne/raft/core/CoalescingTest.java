@@ -1,5 +1,8 @@
 package dev.ariadne.raft.core;
 
+import static dev.ariadne.raft.core.Script.ONE;
+import static dev.ariadne.raft.core.Script.THREE;
+import static dev.ariadne.raft.core.Script.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.core.Message.AppendEntries;
@@ -18,10 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a leader that sends once per {@code Ready}, regardless of the number of inputs. */
 class CoalescingTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-    private static final NodeId THREE = NodeId.of(3);
-
     private final Cluster cluster = new Cluster(3, RaftConfig::defaults);
     private final RawNode one = cluster.member(1).raw;
 

@@ -70,16 +70,6 @@ class ElectionScenarioTest {
     }
 
     @Test
-    void each_node_can_be_elected_in_turn_with_pre_vote() {
-        Cluster cluster = clusterOf(3, true, false);
-        for (long round = 1; round <= 6; round++) {
-            cluster.elect(1 + round % 3);
-            assertThat(cluster.leader()).isEqualTo(cluster.member(1 + round % 3));
-        }
-        assertThat(cluster.member(1).raw.term()).isEqualTo(6);
-    }
-
-    @Test
     void single_node_elects_itself_with_pre_vote() {
         Cluster cluster = clusterOf(1, true, true);
         cluster.elect(1);

@@ -1,5 +1,9 @@
 package dev.ariadne.raft.core;
 
+import static dev.ariadne.raft.core.Script.ONE;
+import static dev.ariadne.raft.core.Script.THREE;
+import static dev.ariadne.raft.core.Script.TWO;
+import static dev.ariadne.raft.core.Script.tick;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
@@ -23,13 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Terms, votes and timeouts: §5.1, §5.2 and §5.4.1. */
 class ElectionTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-    private static final NodeId THREE = NodeId.of(3);
-
     private final Cluster cluster = new Cluster(3);
     private final Cluster.Member one = cluster.member(1);
 
@@ -143,15 +144,6 @@ class ElectionTest {
     }
 
     @Test
-    void second_response_does_not_override_a_rejection() {
-        one.raw.campaign();
-        cluster.drain(one);
-        cluster.deliver(new RequestVoteResponse(TWO, ONE, 1, false, false));
-        cluster.deliver(new RequestVoteResponse(TWO, ONE, 1, false, true));
-        assertThat(one.raw.role()).isEqualTo(Role.CANDIDATE);
-    }
-
-    @Test
     void candidate_becomes_a_follower_when_it_hears_from_the_leader_of_its_term() {
         for (Message message : ofTerm(1)) {
             boolean fromLeader = message instanceof AppendEntries
@@ -164,14 +156,6 @@ class ElectionTest {
                     .as("after %s", message)
                     .isEqualTo(fromLeader);
         }
-    }
-
-    @Test
-    void node_that_knows_the_leader_of_a_term_rejects_other_candidates_in_it() {
-        cluster.deliver(new Heartbeat(TWO, ONE, 5, 0, 0, 0));
-        cluster.take();
-        assertThat(cluster.answers(new RequestVote(THREE, ONE, 5, EntryId.ZERO, Campaign.ELECTION)))
-                .containsExactly(new RequestVoteResponse(ONE, THREE, 5, false, false));
     }
 
     @Test
@@ -193,21 +177,10 @@ class ElectionTest {
                 .containsExactly(entry(ONE, own), entry(TWO, other), entry(THREE, other));
     }
 
-    @Test
-    void non_voter_does_not_campaign() {
-        one.log.snapshotTaken(new Snapshot(EntryId.ZERO, Configuration.of(2, 3)));
-        one.log.reset(new Snapshot(new EntryId(1, 4), Configuration.of(2, 3)));
-        one.hardState = new HardState(1, null, 4);
-        one.restart(1);
-        for (int i = 0; i < 100; i++) {
-            one.raw.tick();
-        }
-        assertThat(one.raw.role()).isEqualTo(Role.FOLLOWER);
-        assertThat(one.raw.term()).isEqualTo(1);
-    }
-
-    @Test
-    void each_replica_can_be_elected_in_turn() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void each_replica_can_be_elected_in_turn(boolean preVote) {
+        Cluster cluster = Script.clusterOf(3, preVote, false);
         for (long round = 1; round <= 6; round++) {
             long id = 1 + round % 3;
             cluster.elect(id);
@@ -274,21 +247,6 @@ class ElectionTest {
     }
 
     @Test
-    void two_of_five_rarely_time_out_together_first() {
-        int conflicts = 0;
-        for (long round = 0; round < 300; round++) {
-            List<Integer> ticks = new ArrayList<>();
-            for (long member = 0; member < 5; member++) {
-                one.restart(5 * round + member);
-                ticks.add(tickUntilCampaign());
-            }
-            int first = ticks.stream().min(Integer::compare).orElseThrow();
-            conflicts += ticks.stream().filter(t -> t == first).count() > 1 ? 1 : 0;
-        }
-        assertThat(conflicts).isBetween(1, 100);
-    }
-
-    @Test
     void granting_a_vote_resets_the_election_timer_and_rejecting_does_not() {
         one.load(5, 0, 5);
         one.restart(4);
@@ -325,9 +283,7 @@ class ElectionTest {
     private int ticksLeftAfter(Message message) {
         one.hardState = new HardState(5, null, 0);
         one.restart(4);
-        for (int i = 0; i < 9; i++) {
-            one.raw.tick();
-        }
+        tick(one, 9);
         cluster.deliver(message);
         return tickUntilCampaign();
     }

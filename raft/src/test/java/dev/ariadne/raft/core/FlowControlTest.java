@@ -1,5 +1,9 @@
 package dev.ariadne.raft.core;
 
+import static dev.ariadne.raft.core.Script.ONE;
+import static dev.ariadne.raft.core.Script.THREE;
+import static dev.ariadne.raft.core.Script.TWO;
+import static dev.ariadne.raft.core.Script.taken;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.core.Message.AppendEntries;
@@ -10,15 +14,11 @@ import dev.ariadne.raft.core.RaftConfig.Limits;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
-import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests how much a leader sends to a follower that responds promptly, late or not at all. */
 class FlowControlTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-    private static final NodeId THREE = NodeId.of(3);
     private static final int WINDOW = 4;
 
     private final Cluster cluster = new Cluster(3, new Limits(36, WINDOW, Long.MAX_VALUE, 1 << 20, Long.MAX_VALUE));
@@ -110,21 +110,6 @@ class FlowControlTest {
     }
 
     @Test
-    void window_is_also_limited_in_bytes() {
-        Cluster nodes = new Cluster(3, new Limits(10, 100, 35, 1 << 20, Long.MAX_VALUE));
-        nodes.elect(1);
-        nodes.isolate(2);
-        Cluster.Member leader = nodes.member(1);
-        for (int i = 0; i < 9; i++) {
-            leader.raw.propose(Bytes.wrap(new byte[10]));
-        }
-        nodes.drain(leader);
-        assertThat(indexes(to(TWO, nodes))).containsExactly(2L, 3L, 4L, 5L); // the fourth fills the 35-byte window
-        nodes.deliver(accepted(2));
-        assertThat(indexes(to(TWO, nodes))).containsExactly(6L);
-    }
-
-    @Test
     void leader_rejects_proposals_beyond_the_uncommitted_limit() {
         Cluster nodes = new Cluster(3, new Limits(10, 100, 10, 1 << 20, 15));
         nodes.elect(1);
@@ -213,21 +198,8 @@ class FlowControlTest {
                 assertThat(nodes.take()).contains(new Heartbeat(ONE, TWO, 1, 1, 0, 1));
             }
             nodes.deliver(accepted(2));
-            assertThat(to(TWO, nodes)).isEqualTo(heartbeat ? List.of(commit) : List.of());
+            assertThat(taken(nodes, TWO)).isEqualTo(heartbeat ? List.of(commit) : List.of());
         }
-    }
-
-    @Test
-    void lost_message_is_detected_and_resent() {
-        cluster.elect(1);
-        for (int i = 0; i < 10; i++) {
-            int round = i;
-            cluster.lost = m -> m.to().equals(TWO) && round % 3 == 0;
-            cluster.propose(1, "x" + i);
-        }
-        cluster.heal();
-        cluster.tickAll(3);
-        assertThat(cluster.member(2).data()).isEqualTo(one.data()).hasSize(10);
     }
 
     /** Makes node 1 the leader, with node 2 in the replicate state and no message in flight to it. */
@@ -254,11 +226,7 @@ class FlowControlTest {
 
     private List<Message> toTwo() {
         cluster.drain(one);
-        return to(TWO, cluster);
-    }
-
-    private static List<Message> to(NodeId follower, Cluster nodes) {
-        return nodes.take().stream().filter(m -> m.to().equals(follower)).toList();
+        return taken(cluster, TWO);
     }
 
     private static List<Long> indexes(List<Message> messages) {

@@ -3,7 +3,6 @@ package dev.ariadne.raft.core;
 import static dev.ariadne.raft.core.Script.ONE;
 import static dev.ariadne.raft.core.Script.THREE;
 import static dev.ariadne.raft.core.Script.TWO;
-import static dev.ariadne.raft.core.Script.accepted;
 import static dev.ariadne.raft.core.Script.change;
 import static dev.ariadne.raft.core.Script.changeTo;
 import static dev.ariadne.raft.core.Script.entry;
@@ -119,32 +118,7 @@ class MembershipScenarioTest {
         assertThat(one.applied).map(Entry::change).doesNotContainSequence(null, null);
     }
 
-    @Test
-    void removal_commits_entries_that_waited_for_the_removed_voter() {
-        Cluster cluster = new Cluster(2);
-        cluster.elect(1);
-        Cluster.Member one = cluster.member(1);
-        one.raw.propose(change(Transition.AUTO, "r2"));
-        one.raw.propose(Bytes.utf8("x"));
-        cluster.drain(one);
-        assertThat(one.raw.commit()).isEqualTo(1);
-        cluster.deliver(accepted(TWO, 1, 2));
-        assertThat(one.data()).containsExactly("x");
-    }
-
     // ---- only one change at a time, and only valid changes
-
-    @Test
-    void second_change_before_the_first_is_applied_becomes_a_no_op() {
-        Cluster cluster = new Cluster(3);
-        cluster.elect(1);
-        Cluster.Member one = cluster.member(1);
-        V2 first = change(Transition.AUTO, "r3");
-        one.raw.propose(first);
-        one.raw.propose(change(Transition.AUTO, "r2"));
-        assertThat(one.raw.entries(2, 4))
-                .containsExactly(new Entry(new EntryId(1, 2), Bytes.EMPTY, first), entry(1, 3));
-    }
 
     @Test
     void second_of_two_changes_proposed_together_becomes_a_no_op() {

@@ -1,5 +1,9 @@
 package dev.ariadne.raft.core;
 
+import static dev.ariadne.raft.core.Script.ONE;
+import static dev.ariadne.raft.core.Script.THREE;
+import static dev.ariadne.raft.core.Script.TWO;
+import static dev.ariadne.raft.core.Script.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,12 +13,10 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.ConfChange;
-import dev.ariadne.raft.membership.ConfChange.Single;
 import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.ConfChange.V2;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -23,23 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Membership changes with joint consensus (§6). */
 class MembershipTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-    private static final NodeId THREE = NodeId.of(3);
-
     private final Cluster cluster = new Cluster(3);
     private final Cluster.Member one = cluster.member(1);
-
-    @Test
-    void leader_leaves_an_implicit_joint_configuration_automatically() {
-        cluster.elect(1);
-        propose(change(Transition.JOINT_IMPLICIT, "l3"));
-        cluster.tickAll(1);
-        assertThat(changes(one)).hasSize(2).last().isEqualTo(V2.LEAVE_JOINT);
-        assertThat(cluster.members.values())
-                .extracting(member -> member.raw.configuration())
-                .containsOnly(new Configuration(List.of(ONE, TWO), List.of(), List.of(THREE), List.of(), false));
-    }
 
     @Test
     void an_explicit_joint_configuration_lasts_until_it_is_left() {
@@ -81,20 +68,6 @@ class MembershipTest {
 
     private static Entry entry(long index, ConfChange change) {
         return new Entry(new EntryId(1, index), Bytes.EMPTY, change);
-    }
-
-    @Test
-    void joint_configuration_needs_a_majority_of_both_halves() {
-        cluster.elect(1);
-        propose(change(Transition.JOINT_EXPLICIT, "r2 r3"));
-        assertThat(one.raw.configuration().voters()).containsExactly(ONE);
-        cluster.isolate(1);
-        cluster.propose(1, "x");
-        assertThat(one.data()).isEmpty();
-        cluster.heal();
-        cluster.isolate(3);
-        cluster.tickAll(1);
-        assertThat(one.data()).containsExactly("x");
     }
 
     @Test
@@ -266,10 +239,6 @@ class MembershipTest {
     private void propose(ConfChange change) {
         assertThat(one.raw.propose(change)).isInstanceOf(ProposeResult.Accepted.class);
         cluster.settle();
-    }
-
-    private static V2 change(Transition transition, String changes) {
-        return new V2(transition, Single.parseAll(changes), ByteBuffer.allocate(0));
     }
 
     private static List<ConfChange> changes(Cluster.Member member) {

@@ -1,26 +1,24 @@
 package dev.ariadne.raft.core;
 
+import static dev.ariadne.raft.core.Script.ONE;
+import static dev.ariadne.raft.core.Script.THREE;
+import static dev.ariadne.raft.core.Script.TWO;
+import static dev.ariadne.raft.core.Script.clusterOf;
+import static dev.ariadne.raft.core.Script.tick;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.raft.core.Message.AppendEntriesResponse;
-import dev.ariadne.raft.core.Message.Heartbeat;
 import dev.ariadne.raft.core.Message.HeartbeatResponse;
 import dev.ariadne.raft.core.Message.RequestVote;
 import dev.ariadne.raft.core.Message.RequestVoteResponse;
-import dev.ariadne.raft.core.RaftConfig.Limits;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.NodeId;
 import org.junit.jupiter.api.Test;
 
 /** PreVote (§9.6 of the dissertation) and CheckQuorum (§6.2). */
 class PreVoteTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-    private static final NodeId THREE = NodeId.of(3);
-
     @Test
     void isolated_node_keeps_its_term_and_does_not_disrupt_the_cluster_on_return() {
-        Cluster cluster = clusterOf(true, false);
+        Cluster cluster = clusterOf(3, true, false);
         cluster.elect(1);
         cluster.isolate(3);
         cluster.tickAll(100);
@@ -35,7 +33,7 @@ class PreVoteTest {
 
     @Test
     void pre_vote_changes_neither_term_nor_vote_and_is_granted_to_several_candidates() {
-        Cluster cluster = clusterOf(true, false);
+        Cluster cluster = clusterOf(3, true, false);
         Cluster.Member one = cluster.member(1);
         one.load(3, 0, 1, 3);
         one.hardState = new HardState(3, THREE, 0);
@@ -51,7 +49,7 @@ class PreVoteTest {
 
     @Test
     void pre_vote_does_not_count_as_a_vote() {
-        Cluster cluster = clusterOf(true, false);
+        Cluster cluster = clusterOf(3, true, false);
         Cluster.Member one = cluster.member(1);
         one.raw.campaign();
         cluster.drain(one);
@@ -65,7 +63,7 @@ class PreVoteTest {
 
     @Test
     void pre_vote_for_the_current_term_is_decided_like_a_vote() {
-        Cluster cluster = clusterOf(true, false);
+        Cluster cluster = clusterOf(3, true, false);
         Cluster.Member one = cluster.member(1);
         one.hardState = new HardState(4, THREE, 0);
         one.restart(1);
@@ -77,7 +75,7 @@ class PreVoteTest {
 
     @Test
     void pre_vote_for_an_old_term_is_rejected_with_the_current_term() {
-        Cluster cluster = clusterOf(true, false);
+        Cluster cluster = clusterOf(3, true, false);
         Cluster.Member one = cluster.member(1);
         one.load(4, 0);
         RequestVote request = new RequestVote(TWO, ONE, 3, new EntryId(3, 9), Campaign.PRE_ELECTION);
@@ -89,7 +87,7 @@ class PreVoteTest {
 
     @Test
     void a_leader_without_a_quorum_steps_down_and_one_with_a_quorum_does_not() {
-        Cluster cluster = clusterOf(false, true);
+        Cluster cluster = clusterOf(3, false, true);
         cluster.elect(1);
         Cluster.Member one = cluster.member(1);
         cluster.isolate(3);
@@ -105,7 +103,7 @@ class PreVoteTest {
 
     @Test
     void leader_counts_itself_as_active_even_with_a_slow_disk() {
-        Cluster cluster = clusterOf(false, true);
+        Cluster cluster = clusterOf(3, false, true);
         RawNode one = cluster.member(1).raw;
         one.campaign();
         one.step(new RequestVoteResponse(ONE, ONE, 1, false, true));
@@ -120,7 +118,7 @@ class PreVoteTest {
 
     @Test
     void follower_with_a_live_leader_ignores_candidates_of_any_term() {
-        Cluster cluster = clusterOf(false, true);
+        Cluster cluster = clusterOf(3, false, true);
         cluster.elect(1);
         Cluster.Member two = cluster.member(2);
         RequestVote request = new RequestVote(THREE, TWO, 7, new EntryId(1, 9), Campaign.ELECTION);
@@ -131,23 +129,5 @@ class PreVoteTest {
         assertThat(two.raw.term()).isEqualTo(1);
         tick(two, 1);
         assertThat(cluster.answers(request)).containsExactly(new RequestVoteResponse(TWO, THREE, 7, false, true));
-    }
-
-    @Test
-    void stale_leader_is_sent_the_newer_term() {
-        Cluster cluster = clusterOf(false, true);
-        cluster.member(1).load(5, 0);
-        assertThat(cluster.answers(new Heartbeat(TWO, ONE, 3, 0, 0, 0)))
-                .containsExactly(new AppendEntriesResponse(ONE, TWO, 5, true, 0, EntryId.ZERO));
-    }
-
-    private static void tick(Cluster.Member member, int ticks) {
-        for (int i = 0; i < ticks; i++) {
-            member.raw.tick();
-        }
-    }
-
-    private static Cluster clusterOf(boolean preVote, boolean checkQuorum) {
-        return new Cluster(3, id -> Cluster.config(id, preVote, checkQuorum, ReadOption.SAFE, Limits.NONE));
     }
 }

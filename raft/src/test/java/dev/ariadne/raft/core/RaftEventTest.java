@@ -1,5 +1,7 @@
 package dev.ariadne.raft.core;
 
+import static dev.ariadne.raft.core.Script.ONE;
+import static dev.ariadne.raft.core.Script.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.core.Message.AppendEntries;
@@ -13,15 +15,11 @@ import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.Configuration;
-import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the events that have no counterpart in etcd's log lines. */
 class RaftEventTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-
     private final Cluster cluster = new Cluster(3);
     private final Cluster.Member one = cluster.member(1);
     private final Cluster.Member two = cluster.member(2);

@@ -44,7 +44,8 @@ class RawNodeScenarioTest {
                 new RequestVoteResponse(NON_MEMBER, ONE, 5, true, false),
                 new AppendEntriesResponse(NON_MEMBER, ONE, 5, true, 1, EntryId.ZERO),
                 new HeartbeatResponse(NON_MEMBER, ONE, 5, 1, 1),
-                new ReadIndexResponse(NON_MEMBER, ONE, 5, 1, Bytes.EMPTY));
+                new ReadIndexResponse(NON_MEMBER, ONE, 5, 1, Bytes.EMPTY),
+                new Message.SnapshotChunkResponse(NON_MEMBER, ONE, 5, new EntryId(1, 4), 0, 1));
         List<Message> requests = List.of(
                 new RequestVote(NON_MEMBER, ONE, 5, EntryId.ZERO, Campaign.ELECTION),
                 new AppendEntries(NON_MEMBER, ONE, 5, EntryId.ZERO, List.of(), 0),

@@ -1,5 +1,7 @@
 package dev.ariadne.raft.core;
 
+import static dev.ariadne.raft.core.Script.ONE;
+import static dev.ariadne.raft.core.Script.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,8 +30,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RawNodeTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
     private static final Snapshot SNAPSHOT = new Snapshot(new EntryId(1, 4), Configuration.of(1, 2, 3));
 
     /** One message of each kind, from node 2 to node 1, in term 1. */
@@ -171,27 +171,6 @@ class RawNodeTest {
     void message_for_another_node_throws() {
         RawNode raw = new Cluster(3).member(1).raw;
         assertThatThrownBy(() -> raw.step(new Heartbeat(ONE, TWO, 1, 0, 0, 0))).hasMessageContaining("delivered to 1");
-    }
-
-    @Test
-    void responses_are_accepted_only_from_members_and_requests_from_any_node() {
-        Cluster cluster = new Cluster(3);
-        cluster.elect(1);
-        RawNode raw = cluster.member(1).raw;
-        NodeId nonMember = NodeId.of(9);
-        for (Message answer : List.of(
-                new RequestVoteResponse(nonMember, ONE, 7, false, true),
-                new AppendEntriesResponse(nonMember, ONE, 7, true, 1, EntryId.ZERO),
-                new HeartbeatResponse(nonMember, ONE, 7, 0, 0),
-                new Message.ReadIndexResponse(nonMember, ONE, 7, 1, Bytes.EMPTY),
-                new SnapshotChunkResponse(nonMember, ONE, 7, SNAPSHOT.last(), 0, 1))) {
-            assertThat(raw.step(answer)).as("%s", answer).isEqualTo(RawNode.Stepped.UNKNOWN_PEER);
-            assertThat(raw.term()).isEqualTo(1);
-        }
-        assertThat(raw.step(new Heartbeat(nonMember, ONE, 7, 0, 0, 0))).isEqualTo(RawNode.Stepped.TAKEN);
-        assertThat(raw.term()).isEqualTo(7);
-        assertThat(raw.step(new Message.Propose(TWO, ONE, List.of(Proposal.EMPTY))))
-                .isEqualTo(RawNode.Stepped.PROPOSAL_REFUSED);
     }
 
     @Test

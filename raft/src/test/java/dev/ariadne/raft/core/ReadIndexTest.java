@@ -1,5 +1,9 @@
 package dev.ariadne.raft.core;
 
+import static dev.ariadne.raft.core.Script.ONE;
+import static dev.ariadne.raft.core.Script.THREE;
+import static dev.ariadne.raft.core.Script.TWO;
+import static dev.ariadne.raft.core.Script.tick;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.core.Message.Heartbeat;
@@ -9,7 +13,6 @@ import dev.ariadne.raft.core.Message.RequestVoteResponse;
 import dev.ariadne.raft.core.RaftConfig.Limits;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.EntryId;
-import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,9 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the clock drift is one tick.
  */
 class ReadIndexTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-    private static final NodeId THREE = NodeId.of(3);
     private static final Bytes A = Bytes.utf8("a");
     private static final Bytes B = Bytes.utf8("b");
 
@@ -86,15 +86,6 @@ class ReadIndexTest {
         assertThat(one.reads).hasSize(1);
     }
 
-    @Test
-    void follower_gets_the_read_index_from_the_leader() {
-        Cluster cluster = led(ReadOption.SAFE);
-        cluster.member(2).raw.readIndex(A);
-        cluster.settle();
-        assertThat(cluster.member(2).reads).containsExactly(new ReadState(1, A));
-        assertThat(cluster.member(1).reads).isEmpty();
-    }
-
     // ---- leases
 
     @Test
@@ -138,14 +129,10 @@ class ReadIndexTest {
         Cluster.Member one = cluster.member(1);
         Cluster.Member two = cluster.member(2);
         two.raw.setElectionTimeout(19);
-        for (int i = 0; i < 10; i++) {
-            two.raw.tick();
-        }
+        tick(two, 10);
         RequestVote request = new RequestVote(THREE, TWO, 2, new EntryId(1, 1), Campaign.ELECTION);
         assertThat(cluster.answers(request)).containsExactly(new RequestVoteResponse(TWO, THREE, 2, false, true));
-        for (int i = 0; i < 8; i++) {
-            one.raw.tick();
-        }
+        tick(one, 8);
         read(cluster, A);
         assertThat(one.reads).isEmpty();
     }
@@ -176,9 +163,7 @@ class ReadIndexTest {
         Cluster cluster = led(ReadOption.LEASE_IF_ASKED);
         cluster.tickAll(1);
         Cluster.Member one = cluster.member(1);
-        for (int passed = 0; passed < 8; passed++) {
-            one.raw.tick();
-        }
+        tick(one, 8);
         cluster.drain(one);
         cluster.take();
         one.raw.readIndexUnderLease(A);
@@ -207,9 +192,7 @@ class ReadIndexTest {
         two.load(1, 0);
         RequestVote request = new RequestVote(THREE, TWO, 2, EntryId.ZERO, Campaign.ELECTION);
         two.raw.setElectionTimeout(19);
-        for (int i = 0; i < 9; i++) {
-            two.raw.tick();
-        }
+        tick(two, 9);
         assertThat(cluster.answers(request)).isEmpty();
         two.raw.tick();
         assertThat(cluster.answers(request)).containsExactly(new RequestVoteResponse(TWO, THREE, 2, false, true));

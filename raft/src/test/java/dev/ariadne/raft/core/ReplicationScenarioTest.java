@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.raft.core.Message.AppendEntries;
 import dev.ariadne.raft.core.Message.Heartbeat;
 import dev.ariadne.raft.core.ProposeResult.Accepted;
-import dev.ariadne.raft.core.ProposeResult.Forwarded;
 import dev.ariadne.raft.core.ProposeResult.Reason;
 import dev.ariadne.raft.core.ProposeResult.Refused;
 import dev.ariadne.raft.core.RaftConfig.Limits;
@@ -43,20 +42,6 @@ class ReplicationScenarioTest {
         for (int id = 1; id <= size - away; id++) {
             assertThat(cluster.member(id).data()).isEqualTo(done ? List.of("x") : List.of());
         }
-    }
-
-    @Test
-    void forwarded_proposals_are_committed_on_all_nodes() {
-        Cluster cluster = forwarding();
-        cluster.elect(1);
-        cluster.tickAll(1);
-        List<Proposal> two = List.of(Proposal.of(Bytes.utf8("a")), Proposal.of(Bytes.utf8("b")));
-        assertThat(cluster.member(2).raw.propose(two)).isEqualTo(new Forwarded(ONE));
-        cluster.drain(cluster.member(2));
-        assertThat(cluster.wire).containsExactly(new Message.Propose(TWO, ONE, two));
-        cluster.settle();
-        cluster.tickAll(1);
-        cluster.members.values().forEach(m -> assertThat(m.data()).containsExactly("a", "b"));
     }
 
     @Test

@@ -1,5 +1,11 @@
 package dev.ariadne.raft.core;
 
+import static dev.ariadne.raft.core.Script.ONE;
+import static dev.ariadne.raft.core.Script.THREE;
+import static dev.ariadne.raft.core.Script.TWO;
+import static dev.ariadne.raft.core.Script.accepted;
+import static dev.ariadne.raft.core.Script.lead;
+import static dev.ariadne.raft.core.Script.longs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.core.Message.AppendEntries;
@@ -22,10 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Log replication and commitment: §5.3 and §5.4.2. */
 class ReplicationTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-    private static final NodeId THREE = NodeId.of(3);
-
     private final Cluster cluster = new Cluster(3);
     private final Cluster.Member one = cluster.member(1);
 
@@ -95,7 +97,7 @@ class ReplicationTest {
         Cluster nodes = new Cluster(acknowledged.length + 1);
         Cluster.Member leader = nodes.member(1);
         leader.load(2, 0, older);
-        elect(nodes, leader);
+        lead(nodes, leader);
         for (int i = 0; i < acknowledged.length; i++) {
             nodes.deliver(accepted(NodeId.of(2 + i), 3, acknowledged[i]));
         }
@@ -200,7 +202,7 @@ class ReplicationTest {
     void leader_makes_any_follower_log_match_its_own(String name, String terms) {
         one.load(7, 0, 1, 1, 1, 4, 4, 5, 5, 6, 6, 6);
         cluster.member(2).load(7, 0, longs(terms));
-        elect(cluster, one);
+        lead(cluster, one);
         assertThat(one.raw.term()).isEqualTo(8);
         cluster.lost = m -> m.to().equals(THREE);
         one.raw.tick();
@@ -229,7 +231,7 @@ class ReplicationTest {
     void one_round_trip_finds_where_the_logs_may_agree(String leads, String follows, String hint, String then) {
         one.load(6, 0, longs(leads));
         cluster.member(2).load(6, 0, longs(follows));
-        elect(cluster, one);
+        lead(cluster, one);
         AppendEntries probe = new AppendEntries(ONE, TWO, 7, id(one, 6), List.of(), 0);
         AppendEntriesResponse refusal =
                 (AppendEntriesResponse) cluster.answers(probe).get(0);
@@ -292,37 +294,12 @@ class ReplicationTest {
         cluster.heal();
         cluster.take();
         cluster.deliver(new Heartbeat(TWO, ONE, 2, 0, 0, 0));
-        elect(cluster, one);
+        lead(cluster, one);
         cluster.deliver(accepted(TWO, 1, 2));
         assertThat(one.raw.status().progress().get(TWO).match()).isZero();
     }
 
-    /** Makes the candidate the leader of its next term, and discards the messages in flight. */
-    private static void elect(Cluster nodes, Cluster.Member candidate) {
-        candidate.raw.campaign();
-        nodes.drain(candidate);
-        long term = candidate.raw.term();
-        for (NodeId id : nodes.members.keySet()) {
-            if (!id.equals(candidate.id)) {
-                nodes.deliver(new Message.RequestVoteResponse(id, candidate.id, term, false, true));
-            }
-        }
-        assertThat(candidate.raw.role()).isEqualTo(Role.LEADER);
-        nodes.take();
-    }
-
-    private static AppendEntriesResponse accepted(NodeId from, long term, long index) {
-        return new AppendEntriesResponse(from, ONE, term, true, index, EntryId.ZERO);
-    }
-
     private static EntryId id(Cluster.Member member, long index) {
         return new EntryId(member.raw.termAt(index), index);
-    }
-
-    private static long[] longs(String text) {
-        return Arrays.stream(text.split(" "))
-                .filter(word -> !word.isEmpty())
-                .mapToLong(Long::parseLong)
-                .toArray();
     }
 }

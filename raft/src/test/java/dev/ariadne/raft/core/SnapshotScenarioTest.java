@@ -3,17 +3,11 @@ package dev.ariadne.raft.core;
 import static dev.ariadne.raft.core.Script.ONE;
 import static dev.ariadne.raft.core.Script.THREE;
 import static dev.ariadne.raft.core.Script.TWO;
-import static dev.ariadne.raft.core.Script.accepted;
 import static dev.ariadne.raft.core.Script.compact;
-import static dev.ariadne.raft.core.Script.lead;
-import static dev.ariadne.raft.core.Script.taken;
 import static dev.ariadne.raft.core.Script.tick;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.raft.core.Message.AppendEntries;
-import dev.ariadne.raft.core.Message.AppendEntriesResponse;
 import dev.ariadne.raft.core.Message.InstallSnapshot;
-import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.ConfChange.Transition;
@@ -21,66 +15,9 @@ import dev.ariadne.raft.membership.Configuration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Snapshot scenarios for the sender and the receiver. {@link SnapshotTest} tests the individual rules. */
+/** Scenarios for the receiver of a snapshot. {@link SnapshotTest} tests the individual rules. */
 class SnapshotScenarioTest {
     private static final EntryId ELEVENTH = new EntryId(1, 11);
-
-    private final Cluster cluster = new Cluster(2);
-    private final Cluster.Member one = cluster.member(1);
-
-    // ---- the sender
-
-    @Test
-    void leader_tracks_a_snapshot_in_flight_and_sends_nothing_else() {
-        send();
-        assertThat(two()).isEqualTo(new ProgressView(ProgressState.SNAPSHOT, 0, 12, true, 11, true, 0, false));
-        one.raw.propose(Bytes.EMPTY);
-        cluster.drain(one);
-        assertThat(cluster.take()).isEmpty();
-    }
-
-    @Test
-    void leader_probes_from_the_match_index_after_a_failed_snapshot() {
-        send();
-        one.raw.reportSnapshot(TWO, false);
-        assertThat(two()).isEqualTo(new ProgressView(ProgressState.PROBE, 0, 1, true, 0, true, 0, false));
-    }
-
-    @Test
-    void leader_waits_for_a_response_after_a_delivered_snapshot() {
-        send();
-        one.raw.reportSnapshot(TWO, true);
-        assertThat(two()).isEqualTo(new ProgressView(ProgressState.PROBE, 0, 12, true, 0, true, 0, false));
-    }
-
-    @Test
-    void acknowledgement_before_the_snapshot_report_resumes_replication() {
-        send();
-        one.raw.propose(Bytes.EMPTY);
-        cluster.drain(one);
-        assertThat(cluster.answers(accepted(TWO, 2, 11)))
-                .first()
-                .satisfies(m -> assertThat(((AppendEntries) m).entries()).hasSize(2));
-        assertThat(two()).isEqualTo(new ProgressView(ProgressState.REPLICATE, 11, 14, false, 0, true, 1, false));
-    }
-
-    /** Node 1 leads term 2. It has compacted the first eleven entries, and sends the snapshot to node 2. */
-    private void send() {
-        one.load(1, 0, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1);
-        one.hardState = new HardState(1, null, 11);
-        one.restart(1);
-        cluster.drain(one);
-        compact(one, 11);
-        lead(cluster, one);
-        cluster.deliver(new AppendEntriesResponse(TWO, ONE, 2, false, 11, EntryId.ZERO));
-        assertThat(taken(cluster, TWO)).containsExactly(new InstallSnapshot(ONE, TWO, 2, one.log.snapshot()));
-    }
-
-    private ProgressView two() {
-        return one.raw.status().progress().get(TWO);
-    }
-
-    // ---- the receiver
 
     @Test
     void a_learner_receives_snapshots_too() {

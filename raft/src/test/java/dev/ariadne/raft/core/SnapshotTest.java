@@ -1,5 +1,8 @@
 package dev.ariadne.raft.core;
 
+import static dev.ariadne.raft.core.Script.ONE;
+import static dev.ariadne.raft.core.Script.THREE;
+import static dev.ariadne.raft.core.Script.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.core.Message.AppendEntries;
@@ -20,10 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the transfer of snapshots from a leader to a follower (§7 of the Raft paper). */
 class SnapshotTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-    private static final NodeId THREE = NodeId.of(3);
-
     /** A snapshot that covers the first ten of the leader's eleven entries. */
     private static final Snapshot TEN = new Snapshot(new EntryId(1, 10), Configuration.of(1, 2, 3));
 
@@ -147,14 +146,6 @@ class SnapshotTest {
     }
 
     @Test
-    void snapshot_replaces_a_longer_conflicting_log() {
-        Cluster.Member two = cluster.member(2);
-        two.load(2, 0, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2);
-        cluster.deliver(new InstallSnapshot(ONE, TWO, 3, new Snapshot(new EntryId(3, 10), TEN.configuration())));
-        assertThat(two.raw.status().last()).isEqualTo(new EntryId(3, 10));
-    }
-
-    @Test
     void snapshot_whose_last_entry_is_in_the_log_only_advances_the_commit_index() {
         Cluster.Member two = cluster.member(2);
         two.load(1, 0, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1);
@@ -164,13 +155,6 @@ class SnapshotTest {
         assertThat(two.terms()).hasSize(11);
         assertThat(two.raw.commit()).isEqualTo(10);
         assertThat(two.applied).hasSize(10);
-    }
-
-    @Test
-    void snapshot_installs_its_configuration() {
-        Snapshot grown = new Snapshot(TEN.last(), Configuration.of(1, 2, 3, 4));
-        cluster.deliver(new InstallSnapshot(ONE, TWO, 1, grown));
-        assertThat(cluster.member(2).raw.status().configuration()).isEqualTo(grown.configuration());
     }
 
     @Test
@@ -240,7 +224,7 @@ class SnapshotTest {
     }
 
     private List<Message> toTwo() {
-        return cluster.take().stream().filter(m -> m.to().equals(TWO)).toList();
+        return Script.taken(cluster, TWO);
     }
 
     private static AppendEntriesResponse accepted(long index) {

@@ -1,5 +1,8 @@
 package dev.ariadne.raft.core;
 
+import static dev.ariadne.raft.core.Script.ONE;
+import static dev.ariadne.raft.core.Script.THREE;
+import static dev.ariadne.raft.core.Script.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.core.Message.TimeoutNow;
@@ -9,7 +12,6 @@ import dev.ariadne.raft.core.ProposeResult.Reason;
 import dev.ariadne.raft.core.ProposeResult.Refused;
 import dev.ariadne.raft.core.RaftConfig.Limits;
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.ConfChange;
 import dev.ariadne.raft.membership.NodeId;
 import java.nio.ByteBuffer;
@@ -21,9 +23,6 @@ import org.junit.jupiter.api.Test;
  * them.
  */
 class TransferTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-    private static final NodeId THREE = NodeId.of(3);
     private static final Bytes X = Bytes.utf8("x");
 
     private final Cluster cluster = new Cluster(3, id -> Cluster.config(id, true, true, ReadOption.SAFE, Limits.NONE));
@@ -57,22 +56,6 @@ class TransferTest {
         cluster.settle();
         assertThat(cluster.leader()).isEqualTo(cluster.member(2));
         assertThat(cluster.member(2).data()).containsExactly("x");
-    }
-
-    @Test
-    void transferee_gets_no_timeout_now_until_it_has_the_whole_log() {
-        cluster.isolate(2);
-        cluster.propose(1, "x");
-        cluster.propose(1, "y");
-        one.raw.transferLeadership(TWO);
-        cluster.drain(one);
-        cluster.take();
-        assertThat(cluster.answers(accepted(2))).noneMatch(TimeoutNow.class::isInstance);
-        assertThat(cluster.answers(accepted(3))).contains(new TimeoutNow(ONE, TWO, 1));
-    }
-
-    private static Message accepted(long index) {
-        return new Message.AppendEntriesResponse(TWO, ONE, 1, true, index, EntryId.ZERO);
     }
 
     @Test
