@@ -11,6 +11,7 @@ import dev.ariadne.checker.model.Models;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.search.ObjectVerdict;
+import dev.ariadne.checker.search.RandomHistory;
 import dev.ariadne.checker.search.Verdict;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -75,12 +76,12 @@ class CertificatesTest {
     @Property(tries = 1_000, seed = "5813")
     @Sampled
     void result_is_a_core_for_any_budget(
-            @ForAll("noise") ArbitraryHistory noise, @ForAll @IntRange(min = 10, max = 5_000) int budget) {
-        Verdict verdict = LinearizabilityChecker.check(noise.model(), noise.history(), LIMITS);
+            @ForAll("noise") RandomHistory noise, @ForAll @IntRange(min = 10, max = 5_000) int budget) {
+        Verdict verdict = LinearizabilityChecker.check(noise.model, noise.history, LIMITS);
         ObjectVerdict object = verdict.objects().get(0).verdict();
         if (!object.isLinearizable()) {
             Core core = Core.of(
-                    noise.model(), noise.history().operations(), object.event().orElseThrow(), budget);
+                    noise.model, noise.history.operations(), object.event().orElseThrow(), budget);
             assertThat(core.operations()).contains(core.failing());
             Statistics.collect(core.minimal(), core.since() > 0);
         }
@@ -88,24 +89,24 @@ class CertificatesTest {
 
     @Property(tries = 1_500, seed = "1147")
     @Sampled
-    void every_model_has_cores_that_brute_force_accepts(@ForAll("noise") ArbitraryHistory noise) {
-        Verdict verdict = LinearizabilityChecker.check(noise.model(), noise.history(), LIMITS);
+    void every_model_has_cores_that_brute_force_accepts(@ForAll("noise") RandomHistory noise) {
+        Verdict verdict = LinearizabilityChecker.check(noise.model, noise.history, LIMITS);
         ObjectVerdict object = verdict.objects().get(0).verdict();
-        List<Operation> operations = noise.history().operations();
+        List<Operation> operations = noise.history.operations();
         if (object.isLinearizable()) {
-            assertThat(OrderVerifier.objection(noise.model(), operations, object.order()))
+            assertThat(OrderVerifier.objection(noise.model, operations, object.order()))
                     .isEmpty();
         } else {
-            Core core = Core.of(noise.model(), operations, object.event().orElseThrow(), 1_000_000);
+            Core core = Core.of(noise.model, operations, object.event().orElseThrow(), 1_000_000);
             assertThat(core.minimal()).isTrue();
             assertThat(core.rechecked()).isTrue();
         }
-        Statistics.collect(noise.name(), object.isLinearizable());
+        Statistics.collect(object.isLinearizable());
     }
 
     @Provide
-    Arbitrary<ArbitraryHistory> noise() {
-        return Arbitraries.randomValue(ArbitraryHistory::make);
+    Arbitrary<RandomHistory> noise() {
+        return Arbitraries.randomValue(random -> new RandomHistory(random.nextLong(), 8));
     }
 
     @Provide

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * Generates a small history of one object from a seed. The object applies each request at some instant, but sometimes
  * responds wrongly, loses a write, applies a failed one, or never responds.
  */
-final class RandomHistory {
+public final class RandomHistory {
     enum Kind {
         REGISTER,
         CAS_REGISTER,
@@ -29,9 +29,12 @@ final class RandomHistory {
         ANY_CELL
     }
 
+    /** These texts have equal hashes, and so do the states that hold them. */
+    private static final List<String> COLLIDING = List.of("Aa", "BB", "C#");
+
     final Kind kind;
-    final Model<?> model;
-    final History history;
+    public final Model<?> model;
+    public final History history;
 
     private final Random random;
     private final Recorder recorder = new Recorder();
@@ -47,17 +50,18 @@ final class RandomHistory {
 
     private int written;
 
-    RandomHistory(long seed, int operationsMax) {
-        this(new Random(seed * 0x9E3779B97F4A7C15L), null, operationsMax);
+    public RandomHistory(long seed, int operationsMax) {
+        this(seed, null, operationsMax, 0);
     }
 
     /** Generates a history of the given kind. */
     RandomHistory(long seed, Kind kind, int operationsMax) {
-        this(new Random(seed * 0x9E3779B97F4A7C15L), kind, operationsMax);
+        this(seed, kind, operationsMax, 0);
     }
 
-    private RandomHistory(Random random, Kind wanted, int operationsMax) {
-        this.random = random;
+    /** @param padding the number of sequential operations that come first and keep the initial state of a register or a key */
+    RandomHistory(long seed, Kind wanted, int operationsMax, int padding) {
+        random = new Random(seed * 0x9E3779B97F4A7C15L);
         Kind[] kinds = Kind.values();
         // Half of the histories use the most error-prone models.
         Kind any = random.nextBoolean() ? kinds[random.nextInt(3)] : kinds[random.nextInt(kinds.length)];
@@ -81,6 +85,11 @@ final class RandomHistory {
             case ANY_CELL -> 0L;
             default -> null;
         };
+        for (int i = 0; i < padding; i++) {
+            boolean isKeyed = kind == Kind.KEY_VALUE;
+            int id = recorder.invoke(operationsMax, isKeyed ? "k" : null, isKeyed ? "delete" : "write", null, 0);
+            recorder.complete(id, Outcome.OK, null, 0);
+        }
         play(1 + random.nextInt(operationsMax), 1 + random.nextInt(operationsMax));
         history = recorder.history();
     }
@@ -106,13 +115,18 @@ final class RandomHistory {
     }
 
     private Object value() {
-        long value = unique ? ++written : random.nextInt(3);
-        return kind == Kind.KEY_VALUE || kind == Kind.APPEND ? "v" + value : (Object) value;
+        return valueOf(unique ? ++written : random.nextInt(3));
     }
 
     private Object anyValue() {
-        long value = random.nextInt(unique ? written + 2 : 3);
-        return kind == Kind.KEY_VALUE || kind == Kind.APPEND ? "v" + value : (Object) value;
+        return valueOf(random.nextInt(unique ? written + 2 : 3));
+    }
+
+    private Object valueOf(int number) {
+        if (kind == Kind.KEY_VALUE || kind == Kind.APPEND) {
+            return unique ? "v" + number : COLLIDING.get(number);
+        }
+        return (long) number;
     }
 
     private final class Request {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ariadne.raft.core.HardState;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.host.FreePorts;
 import dev.ariadne.raft.host.KnownPeers;
 import dev.ariadne.raft.host.Receiver;
 import dev.ariadne.raft.host.TcpTransport;

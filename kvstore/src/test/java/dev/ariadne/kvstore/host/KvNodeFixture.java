@@ -7,6 +7,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.raft.core.ReadOption;
 import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.host.FreePorts;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.storage.WalOptions;
 import java.io.IOException;

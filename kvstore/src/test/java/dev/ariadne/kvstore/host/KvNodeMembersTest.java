@@ -3,6 +3,7 @@ package dev.ariadne.kvstore.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.host.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

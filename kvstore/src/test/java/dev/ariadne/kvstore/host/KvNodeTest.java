@@ -10,6 +10,7 @@ import dev.ariadne.kvstore.command.KvOperation.Put;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.host.FreePorts;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
 import java.io.IOException;

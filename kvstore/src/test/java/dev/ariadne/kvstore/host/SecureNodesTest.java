@@ -11,6 +11,7 @@ import dev.ariadne.kvstore.command.KvOperation.Get;
 import dev.ariadne.kvstore.command.KvOperation.Put;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.host.FreePorts;
 import dev.ariadne.raft.host.Pem;
 import dev.ariadne.raft.host.TestAuthority;
 import dev.ariadne.raft.host.TestAuthority.Signed;

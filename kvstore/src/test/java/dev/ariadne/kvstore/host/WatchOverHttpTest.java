@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.host.FreePorts;
 import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
 import java.net.Socket;

@@ -15,6 +15,7 @@ import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.node.Workers;
 import dev.ariadne.raft.storage.Bootstrap;
 import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.raft.storage.MemoryDisk;
 import dev.ariadne.raft.storage.WalOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -266,7 +266,7 @@ class KvServerReadsTest {
         Member leader = settledLeader(cluster);
         leader.isolated = true;
         List<KvReply> read = cluster.ask(leader, GET);
-        leader.disk.fail();
+        leader.disk.losingPowerAt(1);
         cluster.ask(leader, new Command.OpenSession());
         cluster.settle();
         assertRefused(read, Reason.STOPPED, null);

@@ -83,11 +83,11 @@ class KvServerTest {
         Cluster cluster = Cluster.of(1);
         Member server = cluster.leader();
         cluster.settle();
-        server.disk.fail();
+        server.disk.losingPowerAt(1);
         List<KvReply> waiting = cluster.ask(server, OPEN);
         cluster.settle();
         assertUnknown(waiting);
-        assertThat(server.server.failure()).contains("the disk has failed");
+        assertThat(server.server.failure()).contains("no power");
         assertThat(server.server.nextWake()).isEqualTo(Long.MAX_VALUE);
         assertRefused(cluster.ask(server, GET), Reason.STOPPED, null);
     }
@@ -97,7 +97,7 @@ class KvServerTest {
         Cluster cluster = Cluster.of(1);
         Member server = cluster.leader();
         cluster.settle();
-        server.disk.full = true;
+        server.disk.withRoomFor(0);
         List<KvReply> waiting = cluster.ask(server, OPEN);
         cluster.settle();
         assertRefused(cluster.ask(server, OPEN), Reason.DISK_FULL, null);
@@ -105,7 +105,7 @@ class KvServerTest {
         cluster.run(30);
         assertThat(server.server.failure()).isNull();
         assertThat(waiting).isEmpty();
-        server.disk.full = false;
+        server.disk.withRoomFor(Long.MAX_VALUE);
         cluster.run(11);
         assertThat(waiting).singleElement().isInstanceOf(KvReply.Done.class);
         assertThat(cluster.done(server, OPEN)).isInstanceOf(Result.SessionOpened.class);
@@ -133,7 +133,7 @@ class KvServerTest {
         Cluster cluster = Cluster.of(3);
         Member full = cluster.leader();
         cluster.settle();
-        full.disk.full = true;
+        full.disk.withRoomFor(0);
         cluster.ask(full, OPEN);
         cluster.run(30);
         Member next = cluster.leader();

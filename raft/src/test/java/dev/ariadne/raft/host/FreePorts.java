@@ -6,17 +6,26 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Chooses ports for nodes that are restarted. The ports are below the ephemeral range, because an outgoing connection
- * could otherwise take a node's port while the node is down.
+ * Chooses ports for nodes that are restarted. The ports are below the ephemeral range, so an outgoing connection cannot
+ * take a node's port while the node is down.
  */
-final class FreePorts {
+public final class FreePorts {
+    private static final int FIRST = 12_000;
+    private static final int COUNT = 18_000;
+
+    /** Concurrent tests share this counter, because a port is still free between being chosen and being bound. */
+    private static final AtomicInteger NEXT =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
+
     private FreePorts() {}
 
-    static List<Integer> choose(int count) {
+    public static List<Integer> choose(int count) {
         List<Integer> ports = new ArrayList<>();
-        for (int port = ThreadLocalRandom.current().nextInt(12_000, 30_000); ports.size() < count; port++) {
+        while (ports.size() < count) {
+            int port = FIRST + NEXT.getAndIncrement() % COUNT;
             if (isFree(port)) {
                 ports.add(port);
             }
