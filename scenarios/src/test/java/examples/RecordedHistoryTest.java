@@ -12,7 +12,6 @@ import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Models;
 import dev.ariadne.checker.report.Linearizability;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Faults;
@@ -23,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -67,11 +67,8 @@ class RecordedHistoryTest {
         }
     }
 
-    private static Machine startServer(Sim sim) {
-        Machine server = Simulator.of(sim).machine("server");
-        server.main(RegisterServer.class.getName());
-        sim.runFor(ofSeconds(1));
-        return server;
+    private static Machine addServer(Sim sim) {
+        return sim.server("server", RegisterServer.class).readyOnPort(7000);
     }
 
     @SimTest(seeds = 5)
@@ -95,25 +92,20 @@ class RecordedHistoryTest {
 
     @SimTest(seeds = 5)
     void timeouts_and_a_killed_client_leave_the_history_linearizable(Sim sim) {
-        Machine server = startServer(sim);
+        Machine server = addServer(sim);
         Recorder history = new Recorder(sim.world()::now);
-        for (int i = 0; i < 3; i++) {
-            int id = i;
-            Machine client = Simulator.of(sim).machine("client" + id);
-            client.run(() -> {
-                for (int n = 0; n < 20; n++) {
-                    String value = id + "." + n;
-                    history.write(id, value, () -> send(value));
-                    history.read(id, () -> send("?"));
-                    Thread.sleep(20);
-                }
-            });
-            if (id == 0) {
-                sim.after(Duration.ofMillis(400), client::kill);
+        List<Machine> clients = sim.clients(3, client -> {
+            for (int n = 0; n < 20; n++) {
+                String value = client.id() + "." + n;
+                history.write(client.id(), value, () -> send(value));
+                history.read(client.id(), () -> send("?"));
+                Thread.sleep(20);
             }
-        }
+        });
+        sim.awaitReady();
+        sim.after(Duration.ofMillis(400), clients.get(2)::kill);
         sim.after(Duration.ofMillis(100), () -> server.pause(ofSeconds(1)));
-        sim.runFor(ofSeconds(30));
+        sim.run();
 
         Linearizability.assertHolds(Models.register(), history);
         assertThat(history.history().operations())
@@ -125,15 +117,14 @@ class RecordedHistoryTest {
 
     @SimTest(seeds = 2)
     void restart_of_an_in_memory_server_is_reported_as_a_lost_write(Sim sim) {
-        Machine server = startServer(sim);
+        Machine server = addServer(sim);
         Recorder history = new Recorder();
-        Simulator.of(sim).machine("writer").run(() -> history.write("writer", "a", () -> send("a")));
-        sim.runFor(ofSeconds(1));
+        sim.client("writer", () -> history.write("writer", "a", () -> send("a")));
+        sim.run();
         server.kill();
         server.start();
-        sim.runFor(ofSeconds(1));
-        Simulator.of(sim).machine("reader").run(() -> history.read("reader", () -> send("?")));
-        sim.runFor(ofSeconds(1));
+        sim.client("reader", () -> history.read("reader", () -> send("?")));
+        sim.run();
 
         assertThatThrownBy(() -> Linearizability.assertHolds(Models.register(), history))
                 .hasMessageStartingWith("The history is not linearizable: lost write.\n");

@@ -4,8 +4,8 @@ import com.antithesis.sdk.Assert;
 import com.antithesis.sdk.Lifecycle;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ariadne.sim.Played;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import java.time.Duration;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -35,19 +35,19 @@ class AntithesisSamples {
 
     @SimTest(seeds = 1)
     void overdraft(Sim sim) {
-        Simulator.of(sim).machine("bank").main(Bank.class.getName(), "-20");
+        Played.once(sim, "bank", Bank.class, "-20");
         sim.runFor(Duration.ofSeconds(10));
     }
 
     @SimTest(seeds = 2, reachAll = true)
     void no_rich_account(Sim sim) {
-        Simulator.of(sim).machine("bank").main(Bank.class.getName(), "0");
+        Played.once(sim, "bank", Bank.class, "0");
         sim.runFor(Duration.ofSeconds(10));
     }
 
     @SimTest(seeds = 1)
     void assertion_in_the_test_method(Sim sim) {
-        Simulator.of(sim).machine("bank").main(Bank.class.getName(), "0");
+        Played.once(sim, "bank", Bank.class, "0");
         sim.runFor(Duration.ofSeconds(1));
         Assert.always(false, "the books balance", null); // cause: test method
     }

@@ -9,11 +9,10 @@ import com.antithesis.sdk.Random;
 import com.fasterxml.jackson.core.TreeNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Played;
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.world.Trace;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URL;
@@ -141,17 +140,11 @@ class AntithesisTest {
     private Machine machine;
 
     private Sim run(long seed, String method, String values) {
-        return Sim.play(
-                sim -> {
-                    machine = Simulator.of(sim)
-                            .machine("app")
-                            .environment("ANTITHESIS_SDK_LOCAL_OUTPUT", "/tmp/sdk.json");
-                    machine.main(Program.class.getName(), method, values);
-                    sim.runFor(Duration.ofSeconds(10));
-                },
-                seed,
-                Budget.USUAL,
-                new Trace());
+        return Plays.play(seed, sim -> {
+            machine = Played.once(sim, "app", Program.class, method, values)
+                    .environment("ANTITHESIS_SDK_LOCAL_OUTPUT", "/tmp/sdk.json");
+            sim.runFor(Duration.ofSeconds(10));
+        });
     }
 
     @ParameterizedTest

@@ -3,7 +3,6 @@ package debugging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import java.time.Duration;
@@ -17,9 +16,8 @@ class Samples {
 
     @SimTest(seeds = 1)
     void loses_entries(Sim sim) {
-        Machine server = Simulator.of(sim).machine("server");
+        Machine server = sim.server("server", Ledger.class);
         server.write("ledger.txt", "");
-        server.main(Ledger.class.getName());
         sim.runFor(Duration.ofMillis(500));
         server.powerOff();
         String stored = server.read("ledger.txt");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static searching.Launches.find;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,19 +17,13 @@ class EpisodeReportsTest {
 
     private final Launches samples = new Launches(EpisodeSamples.class);
 
-    private String report(String method, String... options) {
-        List<String> failures = samples.failures(method, options);
-        assertThat(failures).hasSize(1);
-        return failures.get(0);
-    }
-
     private void assertReplays(String method, String report) {
         String[] options = Pattern.compile("-Dsim\\.(\\S+)")
                 .matcher(find("Replay: (.*)", report))
                 .results()
                 .map(option -> option.group(1))
                 .toArray(String[]::new);
-        String replay = report(method, options);
+        String replay = samples.report(method, options);
         assertThat(report).doesNotContain("not deterministic");
         assertThat(find(HASH, replay)).isEqualTo(find(HASH, report));
         assertThat(replay.lines().findFirst()).isEqualTo(report.lines().findFirst());
@@ -48,7 +41,7 @@ class EpisodeReportsTest {
     @Test
     @Tag("live")
     void failure_in_a_later_episode_is_shrunk_and_replays_from_its_replay_line() {
-        String report = report("torn_ledger", "seeds=2..2");
+        String report = samples.report("torn_ledger", "seeds=2..2");
         assertThat(report).containsPattern("\\(seed 2, episode (?!1,)\\d+, at ").contains("Minimal faults (1 of");
         assertReplays("torn_ledger", report);
     }
@@ -56,22 +49,23 @@ class EpisodeReportsTest {
     @Test
     @Tag("live")
     void option_selects_the_episodes_that_run() {
-        assertThat(report("fails_after_the_episodes", "seed=1", "faults=none")).contains("(seed 1, at ", "but was: 15");
-        assertThat(report("fails_after_the_episodes", "seed=1", "episodes=1,3", "faults=none"))
+        assertThat(samples.report("fails_after_the_episodes", "seed=1", "faults=none"))
+                .contains("(seed 1, at ", "but was: 15");
+        assertThat(samples.report("fails_after_the_episodes", "seed=1", "episodes=1,3", "faults=none"))
                 .contains("but was: 10");
     }
 
     @Test
     @Tag("live")
     void fault_of_the_sweep_in_an_episode_is_shrunk_and_replays_from_its_replay_line() {
-        String report = report("fast_torn_ledger");
+        String report = samples.report("fast_torn_ledger");
         assertThat(report).contains("Minimal faults (1 of", "-Dsim.plan=");
         assertReplays("fast_torn_ledger", report);
     }
 
     @Test
     void episodes_without_any_fault_do_not_pass() {
-        assertThat(report("clients_finish_before_any_fault")).contains("None of the requested faults happened");
+        assertThat(samples.report("clients_finish_before_any_fault")).contains("None of the requested faults happened");
     }
 
     @Test
@@ -86,6 +80,6 @@ class EpisodeReportsTest {
             seed=1 episodes=6 | -Dsim.episodes selects episode 6, but seed 1 runs 5 episodes.
             """)
     void bad_selection_is_rejected(String options, String message) {
-        assertThat(report("correct_ledger", options.split(" "))).contains(message);
+        assertThat(samples.report("correct_ledger", options.split(" "))).contains(message);
     }
 }

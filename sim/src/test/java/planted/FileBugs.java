@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.MoreFiles;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Task;
 import java.io.FileWriter;
@@ -39,12 +38,11 @@ class FileBugs {
     /** Runs code on a machine that starts with a durable file, and then cuts the machine's power. */
     private static Machine losePowerAfter(Sim sim, DiskModel model, Task code) {
         sim.diskModel(model);
-        Machine machine = Simulator.of(sim).machine("db");
-        machine.write("data.db", "");
-        machine.run(() -> {
+        Machine machine = sim.server("db", () -> {
             code.run();
             Thread.sleep(10_000);
         });
+        machine.write("data.db", "");
         sim.runFor(ofMillis(500));
         machine.powerOff();
         return machine;
@@ -102,12 +100,11 @@ class FileBugs {
 
     void write_by_a_library_and_power_loss_after_a_kill(Sim sim) {
         sim.diskModel(DiskModel.EXT4);
-        Machine db = Simulator.of(sim).machine("db");
-        db.write("data.db", "");
-        db.run(() -> {
+        Machine db = sim.server("db", () -> {
             MoreFiles.asCharSink(DATA, UTF_8).write("row-1\n"); // cause: library
             Thread.sleep(10_000);
         });
+        db.write("data.db", "");
         sim.runFor(ofMillis(500));
         db.kill();
         sim.runFor(ofMillis(500));
@@ -116,8 +113,7 @@ class FileBugs {
     }
 
     void unflushed_writers(Sim sim) {
-        Machine db = Simulator.of(sim).machine("db");
-        db.run(() -> {
+        Machine db = sim.server("db", () -> {
             try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(DATA)); // cause: buffer
                     Writer log = new FileWriter("server.log", UTF_8)) {
                 out.println("row-1");
@@ -131,9 +127,8 @@ class FileBugs {
     }
 
     void unflushed_file_writer_at_exit(Sim sim) {
-        Machine db = Simulator.of(sim).machine("db");
         Writer[] kept = new Writer[1];
-        db.run(() -> {
+        Machine db = sim.server("db", () -> {
             kept[0] = new FileWriter("data.db", UTF_8); // cause: file writer
             kept[0].write("row-1\n");
         });
@@ -143,8 +138,7 @@ class FileBugs {
 
     void rename_before_sync(Sim sim) {
         sim.diskModel(DiskModel.XFS);
-        Machine db = Simulator.of(sim).machine("db");
-        db.main(Epoch.class.getName());
+        Machine db = sim.server("db", Epoch.class);
         sim.runFor(ofMillis(500));
         db.powerOff();
         db.start();
@@ -168,9 +162,8 @@ class FileBugs {
 
     void data_and_a_log_are_lost_together(Sim sim) {
         sim.diskModel(DiskModel.EXT4);
-        Machine db = Simulator.of(sim).machine("db");
         List<Integer> sizesAtStart = new ArrayList<>();
-        db.run(() -> {
+        Machine db = sim.server("db", () -> {
             Logger log = Logger.getAnonymousLogger();
             log.addHandler(new FileHandler("shop.log", true));
             sizesAtStart.add(Files.exists(DATA) ? Files.readAllLines(DATA).size() : 0);

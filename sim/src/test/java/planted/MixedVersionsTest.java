@@ -3,6 +3,7 @@ package planted;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.cause.Patterns;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Cluster;
@@ -65,7 +66,7 @@ class MixedVersionsTest {
                             .toList())
                     .isEmpty();
         };
-        Plan plan = Sim.play(test, 1, Budget.USUAL, new Trace())
+        Plan plan = Plays.play(1, test)
                 .plan()
                 .withFaults(Stream.of(restarts)
                         .map(line -> new Plan.TimedFault(SECOND, line))

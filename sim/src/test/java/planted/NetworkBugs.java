@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,8 +38,7 @@ class NetworkBugs {
 
     /** Starts an HTTP server that takes 100 ms for an order. */
     private Machine shop(Sim sim) {
-        Machine shop = Simulator.of(sim).machine("shop");
-        shop.run(() -> {
+        Machine shop = sim.server("shop", () -> {
             HttpServer http = HttpServer.create(new InetSocketAddress(8080), 0);
             http.setExecutor(Executors.newFixedThreadPool(2));
             http.createContext("/", exchange -> {
@@ -53,7 +51,7 @@ class NetworkBugs {
             });
             http.start();
         });
-        sim.runFor(ofMillis(100));
+        sim.awaitReady();
         return shop;
     }
 
@@ -65,19 +63,27 @@ class NetworkBugs {
         http.send(request, BodyHandlers.ofString()); // cause: http request
     }
 
-    /** Partitions two machines for a while once the server has counted the first order. */
+    /** Runs the clients, and runs an action when the server has counted the first order. */
+    private void runWithFaultAtFirstOrder(Sim sim, Runnable fault) {
+        AtomicBoolean hasRun = new AtomicBoolean();
+        sim.afterEveryEvent(() -> {
+            if (orders.get() == 1 && !hasRun.getAndSet(true)) {
+                fault.run();
+            }
+        });
+        sim.run();
+    }
+
     private void partitionAtFirstOrder(Sim sim, Machine server, Machine client, int millis) {
-        Simulator.of(sim).runUntil(() -> orders.get() == 1, ofSeconds(1));
-        server.disconnect(client);
-        sim.runFor(ofMillis(millis));
-        server.reconnect(client);
-        sim.runFor(ofSeconds(2));
+        runWithFaultAtFirstOrder(sim, () -> {
+            server.disconnect(client);
+            sim.after(ofMillis(millis), () -> server.reconnect(client));
+        });
     }
 
     void http_retry(Sim sim) {
         Machine shop = shop(sim);
-        Machine buyer = Simulator.of(sim).machine("buyer");
-        buyer.run(() -> {
+        Machine buyer = sim.client("buyer", () -> {
             HttpClient http = HttpClient.newHttpClient();
             try {
                 order(http);
@@ -92,13 +98,12 @@ class NetworkBugs {
 
     void http_timeout_during_a_pause(Sim sim) {
         shop(sim).pause(ofSeconds(2));
-        Simulator.of(sim).machine("buyer").run(() -> order(HttpClient.newHttpClient()));
-        sim.runFor(ofSeconds(3));
+        sim.client("buyer", () -> order(HttpClient.newHttpClient()));
+        sim.run();
     }
 
     void datagram_retry(Sim sim) {
-        Machine shop = Simulator.of(sim).machine("shop");
-        shop.run(() -> {
+        Machine shop = sim.server("shop", () -> {
             try (DatagramSocket socket = new DatagramSocket(9000)) {
                 while (true) {
                     DatagramPacket packet = new DatagramPacket(new byte[100], 100);
@@ -109,8 +114,7 @@ class NetworkBugs {
                 }
             }
         });
-        Machine buyer = Simulator.of(sim).machine("buyer");
-        buyer.run(() -> {
+        Machine buyer = sim.client("buyer", () -> {
             try (DatagramSocket socket = new DatagramSocket()) {
                 socket.connect(new InetSocketAddress("shop", 9000));
                 socket.setSoTimeout(200);
@@ -130,13 +134,14 @@ class NetworkBugs {
 
     /** Starts a server that takes 100 ms to respond to a line. */
     private Machine slowServer(Sim sim) {
-        Machine server = Simulator.of(sim).machine("server");
-        server.run(() -> Lines.serve(request -> {
-            orders.incrementAndGet();
-            Thread.sleep(100);
-            return "ok";
-        }));
-        sim.runFor(ofMillis(100));
+        Machine server = sim.server(
+                "server",
+                () -> Lines.serve(request -> {
+                    orders.incrementAndGet();
+                    Thread.sleep(100);
+                    return "ok";
+                }));
+        sim.awaitReady();
         return server;
     }
 
@@ -149,8 +154,7 @@ class NetworkBugs {
 
     void future_timeout_during_a_partition(Sim sim) {
         Machine server = slowServer(sim);
-        Machine client = Simulator.of(sim).machine("client");
-        client.run(() -> {
+        Machine client = sim.client("client", () -> {
             Future<Integer> response = Executors.newSingleThreadExecutor().submit(NetworkBugs::callWithoutTimeout);
             response.get(400, MILLISECONDS); // cause: future
         });
@@ -159,19 +163,13 @@ class NetworkBugs {
 
     void no_timeout_after_a_power_loss(Sim sim) {
         Machine server = slowServer(sim);
-        Machine client = Simulator.of(sim).machine("client");
-        client.run(NetworkBugs::callWithoutTimeout);
-        Simulator.of(sim).runUntil(() -> orders.get() == 1, ofSeconds(1));
-        sim.runFor(ofMillis(90));
-        server.powerOff();
-        sim.runFor(ofSeconds(10));
-        assertThat(client.isUp()).as("client is still running").isFalse();
+        sim.client("client", NetworkBugs::callWithoutTimeout);
+        runWithFaultAtFirstOrder(sim, () -> sim.after(ofMillis(90), server::powerOff));
     }
 
     void unrelated_failure_after_harmless_retries(Sim sim) {
         Machine server = slowServer(sim);
-        Machine client = Simulator.of(sim).machine("client");
-        client.run(() -> {
+        Machine client = sim.client("client", () -> {
             try {
                 Lines.call("server", "set colour blue");
             } catch (SocketTimeoutException e) {
@@ -189,8 +187,8 @@ class NetworkBugs {
     /** The leader's periodic task checks a flag, and no clock. */
     void leader_flag_outlives_a_pause(Sim sim) {
         List<String> writers = new ArrayList<>();
-        Simulator.of(sim).machine("storage").run(() -> Lines.serve(name -> Boolean.toString(writers.add(name))));
-        sim.runFor(ofMillis(100));
+        sim.server("storage", () -> Lines.serve(name -> Boolean.toString(writers.add(name))));
+        sim.awaitReady();
         Machine first = leader(sim, "first", new AtomicBoolean(true));
         AtomicBoolean secondLeads = new AtomicBoolean();
         leader(sim, "second", secondLeads);
@@ -211,8 +209,7 @@ class NetworkBugs {
                 throw new UncheckedIOException(e);
             }
         };
-        Machine machine = Simulator.of(sim).machine(name);
-        machine.run(() -> Executors.newScheduledThreadPool(1).scheduleWithFixedDelay(task, 0, 100, MILLISECONDS));
-        return machine;
+        return sim.server(
+                name, () -> Executors.newScheduledThreadPool(1).scheduleWithFixedDelay(task, 0, 100, MILLISECONDS));
     }
 }

@@ -18,9 +18,8 @@ class SixBugsTest {
 
     /** Runs one test under JUnit, and returns the start of its failure report from the heading of the cause on. */
     private static String likelyCause(String test) {
-        List<String> failures = new Launches(SixBugs.class).failures(test);
-        assertThat(failures).hasSize(1);
-        String screen = failures.get(0).lines().limit(FIRST_SCREEN).collect(Collectors.joining("\n"));
+        String report = new Launches(SixBugs.class).report(test);
+        String screen = report.lines().limit(FIRST_SCREEN).collect(Collectors.joining("\n"));
         assertThat(screen).contains("Likely cause:");
         return screen.substring(screen.indexOf("Likely cause:")).replaceAll("\\s+", " ");
     }

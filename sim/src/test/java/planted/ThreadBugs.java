@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Queues;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +24,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 @SuppressWarnings("LockNotBeforeTry") // the locks are never released
 class ThreadBugs {
     void locks_on_an_executor(Sim sim) {
-        Simulator.of(sim).machine("app").run(() -> {
+        sim.server("app", () -> {
             Lock cache = new ReentrantLock();
             Lock index = new ReentrantReadWriteLock().writeLock();
             Callable<Void> one = () -> {
@@ -46,7 +45,7 @@ class ThreadBugs {
     }
 
     void monitors_of_a_library(Sim sim) {
-        Simulator.of(sim).machine("app").run(() -> {
+        sim.server("app", () -> {
             Queue<String> first = Queues.synchronizedQueue(new ArrayDeque<>(List.of("a")));
             Queue<String> second = Queues.synchronizedQueue(new ArrayDeque<>(List.of("b")));
             Callable<Boolean> one = () -> first.removeIf(each -> isInLater(second, each)); // cause: first held
@@ -62,7 +61,7 @@ class ThreadBugs {
     }
 
     void lock_of_an_ended_thread(Sim sim) {
-        Simulator.of(sim).machine("app").run(() -> {
+        sim.server("app", () -> {
             Lock lock = new ReentrantLock();
             Thread loader = new Thread(() -> lock.lock(), "loader"); // cause: leaked
             loader.start();
@@ -73,7 +72,7 @@ class ThreadBugs {
     }
 
     void task_waits_for_its_own_executor(Sim sim) {
-        Simulator.of(sim).machine("app").run(() -> {
+        sim.server("app", () -> {
             ExecutorService pool = Executors.newSingleThreadExecutor();
             Callable<Integer> outer = () -> pool.submit(() -> 1).get(); // cause: nested
             pool.submit(outer).get();
@@ -82,10 +81,8 @@ class ThreadBugs {
     }
 
     void exit_after_a_logged_error(Sim sim) {
-        Machine app = Simulator.of(sim).machine("app");
-        app.main(Exits.class.getName());
-        sim.runFor(ofSeconds(1));
-        assertThat(app.isUp()).isTrue();
+        sim.server("app", Exits.class);
+        sim.awaitReady();
     }
 
     /** Needs a file that does not exist. */
@@ -104,8 +101,7 @@ class ThreadBugs {
     }
 
     void background_thread_dies(Sim sim) {
-        Machine app = Simulator.of(sim).machine("app");
-        app.main(Indexer.class.getName());
+        Machine app = sim.server("app", Indexer.class);
         sim.runFor(ofSeconds(1));
         assertThat(app.list("/")).contains("index");
     }

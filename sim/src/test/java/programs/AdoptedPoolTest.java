@@ -3,7 +3,6 @@ package programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -31,11 +30,9 @@ class AdoptedPoolTest {
 
     @SimTest(seeds = 5)
     void task_runs_on_the_machine_in_simulated_time(Sim sim) {
-        Simulator.of(sim)
-                .machine("app")
-                .run(() -> user = pool.schedule(() -> System.getProperty("user.name"), 20, TimeUnit.MINUTES)
-                        .get());
-        sim.runFor(Duration.ofMinutes(30));
+        sim.timeout(Duration.ofMinutes(30));
+        user = sim.call(() -> pool.schedule(() -> System.getProperty("user.name"), 20, TimeUnit.MINUTES)
+                .get());
         assertThat(user).isEqualTo("ariadne");
     }
 

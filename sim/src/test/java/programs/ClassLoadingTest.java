@@ -2,13 +2,13 @@ package programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.ProgramRun;
+import dev.ariadne.sim.RealJvm;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.ProgramFiles;
-import dev.ariadne.sim.world.Trace;
 import java.lang.invoke.CallSite;
 import java.lang.invoke.ConstantCallSite;
 import java.lang.invoke.MethodHandles;
@@ -33,58 +33,33 @@ import org.objectweb.asm.Type;
 
 /** Classes behave on a machine as on a JVM of their own, in the first process and in later ones. */
 class ClassLoadingTest {
-    /** Runs a program twice on one machine, and returns the finished run. */
-    private static Sim twice(ClassLoader loader, String program, List<String> printed) {
-        Sim result = Sim.play(
-                sim -> {
-                    Machine machine =
-                            Simulator.of(sim).machine("one", loader).onPrint(line -> printed.add("1 " + line));
-                    machine.main(program);
-                    sim.runFor(Duration.ofSeconds(5));
-                    machine.start();
-                    sim.runFor(Duration.ofSeconds(5));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        assertThat(result.violation()).isNull();
-        return result;
+    private static ProgramRun twice(ClassLoader loader, String program) {
+        return ProgramRun.twice(JavaProgram.of(program, loader));
     }
 
-    @Test
-    void class_rewriting_and_reuse_are_invisible_to_the_program() throws Exception {
-        List<String> expected = new ArrayList<>(ThreadsTest.real(ClassCases.class));
+    @ParameterizedTest
+    @ValueSource(classes = {ClassCases.class, GeneratedClassCases.class})
+    void class_rewriting_and_reuse_are_invisible_to_the_program_and_its_generated_classes(Class<?> cases) {
+        List<String> expected = new ArrayList<>(RealJvm.output(cases));
         expected.addAll(List.copyOf(expected));
-        List<String> printed = new ArrayList<>();
-        Sim sim = twice(getClass().getClassLoader(), ClassCases.class.getName(), printed);
-        assertThat(printed).isEqualTo(expected);
-        assertThat(sim.warnings()).isEmpty();
-    }
 
-    @Test
-    void each_process_generates_its_own_classes_although_all_others_are_reused() throws Exception {
-        List<String> expected = new ArrayList<>(ThreadsTest.real(GeneratedClassCases.class));
-        expected.addAll(List.copyOf(expected));
-        List<String> printed = new ArrayList<>();
-        Sim sim = twice(getClass().getClassLoader(), GeneratedClassCases.class.getName(), printed);
-        assertThat(printed).isEqualTo(expected);
-        assertThat(sim.warnings()).isEmpty();
+        ProgramRun run = ProgramRun.twice(JavaProgram.of(cases));
+
+        assertThat(run.output()).isEqualTo(expected);
+        assertThat(run.warnings()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(classes = {GeneratedClassCases.class, ClassHashes.class})
     void a_run_has_the_same_hash_with_and_without_reuse(Class<?> main) throws Exception {
         String program = main.getName();
-        List<String> expected = new ArrayList<>();
-        Sim reusing = twice(getClass().getClassLoader(), program, expected);
+        ProgramRun reusing = twice(getClass().getClassLoader(), program);
         System.setProperty("sim.reuseClasses", "false");
         try (URLClassLoader loader = new URLClassLoader(new URL[0], getClass().getClassLoader())) {
-            List<String> printed = new ArrayList<>();
-            Sim fresh = twice(loader, program, printed);
-            assertThat(printed).isEqualTo(expected);
+            ProgramRun fresh = twice(loader, program);
+            assertThat(fresh.output()).isEqualTo(reusing.output());
             assertThat(fresh.warnings()).singleElement().asString().contains("-Dsim.reuseClasses=false");
-            assertThat(fresh.world().trace().hash())
-                    .isEqualTo(reusing.world().trace().hash());
+            assertThat(fresh.hash()).isEqualTo(reusing.hash());
         } finally {
             System.clearProperty("sim.reuseClasses");
         }
@@ -126,12 +101,11 @@ class ClassLoadingTest {
         main.visitMaxs(0, 0);
         Files.write(classes.resolve("Links.class"), writer.toByteArray());
 
-        List<String> printed = new ArrayList<>();
         try (URLClassLoader loader = new URLClassLoader(
                 new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
-            Sim sim = twice(loader, "Links", printed);
-            assertThat(printed).containsExactly("1 1", "1 1");
-            assertThat(sim.warnings()).hasSize(isCalled ? 1 : 0).allMatch(text -> text.contains("Bootstraps"));
+            ProgramRun run = twice(loader, "Links");
+            assertThat(run.output()).containsExactly("1", "1");
+            assertThat(run.warnings()).hasSize(isCalled ? 1 : 0).allMatch(text -> text.contains("Bootstraps"));
         }
     }
 
@@ -148,10 +122,9 @@ class ClassLoadingTest {
 
     @Test
     void defining_a_class_that_compiled_code_knows_turns_reuse_off_with_a_warning() {
-        List<String> printed = new ArrayList<>();
-        Sim sim = twice(getClass().getClassLoader(), Generates.class.getName(), printed);
-        assertThat(printed).containsExactly("1 defined", "1 defined");
-        assertThat(sim.warnings()).singleElement().asString().contains("Class reuse is off", "Generates$Generated");
+        ProgramRun run = twice(getClass().getClassLoader(), Generates.class.getName());
+        assertThat(run.output()).containsExactly("defined", "defined");
+        assertThat(run.warnings()).singleElement().asString().contains("Class reuse is off", "Generates$Generated");
     }
 
     @Test
@@ -170,9 +143,7 @@ class ClassLoadingTest {
         main.visitMaxs(0, 0);
         Files.write(classes.resolve("Old.class"), old.toByteArray());
 
-        List<String> printed = new ArrayList<>();
-        twice(new ProgramFiles(List.of(classes)), "Old", printed);
-        assertThat(printed).containsExactly("1 0", "1 0");
+        assertThat(twice(new ProgramFiles(List.of(classes)), "Old").output()).containsExactly("0", "0");
     }
 
     private static final class Library {
@@ -189,24 +160,22 @@ class ClassLoadingTest {
     void each_process_of_a_test_has_its_own_static_state(Sim sim) {
         List<String> seen = new ArrayList<>();
         List<Mode> modes = new ArrayList<>();
-        List<Machine> machines =
-                List.of(Simulator.of(sim).machine("a"), Simulator.of(sim).machine("b"));
-        for (Machine machine : machines) {
-            machine.run(() -> {
-                for (int i = 0; i < 3; i++) {
-                    Library.calls++;
-                    sharedCalls++;
-                    Thread.sleep(10);
-                }
-                seen.add(machine.name() + Library.calls);
-                modes.add(Mode.ON);
-            });
-        }
+        List<Machine> clients = sim.clients(2, client -> {
+            for (int i = 0; i < 3; i++) {
+                Library.calls++;
+                sharedCalls++;
+                Thread.sleep(10);
+            }
+            seen.add(client.name() + ": " + Library.calls);
+            modes.add(Mode.ON);
+        });
+
+        sim.run();
         sim.runFor(Duration.ofSeconds(1));
-        machines.get(0).start();
+        clients.get(0).start();
         sim.runFor(Duration.ofSeconds(1));
 
-        assertThat(seen).containsExactlyInAnyOrder("a3", "b3", "a3");
+        assertThat(seen).containsExactlyInAnyOrder("client1: 3", "client2: 3", "client1: 3");
         assertThat(sharedCalls).isEqualTo(9);
         assertThat(modes).containsOnly(Mode.ON);
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Task;
@@ -29,13 +28,12 @@ class DataSyncTest {
     }
 
     private static boolean savesMarker(Sim sim, String name, Task overwrite) {
-        Machine machine = Simulator.of(sim).machine(name);
-        machine.write("data", "old");
-        machine.run(() -> {
+        Machine machine = sim.server(name, () -> {
             Files.createFile(Path.of("marker"));
             Thread.sleep(20); // so that the overwrite changes the file's timestamp
             overwrite.run();
         });
+        machine.write("data", "old");
         sim.runFor(Duration.ofMillis(100));
         machine.powerOff();
         assertThat(machine.read("data")).isEqualTo("new");

@@ -3,8 +3,8 @@ package programs;
 import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.disk.Crash;
-import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
@@ -15,7 +15,6 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Shrinker;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,8 +28,6 @@ import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Test;
 
 class DeploymentTest {
-    private static final Budget BUDGET =
-            new Budget(1_000_000, Duration.ofMinutes(10).toNanos());
     private static final Faults CRASHES = Faults.of(CRASH).during(Duration.ofSeconds(1));
 
     private final Path folder = JarFolder.create();
@@ -81,19 +78,14 @@ class DeploymentTest {
         }
     }
 
-    private static Sim play(Simulation test, long seed) {
-        return Sim.play(test, seed, BUDGET, new Trace());
-    }
-
     private static Plan shrunkFailure(Simulation test) {
         Sim failed = LongStream.rangeClosed(1, 6)
-                .mapToObj(seed -> play(test, seed))
+                .mapToObj(seed -> Plays.play(seed, test))
                 .filter(sim -> sim.violation() != null)
                 .findFirst()
                 .orElseThrow();
         assertThat(failed.violation().detail()).contains("cannot restart");
-        return Shrinker.shrink(
-                failed.plan(), plan -> Sim.play(test, plan, BUDGET, new Trace()).violation() != null, 50);
+        return Shrinker.shrink(failed.plan(), plan -> Plays.replay(plan, test).violation() != null, 50);
     }
 
     @Test
@@ -109,7 +101,7 @@ class DeploymentTest {
                 assertThat(server.log().lines()).containsExactly("ready 1 x", "ready " + version + " x");
                 assertThat(server.list("/")).contains("format1", "format" + version);
             };
-            assertThat(play(test, 1).violation()).isNull();
+            assertThat(Plays.play(1, test).violation()).isNull();
         }
     }
 
@@ -121,7 +113,7 @@ class DeploymentTest {
     }
 
     private static String rejection(Path jar) {
-        return play(sim -> sim.server("store", JavaProgram.jar(jar)), 1)
+        return Plays.play(1, sim -> sim.server("store", JavaProgram.jar(jar)))
                 .violation()
                 .detail();
     }
@@ -155,7 +147,7 @@ class DeploymentTest {
             Cluster cluster = sim.cluster("store", 2, first).readyOnLog("ready");
             sim.run(Faults.of().during(Duration.ofSeconds(10)).rollingUpgrade(cluster.machines(), second));
         };
-        var lines = play(test, 1).plan().faults();
+        var lines = Plays.play(1, test).plan().faults();
         Fault.Deploy deploy = (Fault.Deploy) lines.get(0).fault();
         long readyNanos =
                 lines.get(0).at() + deploy.downNanos() + Duration.ofSeconds(3).toNanos();
@@ -172,7 +164,7 @@ class DeploymentTest {
             sim.run(Faults.of().during(Duration.ofMillis(1)).rollingUpgrade(cluster.machines(), second));
         };
         List<Duration> overlaps = LongStream.rangeClosed(1, 6)
-                .mapToObj(seed -> play(test, seed).plan().faults())
+                .mapToObj(seed -> Plays.play(seed, test).plan().faults())
                 .map(lines -> Duration.ofNanos(lines.get(1).at()
                                 - lines.get(0).at()
                                 - ((Fault.Deploy) lines.get(0).fault()).downNanos())
@@ -221,16 +213,16 @@ class DeploymentTest {
             sim.faults(List.of());
             sim.run(Faults.of().during(Duration.ofSeconds(1)).rollingUpgrade(cluster.machines(), second));
         };
-        Sim run = play(test, 1);
-        Sim replay = Sim.play(test, run.plan(), BUDGET, new Trace());
+        Sim run = Plays.play(1, test);
+        Sim replay = Plays.replay(run.plan(), test);
         assertThat(replay.violation()).isNull();
         assertThat(replay.faultCounts()).containsEntry("upgrade", 2L);
-        assertThat(replay.world().trace().hash()).isEqualTo(run.world().trace().hash());
+        assertThat(Plays.hash(replay)).isEqualTo(Plays.hash(run));
     }
 
     @Test
     void deployment_line_cannot_be_scheduled_directly() {
-        Sim run = play(sim -> sim.faults(List.of(new Plan.TimedFault(0, deploy(1, 1, false)))), 1);
+        Sim run = Plays.play(1, sim -> sim.faults(List.of(new Plan.TimedFault(0, deploy(1, 1, false)))));
         assertThat(run.violation().detail()).contains("deploy rollout=1", "cannot be scheduled directly");
     }
 
@@ -243,8 +235,8 @@ class DeploymentTest {
     }
 
     private static Sim replay(Simulation test, Fault line) {
-        Plan plan = play(test, 1).plan().withFaults(List.of(new Plan.TimedFault(0, line)));
-        return Sim.play(test, plan, BUDGET, new Trace());
+        Plan plan = Plays.play(1, test).plan().withFaults(List.of(new Plan.TimedFault(0, line)));
+        return Plays.replay(plan, test);
     }
 
     private static void assertUnusable(Simulation test, Fault line, String causeAndRemedy) {
@@ -263,12 +255,11 @@ class DeploymentTest {
             cluster.machines().forEach(server -> assertThat(server.log()).endsWith("ready 2 \n"));
         };
         for (long seed = 1; seed <= 4; seed++) {
-            Sim run = play(test, seed);
+            Sim run = Plays.play(seed, test);
             assertThat(run.violation()).isNull();
             assertThat(run.faultCounts()).containsEntry("upgrade", 3L);
-            Sim replay = Sim.play(test, PlanText.read(PlanText.write(run.plan())), BUDGET, new Trace());
-            assertThat(replay.world().trace().hash())
-                    .isEqualTo(run.world().trace().hash());
+            Sim replay = Plays.replay(PlanText.read(PlanText.write(run.plan())), test);
+            assertThat(Plays.hash(replay)).isEqualTo(Plays.hash(run));
         }
     }
 }

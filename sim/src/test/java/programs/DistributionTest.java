@@ -2,13 +2,11 @@ package programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.file.MachinePaths;
-import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.world.Trace;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -57,37 +55,26 @@ class DistributionTest {
         Files.createFile(Files.createDirectories(home.resolve("logs")).resolve("README"));
     }
 
-    private static Sim play(Simulation test, long seed) {
-        return Sim.play(test, seed, Budget.USUAL, new Trace());
-    }
-
     private Sim start(JavaProgram program, Path given) {
-        return play(
-                sim -> {
-                    sim.server("app", program, given.toString()).readyOnLog("ready");
-                    sim.awaitReady();
-                },
-                1);
+        return Plays.play(1, sim -> {
+            sim.server("app", program, given.toString()).readyOnLog("ready");
+            sim.awaitReady();
+        });
     }
 
     @Test
     void program_reads_real_files_and_its_new_files_survive_a_power_loss_on_its_own_disk() {
         JavaProgram program = JavaProgram.of(Server.class).withFiles(home);
         for (long seed = 1; seed <= 5; seed++) {
-            Sim run = play(
-                    sim -> {
-                        Machine app =
-                                sim.server("app", program, home.toString()).readyOnLog("ready");
-                        sim.awaitReady();
-                        app.powerOff();
-                        app.start();
-                        sim.awaitReady();
-                        assertThat(app.log().lines())
-                                .containsExactly(
-                                        "ready blue [README] true false", "ready blue [README, start1] true false");
-                    },
-                    seed);
-            assertThat(run.violation()).isNull();
+            Sim run = Plays.pass(seed, sim -> {
+                Machine app = sim.server("app", program, home.toString()).readyOnLog("ready");
+                sim.awaitReady();
+                app.powerOff();
+                app.start();
+                sim.awaitReady();
+                assertThat(app.log().lines())
+                        .containsExactly("ready blue [README] true false", "ready blue [README, start1] true false");
+            });
             assertThat(run.warnings()).isEmpty();
         }
         assertThat(home.toFile().list()).containsExactlyInAnyOrder("conf", "logs");

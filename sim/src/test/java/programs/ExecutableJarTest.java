@@ -3,19 +3,15 @@ package programs;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.ProgramRun;
+import dev.ariadne.sim.RealJvm;
 import dev.ariadne.sim.machine.JavaProgram;
-import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -120,26 +116,10 @@ class ExecutableJarTest {
     }
 
     private static List<String> onMachine(JavaProgram program) {
-        List<String> lines = new ArrayList<>();
-        Sim run = Sim.play(
-                sim -> {
-                    Machine probe = sim.server("probe", program, "x");
-                    sim.runFor(Duration.ofMillis(500));
-                    probe.log().lines().forEach(lines::add);
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        assertThat(run.violation()).isNull();
-        return lines;
+        return ProgramRun.of(1, program, "x").output();
     }
 
-    private static List<String> onRealJvm(String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(arguments));
-        command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        Process process = new ProcessBuilder(command).start();
-        List<String> lines = process.inputReader().lines().toList();
-        assertThat(process.waitFor()).isZero();
-        return lines;
+    private static List<String> onRealJvm(String... arguments) {
+        return RealJvm.run(RealJvm.java(arguments)).lines().toList();
     }
 }

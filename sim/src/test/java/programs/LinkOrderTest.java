@@ -2,15 +2,10 @@ package programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.ProgramRun;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,16 +124,6 @@ class LinkOrderTest {
     }
 
     private static List<String> requests(String definition) {
-        List<String> printed = new ArrayList<>();
-        Sim result = Sim.play(
-                sim -> {
-                    Simulator.of(sim).machine("one").onPrint(printed::add).main(Loader.class.getName(), definition);
-                    sim.runFor(Duration.ofSeconds(1));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        assertThat(result.violation()).isNull();
-        return printed;
+        return ProgramRun.of(Loader.class, definition).output();
     }
 }

@@ -10,10 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.machine.Task;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -43,21 +41,11 @@ import java.util.concurrent.FutureTask;
 /** The files of a machine behave like those of a small Linux host. */
 class LinuxFilesTest {
     private final List<String> seen = new ArrayList<>();
-    private boolean isDone;
-
-    private void run(Sim sim, Machine machine, Task task) {
-        machine.run(() -> {
-            task.run();
-            isDone = true;
-        });
-        sim.runFor(Duration.ofSeconds(5));
-        assertThat(isDone).isTrue();
-    }
 
     @SimTest(seeds = 2)
     void another_thread_can_find_the_target_of_a_replacing_copy_missing(Sim sim) {
         sim.holdThreads(Duration.ZERO); // a held reader could miss all copies
-        run(sim, Simulator.of(sim).machine("one"), () -> {
+        sim.client("one", () -> {
             Path source = Files.writeString(Path.of("source"), "new");
             Path target = Files.writeString(Path.of("target"), "old");
             FutureTask<Path> copies = new FutureTask<>(() -> {
@@ -74,11 +62,12 @@ class LinuxFilesTest {
             assertThat(wasMissing).isTrue();
             assertThat(Files.readString(copies.get())).isEqualTo("new");
         });
+        sim.run();
     }
 
     @SimTest(seeds = 2)
     void files_of_the_jdk_are_readable_and_have_fixed_attributes(Sim sim) {
-        run(sim, Simulator.of(sim).machine("one"), () -> {
+        sim.client("one", () -> {
             Path release = Path.of(System.getProperty("java.home"), "release");
             assertThat(Files.readString(release)).contains("JAVA_VERSION");
             try (FileInputStream in = new FileInputStream(release.toFile())) {
@@ -99,14 +88,12 @@ class LinuxFilesTest {
             assertThat(Files.readAllBytes(object)).isNotEmpty();
             assertThat(Files.getLastModifiedTime(object)).hasToString("2025-12-31T00:00:00Z");
         });
+        sim.run();
     }
 
     @SimTest(seeds = 1)
     void virtual_files_describe_the_machine_and_stay_off_its_disk(Sim sim) {
-        Machine machine = Simulator.of(sim).machine("one");
-        Simulator.of(sim).machine("two");
-        machine.onPrint(seen::add);
-        run(sim, machine, () -> {
+        Machine machine = sim.client("one", () -> {
             assertThat(Files.readString(Path.of("/etc/hosts"))).contains("localhost", "10.0.0.2\ttwo");
             assertThat(Files.readString(Path.of("/proc/meminfo"))).contains("4194304 kB");
             assertThat(Files.readString(Path.of("/proc/self/stat")).split(" ")).hasSize(52);
@@ -121,23 +108,26 @@ class LinuxFilesTest {
             assertThrows(AccessDeniedException.class, () -> Files.writeString(Path.of("/etc/hosts"), ""));
             new FileOutputStream(FileDescriptor.out).getChannel().write(ByteBuffer.wrap(new byte[] {'a', '\n'}));
         });
+        sim.client("two", () -> {});
+        machine.onPrint(seen::add);
+        sim.run();
         assertThat(seen).containsExactly("a");
         assertThat(machine.list("/")).containsExactly("tmp");
     }
 
     @SimTest(seeds = 1)
     void a_file_written_by_the_test_hides_the_virtual_file(Sim sim) {
-        Machine machine = Simulator.of(sim).machine("one");
-        machine.write("/etc/hosts", "mine");
-        run(sim, machine, () -> {
+        Machine machine = sim.client("one", () -> {
             assertThat(Files.readString(Path.of("/etc/hosts"))).isEqualTo("mine");
             assertThat(new File("/etc").list()).contains("hosts", "resolv.conf");
         });
+        machine.write("/etc/hosts", "mine");
+        sim.run();
     }
 
     @SimTest(seeds = 1)
     void permissions_bind_the_owner(Sim sim) {
-        run(sim, Simulator.of(sim).machine("one"), () -> {
+        sim.client("one", () -> {
             Path directory = Files.createDirectories(Path.of("/etc/app"));
             Path file = Files.writeString(directory.resolve("a"), "x");
             assertThat(directory.toFile().setReadOnly()).isTrue();
@@ -147,14 +137,12 @@ class LinuxFilesTest {
             assertThat(directory.toFile().setExecutable(false)).isTrue();
             assertThrows(AccessDeniedException.class, () -> Files.size(file));
         });
+        sim.run();
     }
 
     @SimTest(seeds = 3)
     void a_watch_service_reports_changes_made_by_the_test(Sim sim) {
-        Machine machine = Simulator.of(sim).machine("one");
-        sim.after(Duration.ofSeconds(1), () -> machine.write("/tmp/a", "x"));
-        sim.after(Duration.ofSeconds(2), () -> machine.delete("/tmp/a"));
-        run(sim, machine, () -> {
+        Machine machine = sim.client("one", () -> {
             try (WatchService watcher = FileSystems.getDefault().newWatchService()) {
                 Path.of("/tmp").register(watcher, ENTRY_CREATE, ENTRY_DELETE);
                 while (seen.size() < 2) {
@@ -164,71 +152,75 @@ class LinuxFilesTest {
                 }
             }
         });
+        sim.after(Duration.ofSeconds(1), () -> machine.write("/tmp/a", "x"));
+        sim.after(Duration.ofSeconds(2), () -> machine.delete("/tmp/a"));
+        sim.run();
         assertThat(seen).containsExactly("ENTRY_CREATE a", "ENTRY_DELETE a");
     }
 
     @SimTest(seeds = 3)
     void an_asynchronous_channel_reads_back_its_writes(Sim sim) {
-        run(sim, Simulator.of(sim).machine("one"), () -> {
+        sim.client("one", () -> {
             try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(Path.of("a"), CREATE, READ, WRITE)) {
                 assertThat(channel.write(ByteBuffer.wrap(new byte[] {7}), 3).get())
                         .isEqualTo(1);
                 assertThat(channel.read(ByteBuffer.allocate(8), 0).get()).isEqualTo(4);
             }
         });
+        sim.run();
     }
 
     @SimTest(seeds = 8)
     void forced_pages_of_a_large_sparse_file_survive_a_power_failure(Sim sim) {
-        Machine machine = Simulator.of(sim).machine("one");
-        machine.run(this::storeOrCheck);
+        Machine machine = sim.server("one", this::storeOrCheck);
         sim.runFor(Duration.ofSeconds(1));
         machine.powerOff();
         machine.start();
-        sim.runFor(Duration.ofSeconds(5));
+        sim.await("the check has run", Duration.ofSeconds(5), () -> seen.size() == 2);
         assertThat(seen).containsExactly("stored", "found 7");
     }
 
     @SimTest(seeds = 1)
     void a_directory_stream_deletes_its_entries(Sim sim) {
-        Machine machine = Simulator.of(sim).machine("one");
-        machine.write("/data/a", "x");
-        run(sim, machine, () -> {
+        Machine machine = sim.client("one", () -> {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(Path.of("/data"))) {
                 ((SecureDirectoryStream<Path>) entries).deleteFile(Path.of("a"));
             }
         });
+        machine.write("/data/a", "x");
+        sim.run();
         assertThat(machine.list("/data")).isEmpty();
     }
 
     @SimTest(seeds = 1)
     void a_directory_stream_follows_its_directory_through_a_rename(Sim sim) {
-        Machine machine = Simulator.of(sim).machine("one");
-        machine.write("/data/a", "x");
-        run(sim, machine, () -> {
+        Machine machine = sim.client("one", () -> {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(Path.of("/data"))) {
                 Files.move(Path.of("/data"), Path.of("/moved"));
                 ((SecureDirectoryStream<Path>) entries).deleteFile(Path.of("a"));
             }
         });
+        machine.write("/data/a", "x");
+        sim.run();
         assertThat(machine.list("/moved")).isEmpty();
     }
 
     @SimTest(seeds = 1)
     @SuppressWarnings("NullAway") // the null argument is under test
     void renaming_to_null_throws_instead_of_crashing_the_jvm(Sim sim) {
-        run(
-                sim,
-                Simulator.of(sim).machine("one"),
+        sim.client(
+                "one",
                 () -> assertThatThrownBy(() -> new File("a").renameTo(null)).isInstanceOf(NullPointerException.class));
+        sim.run();
     }
 
     @SimTest(seeds = 1)
     void closing_a_standard_stream_affects_only_the_process(Sim sim) {
-        run(sim, Simulator.of(sim).machine("one"), () -> {
+        sim.client("one", () -> {
             new FileInputStream(FileDescriptor.in).close();
             assertThat(FileDescriptor.in.valid()).isFalse();
         });
+        sim.run();
         assertThat(FileDescriptor.in.valid()).isTrue();
     }
 

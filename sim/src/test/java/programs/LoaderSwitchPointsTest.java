@@ -4,16 +4,12 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.ProgramRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,20 +83,7 @@ class LoaderSwitchPointsTest {
     }
 
     private static List<String> run(String loader, int points) {
-        List<String> printed = new ArrayList<>();
-        Sim result = Sim.play(
-                sim -> {
-                    Simulator.of(sim)
-                            .machine("one")
-                            .onPrint(printed::add)
-                            .main(Program.class.getName(), loader, "" + points);
-                    sim.runFor(Duration.ofSeconds(100));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        assertThat(result.violation()).isNull();
-        return printed;
+        return ProgramRun.of(Program.class, loader, "" + points).output();
     }
 
     @ParameterizedTest

@@ -2,9 +2,8 @@ package programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,15 +23,11 @@ class LoggersTest {
             })
     void log_line_shows_the_machine_and_the_virtual_time(String library, String time, String text) {
         List<String> lines = new ArrayList<>();
-        Sim sim = Sim.play(
-                played -> {
-                    Simulator.of(played).machine("other");
-                    Simulator.of(played).machine("server").main(LoggerCases.class.getName(), library);
-                    played.runFor(Duration.ofSeconds(10));
-                },
-                7,
-                Budget.USUAL,
-                new Trace(lines::add));
+        Sim sim = Plays.play(7, new Trace(lines::add), played -> {
+            played.server("other", Idle.class);
+            played.server("server", LoggerCases.class, library);
+            played.runFor(Duration.ofSeconds(10));
+        });
         assertThat(sim.violation()).isNull();
         List<String> printed = lines.stream()
                 .filter(line -> line.matches("1234\\.\\d+ ms  (out|err)  +2  .*"))

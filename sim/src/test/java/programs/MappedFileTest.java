@@ -1,7 +1,6 @@
 package programs;
 
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;
@@ -15,9 +14,8 @@ class MappedFileTest {
     /** The stores are in the page cache, which outlives the process. */
     @SimTest(seeds = 1)
     void stores_to_a_mapping_survive_a_kill(Sim sim) {
-        Machine machine = Simulator.of(sim).machine("one");
+        Machine machine = sim.server("one", MappedFileTest::put);
         machine.write("/data", "old");
-        machine.run(MappedFileTest::put);
         sim.runFor(Duration.ofSeconds(1));
         machine.kill();
         String left = machine.read("/data");

@@ -1,7 +1,6 @@
 package programs;
 
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Task;
@@ -11,11 +10,10 @@ import java.time.Duration;
 final class PlantedBugs {
     private int acknowledged;
     private int kept = -1;
-    private String roll = "";
 
     private static void play(Sim sim, Task program) {
-        Simulator.of(sim).machine("one").run(program);
-        sim.runFor(Duration.ofSeconds(5));
+        sim.server("one", program);
+        sim.runFor(Duration.ofMillis(900)); // the server is restarted a second after it has exited
     }
 
     @SimTest(seeds = 50)
@@ -75,7 +73,7 @@ final class PlantedBugs {
 
     @SimTest(seeds = 1)
     void queues(Sim sim) {
-        Simulator.of(sim).machine("one").main(Standstill.class.getName(), "queues");
+        sim.server("one", Standstill.class, "queues");
         sim.runFor(Duration.ofSeconds(5));
     }
 
@@ -86,7 +84,7 @@ final class PlantedBugs {
 
     @SimTest(seeds = 1, hangSeconds = 2, simulatedSecondsMax = 1_000_000)
     void loop(Sim sim) {
-        Simulator.of(sim).machine("one").run(() -> Standstill.main("loop"));
+        sim.server("one", () -> Standstill.main("loop"));
         sim.runFor(Duration.ofDays(10));
     }
 
@@ -106,12 +104,8 @@ final class PlantedBugs {
     }
 
     private void call(Sim sim, Task server) {
-        Simulator.of(sim).machine("server").run(server);
-        Simulator.of(sim).machine("client").run(() -> {
-            Thread.sleep(100);
-            roll = Roll.ask("server");
-        });
-        sim.runFor(Duration.ofSeconds(5));
+        sim.server("server", server);
+        String roll = sim.call(() -> Roll.ask("server"));
         sim.always("in order", roll.equals("ann bob cid"), () -> roll);
     }
 
@@ -126,9 +120,8 @@ final class PlantedBugs {
     }
 
     private void losePower(Sim sim, String... arguments) {
-        Machine server = Simulator.of(sim).machine("server");
-        server.main(Ledger.class.getName(), arguments);
-        Simulator.of(sim).machine("client").run(() -> {
+        Machine server = sim.server("server", Ledger.class, arguments);
+        sim.client("client", () -> {
             for (int number = 1; number <= 100; number++) {
                 if (Ledger.send("server", number) == number) {
                     acknowledged++;
@@ -141,7 +134,7 @@ final class PlantedBugs {
             server.powerOff();
             sim.after(Duration.ofSeconds(5), server::start);
         });
-        sim.runFor(Duration.ofSeconds(60));
+        sim.run();
         sim.always("kept", kept >= acknowledged, () -> "acknowledged " + acknowledged + ", kept " + kept);
     }
 }

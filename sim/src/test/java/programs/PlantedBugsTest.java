@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,9 +13,7 @@ import searching.Launches;
 @Tag("live")
 class PlantedBugsTest {
     private static final Launches BUGS = new Launches(PlantedBugs.class);
-    private static final Pattern SEED = Pattern.compile("\\(seed (\\d+), at");
     private static final List<String> THREADS_OF_JDK = List.of("process reaper", "Attach Listener");
-    private static final Pattern HASH = Pattern.compile("hash [0-9a-f]{16}\n");
 
     @ParameterizedTest
     @CsvSource({
@@ -35,12 +31,10 @@ class PlantedBugsTest {
         assertThat(found).isNotEmpty();
         String first = found.get(0);
         assertThat(first).contains(told);
-        Matcher seed = SEED.matcher(found.get(0));
-        assertThat(seed.find()).isTrue();
-        List<String> again = BUGS.failures(wrong, "seed=" + seed.group(1), "shrink=true");
+        String seed = Launches.find("\\(seed (\\d+), at", first);
+        List<String> again = BUGS.failures(wrong, "seed=" + seed, "shrink=true");
         assertThat(again).singleElement().asString().isEqualTo(first.replaceFirst("\nSeeds: .*", ""));
-        assertThat(HASH.matcher(first).find()).isTrue();
-        assertThat(first).doesNotContain("not deterministic");
+        assertThat(first).containsPattern("hash [0-9a-f]{16}\n").doesNotContain("not deterministic");
         assertThat(BUGS.failures(right)).isEmpty();
     }
 

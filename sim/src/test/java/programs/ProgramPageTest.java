@@ -2,9 +2,8 @@ package programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.Played;
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.story.MachineLogs;
 import dev.ariadne.sim.story.Page;
@@ -25,19 +24,14 @@ class ProgramPageTest {
 
     @BeforeAll
     static void run() {
-        Sim.play(
-                sim -> {
-                    Machine server = Simulator.of(sim).machine("server");
-                    server.main(Server.class.getName());
-                    Simulator.of(sim).machine("client").main(Client.class.getName());
-                    sim.runFor(Duration.ofSeconds(2));
-                    server.kill();
-                    sim.runFor(Duration.ofSeconds(1));
-                    throw new AssertionError("planted <b>");
-                },
-                1,
-                Budget.USUAL,
-                new Trace(CHRONICLE));
+        Plays.play(1, new Trace(CHRONICLE), sim -> {
+            Machine server = sim.server("server", Server.class);
+            Played.once(sim, "client", Client.class);
+            sim.runFor(Duration.ofSeconds(2));
+            server.kill();
+            sim.runFor(Duration.ofSeconds(1));
+            throw new AssertionError("planted <b>");
+        });
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class SecurityManagerCases {
         attempt("environment", () -> System.getenv("PATH"));
         attempt("file", () -> new File("/tmp").exists());
         attempt("path", () -> Files.writeString(Path.of("/tmp/text"), "text"));
-        attempt("name", () -> InetAddress.getAllByName("box"));
+        attempt("name", () -> InetAddress.getAllByName("host"));
         CompletableFuture<Boolean> inThread = new CompletableFuture<>();
         new Thread(() -> inThread.complete(System.getSecurityManager() != null)).start();
         System.out.println("manager in a new thread: " + inThread.get());

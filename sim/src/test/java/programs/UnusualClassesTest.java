@@ -2,12 +2,9 @@ package programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.ProgramRun;
+import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.ProgramFiles;
-import dev.ariadne.sim.world.Trace;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.MalformedParametersException;
@@ -15,7 +12,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -32,20 +28,7 @@ class UnusualClassesTest {
     private static final int MISSING_CONSTANT = 60_000;
 
     private static List<String> twice(ClassLoader loader, String program) {
-        List<String> printed = new ArrayList<>();
-        Sim result = Sim.play(
-                sim -> {
-                    Machine machine = Simulator.of(sim).machine("one", loader).onPrint(printed::add);
-                    machine.main(program);
-                    sim.runFor(Duration.ofSeconds(5));
-                    machine.start();
-                    sim.runFor(Duration.ofSeconds(5));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        assertThat(result.violation()).as("%s", printed).isNull();
-        return printed;
+        return ProgramRun.twice(JavaProgram.of(program, loader)).output();
     }
 
     /** Tools such as R8 give ordinary classes such names. */

@@ -2,12 +2,12 @@ package programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.ProgramRun;
+import dev.ariadne.sim.RealJvm;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulation;
-import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.world.Trace;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -131,25 +131,12 @@ class VirtualThreadsTest {
         }
     }
 
-    private final List<String> printed = new ArrayList<>();
-
-    private static Sim play(long seed, Simulation simulation) {
-        return Sim.play(simulation, seed, Budget.USUAL, new Trace());
+    private static ProgramRun run(long seed, Class<?> program, String... arguments) {
+        return ProgramRun.of(seed, JavaProgram.of(program), arguments);
     }
 
-    private Sim run(long seed, Class<?> program, String... arguments) {
-        return play(seed, sim -> {
-            Simulator.of(sim)
-                    .machine("one")
-                    .onPrint(line -> printed.add("1 " + line.stripTrailing()))
-                    .main(program.getName(), arguments);
-            sim.runFor(Duration.ofSeconds(30));
-        });
-    }
-
-    private String failure(long seed, String program) {
-        var violation = run(seed, Program.class, program).violation();
-        return violation == null ? "" : violation.detail();
+    private static String failure(long seed, String program) {
+        return run(seed, Program.class, program).failure();
     }
 
     @ParameterizedTest
@@ -162,15 +149,14 @@ class VirtualThreadsTest {
                 AsynchronousCases.class
             })
     void program_on_a_virtual_thread_behaves_as_on_a_real_jvm(Class<?> program) throws Exception {
-        assertThat(run(7, Loom.class, program.getName()).violation()).isNull();
-        assertThat(printed).isEqualTo(ThreadsTest.real(Loom.class, program.getName()));
+        assertThat(run(7, Loom.class, program.getName()).output())
+                .isEqualTo(RealJvm.output(Loom.class, program.getName()));
     }
 
     @Test
     void seed_has_the_same_hash_every_time() {
         List<String> hashes = LongStream.of(1, 2, 1, 2)
-                .mapToObj(
-                        seed -> run(seed, VirtualThreads.class).world().trace().hashText())
+                .mapToObj(seed -> run(seed, VirtualThreads.class).hash())
                 .toList();
         assertThat(hashes.subList(2, 4)).isEqualTo(hashes.subList(0, 2)).doesNotHaveDuplicates();
     }
@@ -202,9 +188,9 @@ class VirtualThreadsTest {
 
     @Test
     void kill_ends_virtual_threads_in_scopes_and_sockets_without_running_their_code() {
-        Sim ended = play(1, sim -> {
-            Machine machine = Simulator.of(sim).machine("one").onPrint(printed::add);
-            machine.main(Program.class.getName(), "blocked");
+        List<String> printed = new ArrayList<>();
+        Sim ended = Plays.pass(1, sim -> {
+            Machine machine = sim.server("one", Program.class, "blocked").onPrint(printed::add);
             for (int i = 0; i < 3; i++) {
                 sim.runFor(Duration.ofSeconds(1));
                 machine.kill();
@@ -212,7 +198,6 @@ class VirtualThreadsTest {
             }
             sim.runFor(Duration.ofSeconds(1));
         });
-        assertThat(ended.violation()).isNull();
         assertThat(ended.warnings()).isEmpty();
         assertThat(printed).hasSize(4).containsOnly(printed.get(0));
     }

@@ -2,14 +2,14 @@ package races;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Played;
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -69,11 +69,11 @@ class LateStepsTest {
     @ValueSource(strings = {"start", "bind", "connect"})
     void seeds_delay_the_step_and_its_plan_replays_the_delay(String step) throws IOException {
         Simulation simulation = sim -> {
-            Simulator.of(sim).machine("app").main(Impatient.class.getName(), step);
+            Played.once(sim, "app", Impatient.class, step);
             sim.runFor(Duration.ofSeconds(1));
         };
         List<Sim> failed = LongStream.rangeClosed(1, 60)
-                .mapToObj(seed -> Sim.play(simulation, seed, Budget.USUAL, new Trace()))
+                .mapToObj(seed -> Plays.play(seed, simulation))
                 .filter(sim -> sim.violation() != null)
                 .toList();
         assertThat(failed).isNotEmpty().hasSizeLessThan(20);
@@ -83,7 +83,7 @@ class LateStepsTest {
                         first.plan(), Simulator.of(first).schedule().switches())
                 .get(0);
         assertThat(PlanText.write(plan)).contains("~" + step);
-        Sim replayed = Sim.play(simulation, plan, Budget.USUAL, new Trace());
+        Sim replayed = Plays.replay(plan, simulation);
         assertThat(replayed.violation()).isEqualTo(first.violation());
     }
 }

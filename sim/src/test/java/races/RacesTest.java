@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,14 +16,8 @@ import searching.Launches;
 class RacesTest {
     private static final Launches SAMPLES = new Launches(RaceSamples.class);
 
-    private static String report(String test, String... options) {
-        List<String> failures = SAMPLES.failures(test, options);
-        assertThat(failures).hasSize(1);
-        return failures.get(0);
-    }
-
     private static String firstLine(String test) {
-        return report(test).lines().findFirst().orElseThrow();
+        return SAMPLES.report(test).lines().findFirst().orElseThrow();
     }
 
     private static String line(String mark) {
@@ -33,7 +26,7 @@ class RacesTest {
 
     @Test
     void response_that_overtakes_the_registration_of_its_request_is_explained_and_replays() throws IOException {
-        String report = report("register_after_send");
+        String report = SAMPLES.report("register_after_send");
 
         assertThat(report)
                 .startsWith("Race on pending in caller: thread \"reader\" calls pending.remove at "
@@ -50,20 +43,20 @@ class RacesTest {
                 .startsWith("fault 0 hold node=2 site=races.RpcClient.call:");
         assertThat(Files.readString(top.resolve(plan.replace(".plan", ".html"))))
                 .contains("Race on pending", "is held for");
-        assertThat(report("register_after_send", "plan=" + plan))
+        assertThat(SAMPLES.report("register_after_send", "plan=" + plan))
                 .contains(Launches.find("(hash \\w+)", report), "Race on pending");
     }
 
     @Test
     void lost_volatile_increment_shows_the_read_and_the_write() {
-        assertThat(report("volatile_increment"))
+        assertThat(SAMPLES.report("volatile_increment"))
                 .containsPattern("Race on count in app: thread \"worker-.\" reads count at " + line("increment")
                         + ", before thread \"worker-.\" writes count");
     }
 
     @Test
     void race_on_a_plain_field_is_named_although_the_field_is_not_a_switch_point() {
-        assertThat(report("initialization_after_start"))
+        assertThat(SAMPLES.report("initialization_after_start"))
                 .startsWith("Race on isReady in app: thread \"worker\" reads isReady at " + line("early read")
                         + ", before thread \"main\" writes isReady at " + line("late write")
                         + ".\nAssertion failed at ");
@@ -97,7 +90,8 @@ class RacesTest {
 
     @Test
     void wait_without_a_loop_fails_after_a_spurious_wake_up() {
-        assertThat(report("wait_without_a_loop")).contains("Spurious wake-up on app", line("wait") + " returned");
+        assertThat(SAMPLES.report("wait_without_a_loop"))
+                .contains("Spurious wake-up on app", line("wait") + " returned");
     }
 
     @Tag("live")
@@ -109,20 +103,20 @@ class RacesTest {
         "unsynchronized_set, continues inside ids.add, set",
     })
     void report_names_the_step_that_was_delayed(String test, String step, String mark) {
-        assertThat(report(test)).contains("Likely cause:\n  Race", step + " at " + line(mark) + ".");
+        assertThat(SAMPLES.report(test)).contains("Likely cause:\n  Race", step + " at " + line(mark) + ".");
     }
 
     @Tag("live")
     @ParameterizedTest
     @CsvSource({"await_without_a_loop, await", "park_without_a_loop, park"})
     void conditions_and_parks_also_wake_up_spuriously(String test, String mark) {
-        assertThat(report(test)).contains("Spurious wake-up on app", line(mark) + " returned");
+        assertThat(SAMPLES.report(test)).contains("Spurious wake-up on app", line(mark) + " returned");
     }
 
     @Tag("live")
     @Test
     void deadlock_shows_the_switch_that_led_to_it() {
-        String report = report("locks_in_opposite_order");
+        String report = SAMPLES.report("locks_in_opposite_order");
 
         assertThat(report).contains("Deadlock on app", "Thread switches that led to it:");
         assertThat(report.substring(report.indexOf("Thread switches"))).contains("locks outer", line("inner lock"));

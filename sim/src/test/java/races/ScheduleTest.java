@@ -1,13 +1,15 @@
 package races;
 
+import static dev.ariadne.sim.Plays.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import dev.ariadne.sim.Played;
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskCall;
-import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
@@ -21,7 +23,6 @@ import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.SiteCoverage;
 import dev.ariadne.sim.schedule.Switch;
-import dev.ariadne.sim.world.Trace;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -89,19 +90,9 @@ class ScheduleTest {
     }
 
     private static final Simulation COUNTING = sim -> {
-        Simulator.of(sim).machine("app").main(Counting.class.getName());
+        Played.once(sim, "app", Counting.class);
         sim.runFor(Duration.ofSeconds(1));
     };
-
-    private static Sim play(Simulation simulation, long seed) {
-        Sim sim = Sim.play(simulation, seed, Budget.USUAL, new Trace());
-        assertThat(sim.violation()).isNull();
-        return sim;
-    }
-
-    private static long hash(Sim sim) {
-        return sim.world().trace().hash();
-    }
 
     private static List<Switch> holds(Sim sim) {
         return Simulator.of(sim).schedule().switches().stream()
@@ -111,15 +102,15 @@ class ScheduleTest {
 
     @Test
     void recorded_switches_reproduce_the_run_from_a_plan_file() throws PlanFormatException {
-        play(COUNTING, 0);
+        Plays.pass(0, COUNTING);
         int holds = 0;
         for (long seed = 1; seed <= 9; seed++) {
-            Sim random = play(COUNTING, seed);
+            Sim random = Plays.pass(seed, COUNTING);
             List<Plan> plans = Switches.expansions(
                     random.plan(), Simulator.of(random).schedule().switches());
             Plan complete = plans.isEmpty() ? Switches.withOnly(random.plan(), List.of()) : plans.get(plans.size() - 1);
 
-            Sim planned = Sim.play(COUNTING, PlanText.read(PlanText.write(complete)), Budget.USUAL, new Trace());
+            Sim planned = Plays.replay(PlanText.read(PlanText.write(complete)), COUNTING);
 
             assertThat(hash(planned)).as("seed %d", seed).isEqualTo(hash(random));
             holds += holds(random).size();
@@ -132,7 +123,7 @@ class ScheduleTest {
         for (long seed = 1; seed <= 9; seed++) {
             Plan old = new Plan("sim", seed, new TreeMap<>(), List.of(), List.of());
 
-            Sim sim = Sim.play(COUNTING, old, Budget.USUAL, new Trace());
+            Sim sim = Plays.replay(old, COUNTING);
 
             assertThat(holds(sim)).isEmpty();
             assertThat(Simulator.of(sim).schedule().coverage())
@@ -155,7 +146,7 @@ class ScheduleTest {
             COUNTING.run(sim);
         };
         return LongStream.rangeClosed(1, 12)
-                .flatMap(seed -> holds(play(limited, seed)).stream().mapToLong(Switch::nanos))
+                .flatMap(seed -> holds(Plays.pass(seed, limited)).stream().mapToLong(Switch::nanos))
                 .max()
                 .orElse(0);
     }
@@ -168,25 +159,23 @@ class ScheduleTest {
     private static long holdsInGuava(Simulation setup) {
         Simulation caching = sim -> {
             setup.run(sim);
-            Simulator.of(sim).machine("app").main(Caching.class.getName());
+            Played.once(sim, "app", Caching.class);
             sim.runFor(Duration.ofSeconds(1));
             assertThat(sim.warnings()).isEmpty();
         };
         return LongStream.rangeClosed(1, 12)
                 .boxed()
-                .flatMap(seed -> holds(play(caching, seed)).stream())
+                .flatMap(seed -> holds(Plays.pass(seed, caching)).stream())
                 .filter(hold -> hold.site().startsWith("com.google.common."))
                 .count();
     }
 
     @Test
     void focus_on_a_package_that_never_runs_causes_a_warning() {
-        Sim sim = play(
-                misspelled -> {
-                    misspelled.focusOn("com.gogle");
-                    COUNTING.run(misspelled);
-                },
-                1);
+        Sim sim = Plays.pass(1, misspelled -> {
+            misspelled.focusOn("com.gogle");
+            COUNTING.run(misspelled);
+        });
 
         assertThat(sim.warnings()).singleElement().asString().startsWith("focusOn(\"com.gogle\") had no effect");
         assertThatThrownBy(() -> sim.focusOn("com.google.*")).hasMessageContaining("needs a package name");
@@ -253,20 +242,19 @@ class ScheduleTest {
 
     /** Runs the appender with a fault at its second write. */
     private static Machine appendWith(Fault fault) {
-        String site = Simulator.of(play(sim -> append(sim, List.of()), 1)).schedule().coverage().stream()
+        String site = Simulator.of(Plays.pass(1, sim -> append(sim, List.of()))).schedule().coverage().stream()
                 .filter(covered -> covered.use() == SiteCoverage.Use.DISK && covered.passes() == 3)
                 .findFirst()
                 .orElseThrow()
                 .site();
         Machine[] machine = new Machine[1];
-        play(sim -> machine[0] = append(sim, List.of(new TimedFault(0, new Fault.AtSite(1, site, 2, fault)))), 1);
+        Plays.pass(1, sim -> machine[0] = append(sim, List.of(new TimedFault(0, new Fault.AtSite(1, site, 2, fault)))));
         return machine[0];
     }
 
     private static Machine append(Sim sim, List<TimedFault> faults) {
-        Machine machine = Simulator.of(sim).machine("app");
+        Machine machine = Played.once(sim, "app", Appender.class);
         sim.faults(faults);
-        machine.main(Appender.class.getName());
         sim.runFor(Duration.ofSeconds(1));
         return machine;
     }
@@ -275,7 +263,7 @@ class ScheduleTest {
     void unknown_scheduling_is_rejected_by_name() throws PlanFormatException {
         Plan plan = PlanText.read("ariadne-plan 1\nscenario sim\nseed 1\nknob scheduling fair\nend\n");
 
-        assertThatThrownBy(() -> Sim.play(COUNTING, plan, Budget.USUAL, new Trace()))
+        assertThatThrownBy(() -> Plays.replay(plan, COUNTING))
                 .hasMessage("The knob scheduling must be random, planned or legacy, but is 'fair'.");
     }
 }

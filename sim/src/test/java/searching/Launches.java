@@ -1,6 +1,7 @@
 package searching;
 
 import static com.google.common.collect.Iterables.getOnlyElement;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 import static org.junit.platform.commons.support.ReflectionSupport.findMethods;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
@@ -103,6 +104,13 @@ public record Launches(Class<?> samples) {
         return exceptions(method, options).stream()
                 .map(thrown -> String.valueOf(thrown.getMessage()))
                 .toList();
+    }
+
+    /** Returns the report of a test that must have exactly one failure. */
+    public String report(String method, String... options) {
+        List<String> failures = failures(method, options);
+        assertThat(failures).hasSize(1);
+        return failures.get(0);
     }
 
     /** Returns the summary of a test's last batch. */

@@ -4,7 +4,6 @@ import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Faults;
@@ -122,8 +121,7 @@ class MachineSamples {
 
     @SimTest(seeds = 400, guided = true)
     void logs_its_progress(Sim sim) {
-        Machine server = Simulator.of(sim).machine("server");
-        server.main(Climber.class.getName());
+        Machine server = sim.server("server", Climber.class);
         sim.runFor(Duration.ofSeconds(1));
         assertThat(server.log()).doesNotContain("corrupt");
     }

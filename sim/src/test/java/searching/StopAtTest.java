@@ -9,7 +9,6 @@ import com.sun.jdi.connect.Connector;
 import com.sun.jdi.event.Event;
 import com.sun.jdi.event.ExceptionEvent;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -84,7 +83,7 @@ class StopAtTest {
     static class Samples {
         @SimTest(seeds = 1)
         void logs(Sim sim) {
-            Simulator.of(sim).machine("shop").main(Steps.class.getName());
+            sim.server("shop", Steps.class);
             sim.runFor(Duration.ofMillis(30));
         }
     }

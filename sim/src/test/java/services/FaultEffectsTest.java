@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Fault;
@@ -34,23 +33,21 @@ class FaultEffectsTest {
     }
 
     private static Machine idle(Sim sim, String name) {
-        Machine machine = Simulator.of(sim).machine(name);
-        machine.run(() -> Thread.sleep(1_000_000));
+        Machine machine = sim.server(name, () -> Thread.sleep(1_000_000));
+        sim.awaitReady();
         return machine;
     }
 
     @SimTest(seeds = 1)
     void a_reset_counts_if_it_breaks_an_idle_connection(Sim sim) {
-        Machine server = Simulator.of(sim).machine("server");
-        server.run(() -> {
+        Machine server = sim.server("server", () -> {
             try (ServerSocket listener = new ServerSocket(PORT);
                     Socket accepted = listener.accept()) {
                 Thread.sleep(1_000_000);
                 accepted.getOutputStream().write(1);
             }
         });
-        Machine client = Simulator.of(sim).machine("client");
-        client.run(() -> {
+        Machine client = sim.server("client", () -> {
             Thread.sleep(2_000);
             try (Socket socket = new Socket("server", PORT)) {
                 Thread.sleep(1_000_000);
@@ -98,11 +95,9 @@ class FaultEffectsTest {
 
     @SimTest(seeds = 1)
     void a_hang_counts_if_it_holds_only_outgoing_messages(Sim sim) {
-        // A hang spares the links to machines that run test code, so both machines run main classes.
-        Machine silent = Simulator.of(sim).machine("silent");
-        silent.main(Silent.class.getName());
-        Machine sender = Simulator.of(sim).machine("sender");
-        sender.main(Sender.class.getName());
+        // A hang spares the links to clients, so both machines are servers.
+        Machine silent = sim.server("silent", Silent.class);
+        Machine sender = sim.server("sender", Sender.class);
         sim.nemesis().resolveWith(role -> OptionalInt.of(sender.id()));
         inject(sim, new Fault.Hang("sender", 1, 1, SECOND / 2));
         assertThat(felt(sim, "hang")).isOne();

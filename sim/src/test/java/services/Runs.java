@@ -7,15 +7,21 @@ import dev.ariadne.sim.harness.UnfinishedWork;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 
-/** Runs a static method with a {@link Sim} parameter as {@code @SimTest} would, and returns the run, so that a test can inspect a failure. */
-record Runs(Class<?> owner) {
+/** Runs a method with a {@link Sim} parameter as {@code @SimTest} would, and returns the run, so that a test can inspect a failure. */
+public record Runs(Class<?> owner) {
     private static final Budget BUDGET = new Budget(10_000_000, 3_600_000_000_000L);
 
-    Sim seed(String method, long seed) {
-        return Sim.play(simulation(method), seed, BUDGET, new Trace());
+    public Sim seed(String method, long seed) {
+        return seed(method, seed, new Trace());
+    }
+
+    public Sim seed(String method, long seed, Trace trace) {
+        return Sim.play(simulation(method), seed, BUDGET, trace);
     }
 
     Sim plan(String method, Plan plan) {
@@ -38,9 +44,12 @@ record Runs(Class<?> owner) {
             TestClasses classes = TestClasses.of(owner);
             sim.atEnd(classes::close);
             Method method = classes.find(owner).getDeclaredMethod(name, Sim.class);
+            Constructor<?> constructor = method.getDeclaringClass().getDeclaredConstructor();
             method.setAccessible(true);
+            constructor.setAccessible(true);
+            Object test = Modifier.isStatic(method.getModifiers()) ? null : constructor.newInstance();
             try {
-                UnfinishedWork.checkAfter(sim, () -> method.invoke(null, sim));
+                UnfinishedWork.checkAfter(sim, () -> method.invoke(test, sim));
             } catch (InvocationTargetException e) {
                 if (e.getCause() instanceof Error error) {
                     throw error;

@@ -26,9 +26,7 @@ class SweepTest {
     private String report(String method, String... options) {
         List<String> all = new ArrayList<>(List.of("failures=1", "threads=1", "shrink=0"));
         all.addAll(List.of(options));
-        List<String> failures = samples.failures(method, all.toArray(String[]::new));
-        assertThat(failures).hasSize(1);
-        return failures.get(0);
+        return samples.report(method, all.toArray(String[]::new));
     }
 
     private void assertFoundOnlyBySweep(String method) {

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** Small programs for the tests of servers and clients. */
 @SuppressWarnings("AddressSelection") // a machine has one address
-final class TestServers {
+public final class TestServers {
     static final int PORT = 7000;
 
     private TestServers() {}

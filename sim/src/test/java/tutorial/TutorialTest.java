@@ -35,7 +35,8 @@ class TutorialTest {
         assertThat(shown).containsOnlyOnce(WRONG);
         assertThat(shown.lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("/")))
                 .hasSizeLessThan(150);
-        assertThat(run(compile(right, directory))).isEmpty();
+        assertThat(new Launches(compile(right, directory)).failures("is_atomic"))
+                .isEmpty();
     }
 
     @Test
@@ -50,8 +51,8 @@ class TutorialTest {
     @Test
     @Tag("live")
     void the_reader_finds_the_bug_as_shown(@TempDir Path directory) throws Exception {
-        Class<?> test = compile(shown, directory);
-        String found = run(test).get(0);
+        Launches test = new Launches(compile(shown, directory));
+        String found = test.report("is_atomic");
         Matcher violation = VIOLATION.matcher(found);
         assertThat(violation.find()).as(found).isTrue();
         assertThat(tutorial)
@@ -59,7 +60,7 @@ class TutorialTest {
                 .contains("-Dtest=RegisterTest#is_atomic -Dsim.seed=" + violation.group(1));
         assertThat(blocks("text").get(0).lines().filter(line -> !line.matches("…|\\w+: .*")))
                 .allSatisfy(line -> assertThat(found).contains(line));
-        assertThat(run(test, "seed=" + violation.group(1)).get(0)).startsWith("Check \"no way back\" failed");
+        assertThat(test.report("is_atomic", "seed=" + violation.group(1))).startsWith("Check \"no way back\" failed");
         String trace = text(Path.of("target/sim/RegisterTest.is_atomic", violation.group(1) + ".trace"));
         assertThat(blocks("text").get(1).lines().filter(line -> !line.equals("…")))
                 .hasSizeGreaterThan(5)
@@ -92,11 +93,6 @@ class TutorialTest {
                         file.toString());
         assertThat(result).isZero();
         return new URLClassLoader(new URL[] {directory.toUri().toURL()}).loadClass("tutorial.RegisterTest");
-    }
-
-    /** Returns the messages of all tests that fail. */
-    private static List<String> run(Class<?> test, String... options) {
-        return new Launches(test).failures("*", options);
     }
 
     private static String text(Path file) {

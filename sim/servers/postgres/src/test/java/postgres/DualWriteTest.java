@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.cause.Patterns;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
@@ -61,7 +60,10 @@ class DualWriteTest {
         sim.server("broker", Broker.class).readyOnPort(7000);
         sim.awaitReady();
         Machine service = sim.server("service", Service.class);
-        Simulator.of(sim).runUntil(() -> service.log().contains(line), Duration.ofSeconds(5));
+        sim.await(
+                "the service has logged " + line,
+                Duration.ofSeconds(5),
+                () -> service.log().contains(line));
         sim.runFor(Duration.ofMillis(2));
         service.kill();
         sim.runFor(Duration.ofMillis(100));

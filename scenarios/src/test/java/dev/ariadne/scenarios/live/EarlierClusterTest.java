@@ -32,7 +32,7 @@ class EarlierClusterTest {
 
     @SimTest(seeds = 2)
     void data_directory_of_an_earlier_cluster_does_not_affect_the_new_one(Sim sim) {
-        List<Machine> nodes = StoreMachines.start(sim, NODES);
+        List<Machine> nodes = new ArrayList<>(StoreMachines.add(sim, NODES));
         await(sim, () -> put(earlier, "earlier"));
         sim.runFor(Duration.ofMillis(sim.pick("lasts", 0, 3_000)));
         nodes.forEach(Machine::kill);

@@ -3,7 +3,6 @@ package dev.ariadne.scenarios.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;
@@ -31,11 +30,10 @@ class StalledFollowerTest {
 
     @SimTest(seeds = 2)
     void puts_continue_when_either_follower_stalls(Sim sim) {
-        List<Machine> nodes = StoreMachines.start(sim, 3);
+        List<Machine> nodes = StoreMachines.add(sim, 3);
         sim.runFor(Duration.ofSeconds(8));
-        Simulator.of(sim).machine("client").run(this::work);
-        assertThat(Simulator.of(sim).runUntil(() -> puts.get() > 50, Duration.ofSeconds(10)))
-                .isTrue();
+        sim.server("client", this::work);
+        sim.await("the client has written", Duration.ofSeconds(10), () -> puts.get() > 50);
         longest.set(0);
         for (int turn = 0; turn < ROUNDS * nodes.size(); turn++) {
             int id = 1 + turn % nodes.size();

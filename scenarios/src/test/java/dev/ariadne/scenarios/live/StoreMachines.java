@@ -2,16 +2,12 @@ package dev.ariadne.scenarios.live;
 
 import dev.ariadne.scenarios.cli.Main;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the store on simulated machines as {@code ./ariadne node} starts it, and provides an HTTP client for it. */
@@ -21,19 +17,14 @@ final class StoreMachines {
 
     private StoreMachines() {}
 
-    /** Starts machines n1, n2 and so on. */
-    static List<Machine> start(Sim sim, int nodes) {
-        String cluster = IntStream.rangeClosed(1, nodes)
-                .mapToObj(id -> "http://n" + id + ":9021")
-                .collect(Collectors.joining(","));
-        List<Machine> machines = new ArrayList<>();
-        for (int id = 1; id <= nodes; id++) {
-            Machine machine = Simulator.of(sim).machine("n" + id);
-            machine.main(
-                    Main.class.getName(), "node", "--id", "" + id, "--cluster", cluster, "--data", DATA, "--insecure");
-            machines.add(machine);
-        }
-        return machines;
+    /** Adds the servers n1, n2 and so on. */
+    static List<Machine> add(Sim sim, int nodes) {
+        return sim.cluster("n", nodes, Main.class, node -> {
+                    String cluster = node.cluster().join(peer -> "http://" + peer.name() + ":9021");
+                    return List.of(
+                            "node", "--id", "" + node.index(), "--cluster", cluster, "--data", DATA, "--insecure");
+                })
+                .machines();
     }
 
     /** Writes the value, or reads the path if {@code value} is null. Reading an absent key returns null. */

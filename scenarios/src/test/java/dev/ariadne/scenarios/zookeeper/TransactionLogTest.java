@@ -3,7 +3,6 @@ package dev.ariadne.scenarios.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import java.util.List;
@@ -55,9 +54,8 @@ class TransactionLogTest {
 
     @SimTest(seeds = 1)
     void a_server_whose_data_was_deleted_has_an_empty_log(Sim sim) {
-        Machine server = Simulator.of(sim).machine("zk1");
+        Machine server = sim.client("zk1", () -> {});
         server.write("/data/myid", "1");
-        sim.client("idle", () -> Thread.sleep(1));
         sim.run();
         assertThat(TransactionLog.of(server)).isEqualTo(log(List.of()));
     }

@@ -2,14 +2,14 @@ package dev.ariadne.sim.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.ProgramRun;
+import dev.ariadne.sim.RealJvm;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -53,11 +53,7 @@ class CachedRunTest {
     }
 
     private static String run(String... options) {
-        try {
-            return ChildJvm.run(CachedRunTest.class, options);
-        } catch (IOException | InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        return RealJvm.run(CachedRunTest.class, options);
     }
 
     private static String result(String output) {
@@ -66,11 +62,10 @@ class CachedRunTest {
 
     public static void main(String[] arguments) {
         if (Boolean.getBoolean("prelude")) {
-            play(LibraryUsers.Prelude.class, new Trace());
+            ProgramRun.of(LibraryUsers.Prelude.class);
         }
-        Trace trace = new Trace();
-        Sim sim = play(LibraryUsers.Program.class, trace);
-        System.out.println("result: hash " + trace.hash() + ", violation " + sim.violation());
+        Sim sim = ProgramRun.of(LibraryUsers.Program.class).sim();
+        System.out.println("result: hash " + Plays.hash(sim) + ", violation " + sim.violation());
         System.out.println(Simulator.of(sim).schedule().coverage());
         List<String> sites = new ArrayList<>();
         for (int i = 0; CodeSite.at(i) != null; i++) {
@@ -80,16 +75,5 @@ class CachedRunTest {
             }
         }
         System.out.println(sites);
-    }
-
-    private static Sim play(Class<?> main, Trace trace) {
-        return Sim.play(
-                run -> {
-                    Simulator.of(run).machine("one").main(main.getName());
-                    run.runFor(Duration.ofSeconds(10));
-                },
-                1,
-                Budget.USUAL,
-                trace);
     }
 }

@@ -2,20 +2,18 @@ package dev.ariadne.sim.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
-import java.time.Duration;
+import dev.ariadne.sim.ProgramRun;
+import dev.ariadne.sim.RealJvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import programs.Synchronizing;
 
 /** Checks that HotSpot's client compiler accepts rewritten code. A method that it rejects stays in the interpreter without any message. */
 @Tag("live")
 class CompilationTest {
     @Test
     void initialization_checks_and_synchronized_code_are_compiled() throws Exception {
-        String log = ChildJvm.run(
+        String log = RealJvm.run(
                 CompilationTest.class,
                 "-Xcomp",
                 "-XX:+PrintCompilation",
@@ -32,16 +30,6 @@ class CompilationTest {
     }
 
     public static void main(String[] arguments) {
-        Sim sim = Sim.play(
-                run -> {
-                    Simulator.of(run).machine("one").main("programs.Synchronizing");
-                    run.runFor(Duration.ofMillis(5));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        if (sim.violation() != null) {
-            throw new AssertionError(sim.violation());
-        }
+        assertThat(ProgramRun.of(Synchronizing.class).output()).isEmpty();
     }
 }

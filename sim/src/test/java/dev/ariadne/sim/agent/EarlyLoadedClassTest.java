@@ -2,10 +2,8 @@ package dev.ariadne.sim.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.RealJvm;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -19,19 +17,15 @@ import org.junit.platform.commons.util.ExceptionUtils;
 class EarlyLoadedClassTest {
     @Test
     void killed_thread_can_initialize_a_test_library_class_that_was_loaded_before_the_agent() throws Exception {
-        assertThat(ChildJvm.run(EarlyLoadedClassTest.class)).contains("usable: true");
+        assertThat(RealJvm.run(EarlyLoadedClassTest.class)).contains("usable: true");
     }
 
     public static void main(String[] arguments) throws ClassNotFoundException {
         Class.forName(ExceptionUtils.class.getName(), false, EarlyLoadedClassTest.class.getClassLoader());
-        Sim.play(
-                run -> {
-                    Simulator.of(run).machine("one").main(Sleeper.class.getName());
-                    run.runFor(Duration.ofSeconds(1));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
+        Plays.play(1, run -> {
+            run.server("one", Sleeper.class);
+            run.runFor(Duration.ofSeconds(1));
+        });
         System.out.println(
                 "usable: " + ExceptionUtils.readStackTrace(new Error("example")).contains("example"));
     }

@@ -2,10 +2,9 @@ package dev.ariadne.sim.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.RealJvm;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,7 @@ class RewriteFailureTest {
     @Test
     void a_shared_class_that_cannot_be_rewritten_fails_the_current_run_and_later_ones() throws Exception {
         String message = "Cannot rewrite org.junit.Huge on JDK";
-        assertThat(ChildJvm.run(RewriteFailureTest.class).lines().filter(line -> line.startsWith("run: ")))
+        assertThat(RealJvm.run(RewriteFailureTest.class).lines().filter(line -> line.startsWith("run: ")))
                 .satisfiesExactly(
                         before -> assertThat(before).isEqualTo("run: null"),
                         during -> assertThat(during).contains(message, "unsimulated"),
@@ -30,17 +29,13 @@ class RewriteFailureTest {
 
     public static void main(String[] arguments) {
         for (boolean loads : new boolean[] {false, true, false}) {
-            Sim sim = Sim.play(
-                    run -> {
-                        Simulator.of(run).machine("one").main(Churn.class.getName());
-                        run.runFor(Duration.ofMillis(5));
-                        if (loads) {
-                            new Loader().defineHuge();
-                        }
-                    },
-                    1,
-                    Budget.USUAL,
-                    new Trace());
+            Sim sim = Plays.play(1, run -> {
+                run.server("one", Churn.class);
+                run.runFor(Duration.ofMillis(5));
+                if (loads) {
+                    new Loader().defineHuge();
+                }
+            });
             System.out.println("run: " + sim.violation());
         }
     }

@@ -2,11 +2,10 @@ package dev.ariadne.sim.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.RealJvm;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +35,7 @@ class SignedJarTest {
         runTool("keytool", STORE + "-genkeypair -alias test -keyalg RSA -dname CN=test");
         runTool("jarsigner", STORE + "library.jar test");
 
-        List<String> results = ChildJvm.run(SignedJarTest.class, "-Djars=" + folder)
+        List<String> results = RealJvm.run(SignedJarTest.class, "-Djars=" + folder)
                 .lines()
                 .filter(line -> line.startsWith("random "))
                 .toList();
@@ -49,15 +48,11 @@ class SignedJarTest {
         JavaProgram program =
                 JavaProgram.classPath(Signer.class.getName(), jars.resolve("signer.jar"), jars.resolve("library.jar"));
         for (int run = 0; run < 2; run++) {
-            Sim.play(
-                    sim -> {
-                        Machine signer = sim.server("signer", program).readyOnLog("random");
-                        sim.awaitReady();
-                        System.out.println(signer.log());
-                    },
-                    1,
-                    Budget.USUAL,
-                    new Trace());
+            Plays.play(1, sim -> {
+                Machine signer = sim.server("signer", program).readyOnLog("random");
+                sim.awaitReady();
+                System.out.println(signer.log());
+            });
         }
     }
 

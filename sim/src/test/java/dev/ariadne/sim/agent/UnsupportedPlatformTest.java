@@ -2,13 +2,12 @@ package dev.ariadne.sim.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.RealJvm;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.JavaProgram;
-import dev.ariadne.sim.world.Trace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +49,7 @@ class UnsupportedPlatformTest {
     }
 
     private static void check(String beginning, String option) throws Exception {
-        String output = ChildJvm.run(UnsupportedPlatformTest.class, option);
+        String output = RealJvm.run(UnsupportedPlatformTest.class, option);
         List<String> results = output.lines()
                 .filter(line -> line.startsWith(RESULT))
                 .map(line -> line.substring(RESULT.length()))
@@ -68,7 +67,7 @@ class UnsupportedPlatformTest {
     public static void main(String[] arguments) {
         for (int seed = 1; seed <= 2; seed++) {
             try {
-                Sim.play(sim -> Simulator.of(sim).machine("one"), seed, Budget.USUAL, new Trace());
+                Plays.play(seed, sim -> sim.server("one", UnsupportedPlatformTest.class));
             } catch (IllegalStateException e) {
                 System.out.println(RESULT + e.getMessage());
             }
@@ -87,7 +86,7 @@ class UnsupportedPlatformTest {
     static class Mixed {
         @SimTest(seeds = 3)
         void adds_a_machine(Sim sim) {
-            Simulator.of(sim).machine("one").run(() -> {});
+            sim.call(() -> 1);
         }
 
         @SimTest(seeds = 3)

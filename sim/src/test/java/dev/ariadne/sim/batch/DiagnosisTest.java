@@ -6,7 +6,6 @@ import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.report.FailureReport;
@@ -19,6 +18,7 @@ import dev.ariadne.sim.settings.ReplayLine;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import programs.Ticker;
 
 class DiagnosisTest {
     @Test
@@ -43,7 +43,7 @@ class DiagnosisTest {
     private static final class FailsAfterTwoCrashes implements SeededTest {
         @Override
         public void run(Sim sim) {
-            Simulator.of(sim).machine("shop").main("programs.Ticker");
+            sim.server("shop", Ticker.class);
             Fault crash = new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000);
             sim.faults(List.of(new TimedFault(10_000_000, crash), new TimedFault(20_000_000, crash)));
             sim.runFor(Duration.ofMillis(30));

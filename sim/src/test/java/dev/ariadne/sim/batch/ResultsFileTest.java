@@ -12,7 +12,6 @@ import com.networknt.schema.SpecVersion;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -32,6 +31,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import programs.Ticker;
+import services.TestServers;
 
 /** Checks the JSON results of real batches, and validates each of them against the documented schema. */
 class ResultsFileTest {
@@ -134,9 +135,8 @@ class ResultsFileTest {
     @Test
     void diagnosis_has_the_likely_cause_and_the_logs_of_machines() throws IOException {
         SeedBatch batch = batch(Map.of("sim.seeds", "1"), sim -> {
-            Machine echo = Simulator.of(sim).machine("echo");
+            Machine echo = sim.server("echo", TestServers.Echo.class);
             echo.write("poison", "");
-            echo.main("services.TestServers$Echo");
             sim.runFor(Duration.ofMillis(20));
             sim.always("up", echo.isUp(), () -> "echo is down");
         });
@@ -152,8 +152,7 @@ class ResultsFileTest {
     @Test
     void scripted_fault_is_listed_without_a_plan_line() throws IOException {
         SeedBatch batch = batch(Map.of("sim.seeds", "1"), sim -> {
-            Machine shop = Simulator.of(sim).machine("shop");
-            shop.main("programs.Ticker");
+            Machine shop = sim.server("shop", Ticker.class);
             sim.runFor(Duration.ofMillis(20));
             shop.kill();
             sim.always("up", shop.isUp(), () -> "shop is down");

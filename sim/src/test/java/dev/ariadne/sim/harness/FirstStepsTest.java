@@ -1,21 +1,17 @@
 package dev.ariadne.sim.harness;
 
+import static dev.ariadne.sim.Plays.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Tests situations that users meet in their first simulation. */
 class FirstStepsTest {
-    private static Sim play(long seed, Simulation simulation) {
-        return Sim.play(simulation, seed, Budget.USUAL, new Trace());
-    }
-
     @Test
     void random_faults_start_at_the_current_time() {
         for (long seed = 1; seed <= 100; seed++) {

@@ -2,18 +2,17 @@ package dev.ariadne.sim.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
-import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import programs.Clocks;
 
 /** Tests a machine's wall clock and monotonic clock, and their faults. */
 class ClocksTest {
@@ -35,13 +34,9 @@ class ClocksTest {
 
     private static List<Shown> play(long seed, Script script) {
         List<Shown> shown = new ArrayList<>();
-        Simulation simulation = sim -> {
-            Machine machine = Simulator.of(sim).machine("one").onPrint(line -> shown.add(Shown.parse(line)));
-            machine.main(programs.Clocks.class.getName());
-            script.run(sim, machine);
-        };
-        assertThat(Sim.play(simulation, seed, Budget.USUAL, new Trace()).violation())
-                .isNull();
+        Plays.pass(
+                seed,
+                sim -> script.run(sim, sim.server("one", Clocks.class).onPrint(line -> shown.add(Shown.parse(line)))));
         return shown;
     }
 

@@ -2,11 +2,7 @@ package dev.ariadne.sim.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
-import java.time.Duration;
+import dev.ariadne.sim.ProgramRun;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,19 +19,11 @@ class ContentionTest {
 
     /** Returns the program's output and the hash of the run. */
     private static List<String> run(Contention contention) {
-        List<String> result = new ArrayList<>();
         Contention.selected = contention;
-        Sim sim = Sim.play(
-                run -> {
-                    Simulator.of(run).machine("host").onPrint(result::add).main(Contender.class.getName());
-                    run.runFor(Duration.ofSeconds(2));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        assertThat(sim.violation()).isNull();
+        ProgramRun run = ProgramRun.of(Contender.class);
+        List<String> result = new ArrayList<>(run.output());
         assertThat(result).hasSize(Contender.LINES);
-        result.add(sim.world().trace().hashText());
+        result.add(run.hash());
         return result;
     }
 }

@@ -2,9 +2,8 @@ package dev.ariadne.sim.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import programs.Escape;
 
 class EscapeTest {
     private final List<String> story = new ArrayList<>();
@@ -39,13 +39,9 @@ class EscapeTest {
     }
 
     private Sim play(String way) {
-        return Sim.play(
-                sim -> {
-                    Simulator.of(sim).machine("host").main("programs.Escape", way);
-                    sim.runFor(Duration.ofSeconds(1));
-                },
-                1,
-                Budget.USUAL,
-                new Trace(story::add));
+        return Plays.play(1, new Trace(story::add), sim -> {
+            sim.server("host", Escape.class, way);
+            sim.runFor(Duration.ofMillis(500));
+        });
     }
 }

@@ -2,10 +2,7 @@ package dev.ariadne.sim.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.Plays;
 import java.security.SecureRandom;
 import java.security.Security;
 import java.sql.DriverManager;
@@ -91,20 +88,11 @@ class FreshProcessTest {
 
     private static List<String> run(String cases, Map<String, String> properties) {
         List<String> lines = new ArrayList<>();
-        assertThat(play(cases, properties, lines).violation()).as("%s", lines).isNull();
+        Plays.pass(1, sim -> {
+            Machine machine = sim.server("box", StaticStateCases.class, cases).onPrint(lines::add);
+            properties.forEach(machine::property);
+            sim.await("all cases have run", Duration.ofSeconds(30), () -> lines.contains("done"));
+        });
         return lines;
-    }
-
-    private static Sim play(String cases, Map<String, String> properties, List<String> lines) {
-        return Sim.play(
-                sim -> {
-                    Machine machine = Simulator.of(sim).machine("box").onPrint(lines::add);
-                    properties.forEach(machine::property);
-                    machine.main(StaticStateCases.class.getName(), cases);
-                    Simulator.of(sim).runUntil(() -> lines.contains("done"), Duration.ofSeconds(30));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
     }
 }

@@ -2,12 +2,8 @@ package dev.ariadne.sim.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.ProgramRun;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,19 +49,12 @@ class HeapAndBeansTest {
     }
 
     private static List<String> run(Class<?> program, boolean collectsForReal) {
-        List<String> lines = new ArrayList<>();
-        Sim played = Sim.play(
-                sim -> {
-                    Simulator.of(sim).machine("box").onPrint(lines::add).main(program.getName());
+        return ProgramRun.of(1, 1, sim -> {
                     if (collectsForReal) {
                         sim.after(Duration.ofMillis(50), System::gc);
                     }
-                    sim.runFor(Duration.ofSeconds(30));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        assertThat(played.violation()).isNull();
-        return lines;
+                    return sim.server("box", program);
+                })
+                .output();
     }
 }

@@ -2,15 +2,11 @@ package dev.ariadne.sim.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.ProgramRun;
 import java.nio.charset.spi.CharsetProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.spi.FileSystemProvider;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,28 +33,16 @@ class JdkSingletonsTest {
                 .toURI());
 
         List<String> hashes = new ArrayList<>();
-        for (int run = 0; run < 2; run++) {
+        for (int i = 0; i < 2; i++) {
             try (ProgramFiles files = new ProgramFiles(List.of(directory, classes))) {
-                List<String> lines = new ArrayList<>();
-                Trace trace = new Trace();
-                Sim.play(
-                        sim -> {
-                            Simulator.of(sim)
-                                    .machine("box", files)
-                                    .onPrint(lines::add)
-                                    .main(SingletonCases.class.getName());
-                            sim.runFor(Duration.ofSeconds(1));
-                        },
-                        1,
-                        Budget.USUAL,
-                        trace);
-                assertThat(lines)
+                ProgramRun run = ProgramRun.of(1, JavaProgram.of(SingletonCases.class.getName(), files));
+                assertThat(run.output())
                         .startsWith(
                                 "charset extra, created 1",
                                 "zip is open: true",
                                 "[extra, file, jar, jrt], created 1",
                                 "level FINE");
-                hashes.add(trace.hashText());
+                hashes.add(run.hash());
             }
         }
         assertThat(hashes.get(1)).isEqualTo(hashes.get(0));

@@ -3,15 +3,12 @@ package dev.ariadne.sim.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.ProgramRun;
+import dev.ariadne.sim.RealJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,62 +91,39 @@ public class LauncherLoadersTest {
     }
 
     /** Runs the launcher in two successive processes. */
-    private Sim twice(List<String> printed, String... arguments) {
-        Sim result = Sim.play(
-                sim -> {
-                    Machine machine = Simulator.of(sim).machine("one").onPrint(printed::add);
-                    machine.restartWith(
-                            JavaProgram.jar(folder.resolve("launcher.jar")).withArguments(arguments));
-                    sim.runFor(Duration.ofSeconds(5));
-                    machine.start();
-                    sim.runFor(Duration.ofSeconds(5));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        assertThat(result.violation()).isNull();
-        assertThat(result.warnings()).isEmpty();
-        return result;
+    private ProgramRun twice(String... arguments) {
+        ProgramRun run = ProgramRun.twice(JavaProgram.jar(folder.resolve("launcher.jar")), arguments);
+        assertThat(run.failure()).isEmpty();
+        assertThat(run.warnings()).isEmpty();
+        return run;
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"plain", "subclass"})
     void each_process_has_the_output_of_a_real_jvm(String kind) throws Exception {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process real = new ProcessBuilder(
-                        java, "-ea", "-jar", folder.resolve("launcher.jar").toString(), kind)
-                .redirectErrorStream(true)
-                .start();
-        String expected = new String(real.getInputStream().readAllBytes(), UTF_8);
-        assertThat(real.waitFor()).as(expected).isZero();
+        String expected = RealJvm.run(
+                RealJvm.java("-ea", "-jar", folder.resolve("launcher.jar").toString(), kind));
 
-        List<String> printed = new ArrayList<>();
-        twice(printed, kind);
-
-        assertThat(printed).isEqualTo(expected.repeat(2).lines().toList());
+        assertThat(twice(kind).output()).isEqualTo(expected.repeat(2).lines().toList());
     }
 
     @ParameterizedTest
     @CsvSource({"plain, true", "factory, true", "subclass, false", "copied, false"})
     void only_a_known_loader_of_read_only_files_is_reused_and_warm_runs_keep_their_hash(String kind, boolean isReused) {
-        Sim cold = twice(new ArrayList<>(), kind, getClass().getName());
-        Sim warm = twice(new ArrayList<>(), kind, getClass().getName());
+        ProgramRun cold = twice(kind, getClass().getName());
+        ProgramRun warm = twice(kind, getClass().getName());
 
         assertThat(APPLICATIONS).hasSize(4);
         assertThat(APPLICATIONS.stream().distinct()).hasSize(isReused ? 1 : 4);
         assertThat(LOADER_HASHES.subList(2, 4)).isEqualTo(LOADER_HASHES.subList(0, 2));
-        assertThat(warm.world().trace().hash()).isEqualTo(cold.world().trace().hash());
+        assertThat(warm.hash()).isEqualTo(cold.hash());
     }
 
     @Test
     void rebuilt_jar_is_loaded_again() throws IOException {
-        List<String> printed = new ArrayList<>();
-        twice(printed, "plain");
+        twice("plain");
         buildApplication("2.0.1");
-        printed.clear();
 
-        twice(printed, "plain");
-
-        assertThat(printed).contains("version 2.0.1").doesNotContain("version 1.0");
+        assertThat(twice("plain").output()).contains("version 2.0.1").doesNotContain("version 1.0");
     }
 }

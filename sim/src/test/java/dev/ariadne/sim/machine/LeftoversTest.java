@@ -2,10 +2,8 @@ package dev.ariadne.sim.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -49,14 +47,12 @@ class LeftoversTest {
 
     private static void play(int runs) {
         for (int seed = 1; seed <= runs; seed++) {
-            Sim sim = Sim.play(LeftoversTest::crashInTheMiddle, seed, Budget.USUAL, new Trace());
-            assertThat(sim.violation()).isNull();
+            Plays.pass(seed, LeftoversTest::crashInTheMiddle);
         }
     }
 
     private static void crashInTheMiddle(Sim sim) {
-        Machine machine = Simulator.of(sim).machine("one");
-        machine.main(Churn.class.getName());
+        Machine machine = sim.server("one", Churn.class);
         sim.runFor(Duration.ofMillis(15));
         switch ((int) sim.seed() % 4) {
             case 0 -> machine.kill();

@@ -2,10 +2,8 @@ package dev.ariadne.sim.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.net.URL;
@@ -65,18 +63,12 @@ public class LoaderCollectionTest {
     }
 
     private static WeakReference<Object> runWithMapping() {
-        Sim sim = Sim.play(
-                run -> {
-                    Machine machine = Simulator.of(run).machine("one");
-                    machine.write("/data", "x");
-                    machine.main(MappingHolder.class.getName());
-                    run.runFor(Duration.ofSeconds(1));
-                    assertThat(machine.isUp()).isTrue();
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        assertThat(sim.violation()).isNull();
+        Sim sim = Plays.pass(1, run -> {
+            Machine machine = run.server("one", MappingHolder.class);
+            machine.write("/data", "x");
+            run.runFor(Duration.ofSeconds(1));
+            assertThat(machine.isUp()).isTrue();
+        });
         return new WeakReference<>(sim.world());
     }
 
@@ -93,20 +85,13 @@ public class LoaderCollectionTest {
 
     private static Sim play(ClassLoader programs, String... arguments) {
         OBJECTS.clear();
-        Sim sim = Sim.play(
-                run -> {
-                    Machine machine = Simulator.of(run).machine("one", programs);
-                    machine.main(LoaderUser.class.getName(), arguments);
-                    run.runFor(Duration.ofSeconds(1));
-                    machine.kill();
-                    machine.start();
-                    run.runFor(Duration.ofSeconds(1));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        assertThat(sim.violation()).isNull();
-        return sim;
+        return Plays.pass(1, run -> {
+            Machine machine = run.server("one", JavaProgram.of(LoaderUser.class.getName(), programs), arguments);
+            run.runFor(Duration.ofSeconds(1));
+            machine.kill();
+            machine.start();
+            run.runFor(Duration.ofSeconds(1));
+        });
     }
 
     private static List<WeakReference<ClassLoader>> runTwice(ClassLoader programs, String... arguments) {

@@ -2,12 +2,7 @@ package dev.ariadne.sim.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
-import java.time.Duration;
-import java.util.ArrayList;
+import dev.ariadne.sim.ProgramRun;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
@@ -45,18 +40,8 @@ class SecurityManagerTest {
     }
 
     private static List<String> run(String action, String property) {
-        List<String> lines = new ArrayList<>();
-        Sim played = Sim.play(
-                sim -> {
-                    Machine machine = Simulator.of(sim).machine("box").onPrint(lines::add);
-                    machine.property("java.security.manager", property);
-                    machine.main(SecurityManagerCases.class.getName(), action);
-                    Simulator.of(sim).runUntil(() -> !machine.isUp(), Duration.ofSeconds(30));
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
-        assertThat(played.violation()).as("%s", lines).isNull();
-        return lines;
+        JavaProgram program =
+                JavaProgram.of(SecurityManagerCases.class).withProperty("java.security.manager", property);
+        return ProgramRun.of(1, program, action).output();
     }
 }

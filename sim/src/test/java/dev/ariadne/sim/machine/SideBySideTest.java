@@ -2,11 +2,7 @@ package dev.ariadne.sim.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
-import java.time.Duration;
+import dev.ariadne.sim.ProgramRun;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -35,15 +31,8 @@ class SideBySideTest {
     }
 
     private static String play(long seed) {
-        Sim sim = Sim.play(
-                played -> {
-                    Simulator.of(played).machine("one").main(MethodTypes.class.getName());
-                    played.runFor(Duration.ofSeconds(1));
-                },
-                seed,
-                Budget.USUAL,
-                new Trace());
-        assertThat(sim.violation()).isNull();
-        return sim.world().trace().hashText();
+        ProgramRun run = ProgramRun.of(seed, JavaProgram.of(MethodTypes.class));
+        assertThat(run.failure()).isEmpty();
+        return run.hash();
     }
 }

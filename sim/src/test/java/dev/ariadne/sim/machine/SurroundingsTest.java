@@ -3,13 +3,12 @@ package dev.ariadne.sim.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Played;
+import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.RealJvm;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,14 +60,9 @@ class SurroundingsTest {
         assertThat(run(List.of(), hash("-Dsim.continuations=false"))).isEqualTo(run(List.of(), hash()));
     }
 
-    /** Runs {@link #main} in a new JVM and returns its output. */
+    /** Returns the command that runs {@link #main} in a new JVM. */
     private static List<String> hash(String... options) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("-XX:TieredStopAtLevel=1");
-        command.addAll(List.of(options));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), SurroundingsTest.class.getName()));
-        return command;
+        return RealJvm.command(SurroundingsTest.class, options);
     }
 
     private static Outcome run(List<String> within, List<String> command) throws InterruptedException {
@@ -100,17 +94,13 @@ class SurroundingsTest {
     }
 
     private static Sim play() {
-        return Sim.play(
-                played -> {
-                    Simulator.of(played).machine("cases").main(SocketCases.class.getName());
-                    Simulator.of(played).machine("threads").main(ThreadCases.class.getName());
-                    Simulator.of(played).machine("order").main(OrderAndHash.class.getName());
-                    Simulator.of(played).machine("server").main(EchoServer.class.getName(), "7");
-                    Simulator.of(played).machine("client").main(EchoClient.class.getName(), "server", "7", "20");
-                    played.runFor(Duration.ofSeconds(30));
-                },
-                7,
-                Budget.USUAL,
-                new Trace());
+        return Plays.play(7, played -> {
+            Played.once(played, "cases", SocketCases.class);
+            Played.once(played, "threads", ThreadCases.class);
+            Played.once(played, "order", OrderAndHash.class);
+            played.server("server", EchoServer.class, "7");
+            Played.once(played, "client", EchoClient.class, "server", "7", "20");
+            played.runFor(Duration.ofSeconds(30));
+        });
     }
 }

@@ -2,14 +2,12 @@ package dev.ariadne.sim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.Plays;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import programs.Ticker;
 
 class LongSeedsTest {
     private final List<String> lines = new ArrayList<>();
@@ -18,24 +16,16 @@ class LongSeedsTest {
     @Test
     void a_seed_shows_its_simulated_time_and_busiest_thread_only_while_it_takes_long() {
         LongSeeds seeds = new LongSeeds("ShopTest.sells", () -> realNanos, lines::add);
-        Sim result = Sim.play(
-                seeds.watching(sim -> {
-                    Simulator.of(sim)
-                            .machine("shop")
-                            .onPrint(line -> {
-                                realNanos += 1_000_000_000;
-                                seeds.sample();
-                            })
-                            .main("programs.Ticker");
-                    sim.runFor(Duration.ofMillis(30));
-                }),
-                7,
-                Budget.USUAL,
-                new Trace());
+        Plays.pass(7, seeds.watching(sim -> {
+            sim.server("shop", Ticker.class).onPrint(line -> {
+                realNanos += 1_000_000_000;
+                seeds.sample();
+            });
+            sim.runFor(Duration.ofMillis(30));
+        }));
         realNanos *= 10;
         seeds.sample();
 
-        assertThat(result.violation()).isNull();
         assertThat(lines)
                 .singleElement()
                 .asString()

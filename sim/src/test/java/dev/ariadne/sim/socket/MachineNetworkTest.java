@@ -2,9 +2,9 @@ package dev.ariadne.sim.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Played;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import java.time.Duration;
 import java.util.List;
@@ -84,9 +84,7 @@ class MachineNetworkTest {
     }
 
     private static Machine start(Sim sim, String name, String... arguments) {
-        Machine machine = Simulator.of(sim).machine(name);
-        machine.main(NetworkRoles.class.getName(), arguments);
-        return machine;
+        return Played.once(sim, name, NetworkRoles.class, arguments);
     }
 
     private static List<String> output(Simulation setUp) {

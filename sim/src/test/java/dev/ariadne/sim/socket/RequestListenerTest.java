@@ -2,9 +2,9 @@ package dev.ariadne.sim.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.Played;
+import dev.ariadne.sim.Plays;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
@@ -13,20 +13,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import programs.EchoClient;
+import programs.EchoServer;
 
 class RequestListenerTest {
     private static Sim echo(Trace trace, Consumer<Sim> setUp) {
-        return Sim.play(
-                sim -> {
-                    setUp.accept(sim);
-                    Simulator.of(sim).machine("server").main("programs.EchoServer", "7000");
-                    sim.runFor(Duration.ofMillis(100));
-                    Simulator.of(sim).machine("client").main("programs.EchoClient", "server", "7000", "5");
-                    sim.runFor(Duration.ofSeconds(1));
-                },
-                1,
-                Budget.USUAL,
-                trace);
+        return Plays.play(1, trace, sim -> {
+            setUp.accept(sim);
+            sim.server("server", EchoServer.class, "7000");
+            sim.runFor(Duration.ofMillis(100));
+            Played.once(sim, "client", EchoClient.class, "server", "7000", "5");
+            sim.runFor(Duration.ofSeconds(1));
+        });
     }
 
     @Test

@@ -2,9 +2,11 @@ package dev.ariadne.sim.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Played;
 import dev.ariadne.sim.Samples;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultLimits;
@@ -15,6 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import programs.EchoClient;
+import programs.EchoServer;
+import programs.LastWords;
+import programs.SumServer;
+import programs.UrlClient;
+import programs.WebClient;
+import programs.WebServer;
 
 class SocketFaultsTest {
     private static final FaultLimits FAULTS = FaultLimits.upTo(300_000_000L)
@@ -27,65 +36,60 @@ class SocketFaultsTest {
                     FaultKind.CORRUPTION,
                     FaultKind.CRASH);
 
-    private static void start(Sim sim, String server, String client, int count) {
-        Simulator.of(sim).machine("server").main("programs." + server, "7");
-        Simulator.of(sim).machine("client").main("programs." + client, "server", "7", "" + count);
+    private static void start(Sim sim, Class<?> server, Class<?> client, int count) {
+        sim.server("server", server, "7");
+        Played.once(sim, "client", client, "server", "7", "" + count);
     }
 
     /** The clients compare every byte, and stop at the first mismatch. */
     @ParameterizedTest
     @CsvSource({
-        "EchoServer, EchoClient, 400",
-        "SelectorServer, EchoClient, 400",
-        "SumServer, SumClient, 30",
-        "DatagramServer, DatagramClient, 400"
+        "programs.EchoServer, programs.EchoClient, 400",
+        "programs.SelectorServer, programs.EchoClient, 400",
+        "programs.SumServer, programs.SumClient, 30",
+        "programs.DatagramServer, programs.DatagramClient, 400"
     })
     @Tag("sampled")
-    void data_arrives_intact_and_in_order_under_faults(String server, String client, int count) {
+    void data_arrives_intact_and_in_order_under_faults(Class<?> server, Class<?> client, int count) {
+        Simulation programs = sim -> start(sim, server, client, count);
         for (long seed = 1; seed <= 1 + Samples.count(3); seed++) {
-            Played played = play(server, client, count, seed);
+            Played played = underFaults(seed, programs, count);
             assertThat(played.violation()).isNull();
             assertThat(played.printed()).as("seed %s", seed).contains("2 all " + count);
             if (seed == 1) {
                 continue; // the JDK's one-time initialization affects the order in the first run
             }
-            assertThat(play(server, client, count, seed)).isEqualTo(played);
+            assertThat(underFaults(seed, programs, count)).isEqualTo(played);
         }
     }
 
-    private static Played play(String server, String client, int count, long seed) {
+    /** Injects faults for a second, and then waits until the client has finished its requests. */
+    private static Played underFaults(long seed, Simulation programs, int count) {
         return Played.of(seed, (sim, printed) -> {
-            start(sim, server, client, count);
+            programs.run(sim);
             Simulator.of(sim).faults(FAULTS);
-            Simulator.of(sim).runUntil(() -> printed.contains("2 all " + count), Duration.ofSeconds(1));
+            sim.runFor(Duration.ofSeconds(1));
             Simulator.of(sim).heal();
-            Simulator.of(sim).runUntil(() -> printed.contains("2 all " + count), Duration.ofSeconds(60));
+            sim.await("the client has finished", Duration.ofSeconds(60), () -> printed.contains("2 all " + count));
         });
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UrlClient", "WebClient"})
+    @ValueSource(classes = {UrlClient.class, WebClient.class})
     @Tag("live")
-    void jdk_http_client_and_server_work_under_faults(String client) {
+    void jdk_http_client_and_server_work_under_faults(Class<?> client) {
+        Simulation programs = sim -> {
+            sim.server("web", WebServer.class, "80");
+            Played.once(sim, "client", client, "http://web", "30");
+        };
         for (long seed = 1; seed <= 4; seed++) {
-            Played played = browse(client, seed);
+            Played played = underFaults(seed, programs, 30);
             assertThat(played.violation()).isNull();
             assertThat(played.printed()).as("seed %s", seed).contains("2 all 30");
             if (seed > 1) {
-                assertThat(browse(client, seed)).isEqualTo(played);
+                assertThat(underFaults(seed, programs, 30)).isEqualTo(played);
             }
         }
-    }
-
-    private static Played browse(String client, long seed) {
-        return Played.of(seed, (sim, printed) -> {
-            Simulator.of(sim).machine("web").main("programs.WebServer", "80");
-            Simulator.of(sim).machine("client").main("programs." + client, "http://web", "30");
-            Simulator.of(sim).faults(FAULTS);
-            Simulator.of(sim).runUntil(() -> printed.contains("2 all 30"), Duration.ofSeconds(1));
-            Simulator.of(sim).heal();
-            Simulator.of(sim).runUntil(() -> printed.contains("2 all 30"), Duration.ofSeconds(60));
-        });
     }
 
     @Test
@@ -107,7 +111,7 @@ class SocketFaultsTest {
     /** Returns the client's output for a run in which the server is temporarily down. */
     private static List<String> whenServer(Crash crash) {
         Played played = Played.of(3, sim -> {
-            start(sim, "EchoServer", "EchoClient", 200);
+            start(sim, EchoServer.class, EchoClient.class, 200);
             sim.runFor(Duration.ofMillis(20));
             sim.supervisor().crash(1, crash);
             sim.runFor(Duration.ofSeconds(5));
@@ -122,8 +126,8 @@ class SocketFaultsTest {
     @Test
     void data_written_before_exit_is_delivered() {
         Played played = Played.of(3, sim -> {
-            Simulator.of(sim).machine("server").main("programs.SumServer", "7");
-            Simulator.of(sim).machine("client").main("programs.LastWords", "server", "7");
+            sim.server("server", SumServer.class, "7");
+            Played.once(sim, "client", LastWords.class, "server", "7");
             sim.runFor(Duration.ofSeconds(1));
         });
         assertThat(played.printed()).containsExactly("1 read 60000 bytes");
