@@ -2,15 +2,11 @@ package programs;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
-import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Task;
 import java.time.Duration;
 
 /** Tests of programs that have a bug, and of the same programs without the bug. {@link PlantedBugsTest} runs them. */
 final class PlantedBugs {
-    private int acknowledged;
-    private int kept = -1;
-
     private static void play(Sim sim, Task program) {
         sim.server("one", program);
         sim.runFor(Duration.ofMillis(900)); // the server is restarted a second after it has exited
@@ -107,34 +103,5 @@ final class PlantedBugs {
         sim.server("server", server);
         String roll = sim.call(() -> Roll.ask("server"));
         sim.always("in order", roll.equals("ann bob cid"), () -> roll);
-    }
-
-    @SimTest(seeds = 50)
-    void acknowledged_too_early(Sim sim) {
-        losePower(sim);
-    }
-
-    @SimTest(seeds = 50)
-    void acknowledged_when_it_is_on_the_disk(Sim sim) {
-        losePower(sim, "force");
-    }
-
-    private void losePower(Sim sim, String... arguments) {
-        Machine server = sim.server("server", Ledger.class, arguments);
-        sim.client("client", () -> {
-            for (int number = 1; number <= 100; number++) {
-                if (Ledger.send("server", number) == number) {
-                    acknowledged++;
-                }
-                Thread.sleep(10);
-            }
-            kept = Ledger.send("server", 0);
-        });
-        sim.after(Duration.ofMillis(sim.pick("loss", 100, 900)), () -> {
-            server.powerOff();
-            sim.after(Duration.ofSeconds(5), server::start);
-        });
-        sim.run();
-        sim.always("kept", kept >= acknowledged, () -> "acknowledged " + acknowledged + ", kept " + kept);
     }
 }

@@ -23,8 +23,7 @@ class PlantedBugsTest {
         "notify_of_the_wrong_one, wait_in_a_while_and_notify_all, all threads are blocked",
         "look_and_put, put_if_absent, two passengers on one seat",
         "look_at_a_field_and_write_it, look_at_a_field_and_write_it_without_places_to_go_on, two passengers on one seat",
-        "order_of_identity_hashes, order_of_a_linked_map, in order",
-        "acknowledged_too_early, acknowledged_when_it_is_on_the_disk, acknowledged "
+        "order_of_identity_hashes, order_of_a_linked_map, in order"
     })
     void some_seed_finds_the_bug_and_its_replay_is_identical(String wrong, String right, String told) {
         List<String> found = BUGS.failures(wrong);

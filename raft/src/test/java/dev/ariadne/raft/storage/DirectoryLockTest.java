@@ -3,6 +3,7 @@ package dev.ariadne.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ariadne.raft.Jvms;
 import dev.ariadne.raft.host.ReadOnlyDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,13 +47,7 @@ class DirectoryLockTest {
 
     /** Whether another process can open the directory. */
     private static boolean opensElsewhere(Path directory) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        Opener.class.getName(),
-                        directory.toString())
-                .start();
+        Process process = Jvms.of(Opener.class, directory.toString()).start();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
         return process.exitValue() == 0;
     }

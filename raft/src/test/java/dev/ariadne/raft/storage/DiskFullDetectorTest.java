@@ -3,6 +3,7 @@ package dev.ariadne.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ariadne.raft.Jvms;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,13 +29,7 @@ class DiskFullDetectorTest {
     void full_disk_is_detected_in_any_locale() throws Exception {
         assumeTrue(Files.exists(FULL), "no device that is always full");
         for (String locale : List.of("C", "de_DE.UTF-8", "ja_JP.UTF-8")) { // effective only if the locale is installed
-            ProcessBuilder builder = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-cp",
-                            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                            Writer.class.getName())
-                    .redirectErrorStream(true);
+            ProcessBuilder builder = Jvms.of(Writer.class).redirectErrorStream(true);
             builder.environment().put("LC_ALL", locale);
             Process process = builder.start();
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

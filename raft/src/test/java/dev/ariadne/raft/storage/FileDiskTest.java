@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ariadne.raft.Jvms;
 import dev.ariadne.raft.core.HardState;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.storage.Disk.DiskFile;
@@ -55,13 +56,7 @@ class FileDiskTest extends DiskContract {
 
     @Test
     void a_directory_has_one_owning_process_at_a_time() throws Exception {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process other = new ProcessBuilder(
-                        java,
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        OtherProcess.class.getName(),
-                        parent.resolve("disk").toString())
+        Process other = Jvms.of(OtherProcess.class, parent.resolve("disk").toString())
                 .redirectErrorStream(true)
                 .start();
         String said = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -209,12 +204,7 @@ class FileDiskTest extends DiskContract {
 
     @Test
     void log_of_a_killed_process_is_recovered_despite_preallocated_zeros() throws Exception {
-        Process writer = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        Appender.class.getName(),
-                        parent.resolve("killed").toString())
+        Process writer = Jvms.of(Appender.class, parent.resolve("killed").toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         long acknowledged = 0;

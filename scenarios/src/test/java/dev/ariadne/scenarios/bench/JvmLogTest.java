@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.raft.Jvms;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,14 +34,7 @@ class JvmLogTest {
     /** Uses the log of a real JVM, so that the test fails if a JDK changes the format. */
     @Test
     void parses_the_log_format_of_the_current_jdk() throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx32m",
-                        "-XX:+UseSerialGC",
-                        JvmLog.option(directory),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Collecting.class.getName())
+        Process process = Jvms.of(List.of("-Xmx32m", "-XX:+UseSerialGC", JvmLog.option(directory)), Collecting.class)
                 .redirectErrorStream(true)
                 .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);

@@ -11,8 +11,6 @@ import dev.ariadne.kvstore.cli.WalCommand;
 import dev.ariadne.scenarios.cli.check.CheckCommand;
 import dev.ariadne.scenarios.run.Launcher;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -51,14 +49,12 @@ class MainTest {
 
     @Test
     void torture_rejects_an_unknown_fault_kind_before_it_creates_its_directory(@TempDir Path folder) {
-        StringWriter err = new StringWriter();
         Path out = folder.resolve("out");
-        String[] arguments = {"torture", "--only", "kill-all,flood", "--out", out.toString()};
-        assertThat(Main.commandLine(arguments)
-                        .setErr(new PrintWriter(err, true))
-                        .execute(arguments))
-                .isEqualTo(2);
-        assertThat(err.toString()).hasLineCount(1).contains("unknown fault kind 'flood'", "skipped-clock");
+
+        Console torture = Console.run("torture", "--only", "kill-all,flood", "--out", out.toString());
+
+        assertThat(torture.exitCode()).isEqualTo(2);
+        assertThat(torture.err()).hasLineCount(1).contains("unknown fault kind 'flood'", "skipped-clock");
         assertThat(out).doesNotExist();
     }
 
@@ -76,10 +72,11 @@ class MainTest {
     @ValueSource(strings = {"help", "--help", "-h"})
     void help_lists_all_commands(String asked) {
         String all = Main.commandLine().getUsageMessage();
-        StringWriter said = new StringWriter();
-        int code = Main.commandLine(asked).setOut(new PrintWriter(said, true)).execute(asked);
-        assertThat(code).isZero();
-        assertThat(said.toString())
+
+        Console help = Console.run(asked);
+
+        assertThat(help.exitCode()).isZero();
+        assertThat(help.out())
                 .isEqualTo(all)
                 .containsSubsequence("  fuzz ", "  snapshot ", "maintainers:", "  bugs ")
                 .containsOnlyOnce("  bugs ");

@@ -7,10 +7,10 @@ import dev.ariadne.kvstore.host.KvNode;
 import dev.ariadne.kvstore.host.KvNodeConfig;
 import dev.ariadne.kvstore.host.NodeListener;
 import dev.ariadne.kvstore.host.Security;
+import dev.ariadne.raft.Jvms;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,7 +29,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** Tests the commands for a node's stored data: wal, snapshot, backup and restore. */
 @Tag("live")
@@ -198,8 +197,7 @@ class StoredDataTest {
     /** Starts the command as the launcher does, and pipes its output into a reader that closes the pipe early. */
     @Test
     void closed_pipe_causes_no_stack_trace() throws Exception {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java") + " -XX:TieredStopAtLevel=1 -cp "
-                + System.getProperty("java.class.path") + " dev.ariadne.scenarios.cli.Main ";
+        String java = Jvms.inShell(Main.class);
         Path errors = temporary.resolve("errors");
         for (String command : List.of("wal dump " + data, "snapshot dump " + backup())) {
             Process shell = new ProcessBuilder("/bin/sh", "-c", java + command + " | head -n 1")
@@ -288,8 +286,6 @@ class StoredDataTest {
     }
 
     private int run(String... args) {
-        CommandLine line = Main.commandLine();
-        line.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
-        return line.execute(args);
+        return Console.run(out, err, List.of(args));
     }
 }

@@ -3,7 +3,6 @@ package dev.ariadne.scenarios.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -107,8 +106,7 @@ class TourTest {
         List<String> arguments = new ArrayList<>(List.of("tour", "--dir", directory.toString()));
         arguments.addAll(List.of(options));
         StringWriter text = new StringWriter();
-        PrintWriter out = new PrintWriter(text, true);
-        int status = Main.commandLine("tour").setOut(out).setErr(out).execute(arguments.toArray(new String[0]));
+        int status = Console.run(text, text, arguments);
         assertThat(status).as(text.toString()).isEqualTo(expectedStatus);
         return text.toString();
     }

@@ -2,9 +2,9 @@ package dev.ariadne.scenarios.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.raft.Jvms;
 import dev.ariadne.sim.linux.Linux;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,15 +39,9 @@ class UnsupportedSystemTest {
     }
 
     private ProcessBuilder ariadne(String option, String arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                option,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
-        command.addAll(List.of(arguments.split(" ")));
-        return new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        return Jvms.of(List.of("-XX:TieredStopAtLevel=1", option), Main.class, arguments.split(" "))
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
     }
 
     private static void assertOneSentence(ProcessBuilder builder, int planLines, String reason) throws Exception {

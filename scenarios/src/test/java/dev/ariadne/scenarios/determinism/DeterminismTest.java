@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.determinism;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.raft.Jvms;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cli.Main;
 import dev.ariadne.scenarios.cluster.Knob;
@@ -30,13 +31,10 @@ class DeterminismTest {
     @Tag("live")
     void another_jvm_gives_the_same_hashes(@TempDir Path directory) throws Exception {
         Path hashes = directory.resolve("hashes");
-        Process other = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UnlockExperimentalVMOptions",
-                        "-XX:hashCode=2", // all identity hashes are equal in that JVM, and random in this one
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
+        // All identity hashes are equal in that JVM, and random in this one.
+        Process other = Jvms.of(
+                        List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"),
+                        Main.class,
                         "fuzz",
                         "swarm",
                         "--seeds",

@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.ariadne.raft.Jvms;
 import dev.ariadne.scenarios.cli.Main;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,14 +120,10 @@ class DocumentedCommandsTest {
     }
 
     private static int run(Documented documented, Path folder) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
-        command.addAll(documented.words());
-        return new ProcessBuilder(command)
+        return Jvms.of(
+                        List.of("-XX:TieredStopAtLevel=1"),
+                        Main.class,
+                        documented.words().toArray(String[]::new))
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("out").toFile())

@@ -3,11 +3,9 @@ package dev.ariadne.scenarios.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import clojure.java.api.Clojure;
-import dev.ariadne.scenarios.cli.Main;
+import dev.ariadne.scenarios.cli.Console;
 import dev.ariadne.sim.nemesis.PlanText;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,9 +67,7 @@ class ShownExamplesTest {
                     .substring(COMMAND.length())
                     .split(" ");
             command[1] = directory.resolve(command[1]).toString();
-            StringWriter said = new StringWriter();
-            Main.commandLine().setOut(new PrintWriter(said, true)).execute(command);
-            assertThat(said.toString().stripTrailing())
+            assertThat(Console.run(command).out().stripTrailing())
                     .as(page)
                     .isEqualToNormalizingNewlines(
                             shown.lines().skip(1).reduce((a, b) -> a + "\n" + b).orElseThrow());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.ariadne.kvstore.cli.NodeCommand;
+import dev.ariadne.raft.Jvms;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -77,11 +78,10 @@ class CrowdTest {
     }
 
     private Process start(int peers, int clients, Path log) throws IOException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String flags = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -cp " + System.getProperty("java.class.path")
-                + " " + NodeCommand.class.getName() + " --stop-at-eof --id 1 --cluster 127.0.0.1:" + peers + " --port "
-                + clients + " --data " + directory.resolve("node");
-        return new ProcessBuilder("/bin/bash", "-c", "ulimit -n " + FILES_MAX + "; exec " + java + " " + flags)
+        String java = Jvms.inShell(NodeCommand.class, "-XX:+UseSerialGC", "-Xmx256m");
+        String flags = "--stop-at-eof --id 1 --cluster 127.0.0.1:" + peers + " --port " + clients + " --data "
+                + directory.resolve("node");
+        return new ProcessBuilder("/bin/bash", "-c", "ulimit -n " + FILES_MAX + "; exec " + java + flags)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.ariadne.kvstore.cli.NodeCommand;
+import dev.ariadne.raft.Jvms;
+import dev.ariadne.scenarios.cli.Main;
 import dev.ariadne.scenarios.docs.ShownCode;
 import java.io.IOException;
 import java.net.BindException;
@@ -14,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -176,14 +177,10 @@ class RaftexampleTest {
     }
 
     private void start(String id, String flags) throws Exception {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp"));
-        command.addAll(List.of(System.getProperty("java.class.path"), NodeCommand.class.getName(), "--stop-at-eof"));
-        command.addAll(Arrays.asList(flags.split(" ")));
+        List<String> options = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m");
         Path log = directory.resolve("log-" + id);
         Files.deleteIfExists(log);
-        Process node = new ProcessBuilder(command)
+        Process node = Jvms.of(options, NodeCommand.class, ("--stop-at-eof " + flags).split(" "))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
@@ -217,8 +214,7 @@ class RaftexampleTest {
     /** Runs a shell command, and returns its exit code followed by its standard output. */
     private String run(String command) throws Exception {
         Path out = directory.resolve("out");
-        String launcher = Path.of(System.getProperty("java.home"), "bin", "java") + " -XX:TieredStopAtLevel=1 -cp "
-                + System.getProperty("java.class.path") + " dev.ariadne.scenarios.cli.Main ";
+        String launcher = Jvms.inShell(Main.class);
         Process shell = new ProcessBuilder(
                         "/bin/bash", "-c", "set -o pipefail; " + command.replace("./ariadne ", launcher))
                 .directory(directory.toFile())

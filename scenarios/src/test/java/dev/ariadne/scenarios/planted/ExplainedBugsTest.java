@@ -2,9 +2,8 @@ package dev.ariadne.scenarios.planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.scenarios.cli.Console;
 import dev.ariadne.scenarios.cli.Main;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,11 +107,9 @@ class ExplainedBugsTest {
     }
 
     private static List<String> fuzz(String... options) {
-        StringWriter said = new StringWriter();
         List<String> arguments = new ArrayList<>(List.of("fuzz"));
         arguments.addAll(List.of(options));
-        Main.commandLine().setOut(new PrintWriter(said, true)).execute(arguments.toArray(new String[0]));
-        return said.toString().lines().toList();
+        return Console.run(arguments.toArray(String[]::new)).out().lines().toList();
     }
 
     @Test

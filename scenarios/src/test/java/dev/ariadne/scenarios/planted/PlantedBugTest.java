@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.cli.Main;
+import dev.ariadne.scenarios.cli.Console;
 import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.oracle.Promises;
 import dev.ariadne.scenarios.planted.PlantedBug.Kind;
@@ -13,8 +13,6 @@ import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.scenarios.run.RunReport;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -125,11 +123,11 @@ class PlantedBugTest {
     @Test
     void every_patch_in_the_folder_applies() {
         Git.assumeInstalled();
-        StringWriter out = new StringWriter();
-        CommandLine commandLine = Main.commandLine().setOut(new PrintWriter(out, true));
 
-        assertThat(commandLine.execute("bugs", "--check")).isZero();
-        assertThat(out.toString()).matches("all \\d{2,3} patches apply\\s+");
+        Console bugs = Console.run("bugs", "--check");
+
+        assertThat(bugs.exitCode()).isZero();
+        assertThat(bugs.out()).matches("all \\d{2,3} patches apply\\s+");
     }
 
     @Test
@@ -170,11 +168,10 @@ class PlantedBugTest {
 
     @Test
     void unknown_bug_is_a_usage_error() {
-        StringWriter err = new StringWriter();
-        CommandLine commandLine = Main.commandLine().setErr(new PrintWriter(err, true));
+        Console bugs = Console.run("bugs", "--check", "nonsense");
 
-        assertThat(commandLine.execute("bugs", "--check", "nonsense")).isEqualTo(CommandLine.ExitCode.USAGE);
-        assertThat(err.toString())
+        assertThat(bugs.exitCode()).isEqualTo(CommandLine.ExitCode.USAGE);
+        assertThat(bugs.err())
                 .startsWith("ariadne: unknown bug 'nonsense'; the bugs are ")
                 .hasLineCount(1);
     }

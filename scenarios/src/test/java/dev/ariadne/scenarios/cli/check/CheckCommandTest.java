@@ -2,36 +2,21 @@ package dev.ariadne.scenarios.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.raft.Jvms;
 import dev.ariadne.scenarios.cli.Main;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
-class CheckCommandTest {
-    private static final String READ_OF_ONE = """
-        {:process 0, :type :invoke, :f :read, :value nil}
-        {:process 0, :type :ok, :f :read, :value 1}
-        """;
-
-    @TempDir
-    private Path directory;
-
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
-
+class CheckCommandTest extends CheckFixture {
     @ParameterizedTest
     @ValueSource(strings = {"auto", "wgl", "zones", "knossos", "knossos-linear", "knossos-wgl"})
     void linearizable_history_exits_with_0(String engine) throws IOException {
@@ -285,35 +270,11 @@ class CheckCommandTest {
         }
         Path file = Files.writeString(directory.resolve("long.edn"), history);
         Path told = directory.resolve("told");
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        Process check = new ProcessBuilder(
-                        java.toString(),
-                        "-Xmx64m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "check",
-                        "--model",
-                        "register",
-                        file.toString())
+        Process check = Jvms.of(List.of("-Xmx64m"), Main.class, "check", "--model", "register", file.toString())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(told.toFile())
                 .start();
         assertThat(check.waitFor()).isEqualTo(1);
         assertThat(Files.readString(told)).contains("does not fit into a heap", "the verdict is valid");
-    }
-
-    private int check(String history, String... options) throws IOException {
-        return run(Files.writeString(directory.resolve("history.edn"), history), options);
-    }
-
-    private int run(Path file, String... options) {
-        CommandLine commandLine = new CommandLine(new CheckCommand());
-        commandLine.setOut(new PrintWriter(out));
-        commandLine.setErr(new PrintWriter(err));
-        commandLine.setCaseInsensitiveEnumValuesAllowed(true);
-        List<String> arguments = new ArrayList<>(List.of(options));
-        arguments.add(file.toString());
-        return commandLine.execute(arguments.toArray(String[]::new));
     }
 }

@@ -2,8 +2,8 @@ package dev.ariadne.scenarios.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.scenarios.cli.Console;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 /** Tests {@code ariadne check} on histories with implicit keys, missing fields or named clients. */
 class CheckInputTest {
@@ -23,13 +22,11 @@ class CheckInputTest {
     private String output = "";
 
     private int check(String history, String options) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(options.split(" ")));
-        arguments.add(Files.writeString(directory.resolve("history"), history).toString());
+        Path file = Files.writeString(directory.resolve("history"), history);
+        List<String> arguments = new ArrayList<>(List.of("check", file.toString()));
+        arguments.addAll(List.of(options.split(" ")));
         StringWriter out = new StringWriter();
-        int exitCode = new CommandLine(new CheckCommand())
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(out, true))
-                .execute(arguments.toArray(String[]::new));
+        int exitCode = Console.run(out, out, arguments);
         output = out.toString();
         return exitCode;
     }

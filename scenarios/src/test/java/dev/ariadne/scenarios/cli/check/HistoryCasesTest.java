@@ -3,18 +3,15 @@ package dev.ariadne.scenarios.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 /** Runs {@code check} on small, realistic histories and compares its output with the expected one. */
-class HistoryCasesTest {
+class HistoryCasesTest extends CheckFixture {
     private static final Path CASES = Path.of("src/test/resources/histories");
 
     private static final String TABLE = """
@@ -38,15 +35,10 @@ class HistoryCasesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = TABLE)
     void check_gives_the_expected_result(String file, String arguments, int exitCode, String words) {
-        StringWriter out = new StringWriter();
-        CommandLine line = new CommandLine(new CheckCommand())
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(out, true));
-        String[] all = Stream.concat(
-                        Stream.of(CASES.resolve(file).toString(), "--model"), Stream.of(arguments.split(" ")))
-                .toArray(String[]::new);
-        assertThat(line.execute(all)).as(out.toString()).isEqualTo(exitCode);
-        assertThat(out.toString()).contains(words).doesNotContain("failed operation took effect");
+        int actual = run(CASES.resolve(file), ("--model " + arguments).split(" "));
+
+        assertThat(actual).as("%s%s", out, err).isEqualTo(exitCode);
+        assertThat(out + "" + err).contains(words).doesNotContain("failed operation took effect");
     }
 
     @Test

@@ -3,39 +3,16 @@ package dev.ariadne.scenarios.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
-class TransactionCheckTest {
+class TransactionCheckTest extends CheckFixture {
     private static final String WRITE_SKEW = """
             {:process 0, :type :invoke, :f :txn, :value [[:append :x 1] [:r :y nil]]}
             {:process 1, :type :invoke, :f :txn, :value [[:append :y 1] [:r :x nil]]}
             {:process 0, :type :ok,     :f :txn, :value [[:append :x 1] [:r :y []]]}
             {:process 1, :type :ok,     :f :txn, :value [[:append :y 1] [:r :x []]]}
             """;
-
-    @TempDir
-    private Path directory;
-
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
-
-    private int check(String history, String... options) throws IOException {
-        Path file = Files.writeString(directory.resolve("history"), history);
-        List<String> arguments = new ArrayList<>(List.of(options));
-        arguments.add(file.toString());
-        return new CommandLine(new CheckCommand())
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(err, true))
-                .execute(arguments.toArray(new String[0]));
-    }
 
     @Test
     void write_skew_exits_with_1_and_explains_each_edge() throws IOException {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.cli.Main;
+import dev.ariadne.scenarios.cli.Console;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.Run;
@@ -24,7 +24,6 @@ import dev.ariadne.sim.world.Trace;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,7 +190,6 @@ class GuidedFuzzTest {
 
     private int ariadne(String... args) {
         out.getBuffer().setLength(0);
-        PrintWriter writer = new PrintWriter(out);
-        return Main.commandLine().setOut(writer).setErr(writer).execute(args);
+        return Console.run(out, out, List.of(args));
     }
 }

@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.cli.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.scenarios.cli.Main;
+import dev.ariadne.scenarios.cli.Console;
 import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.run.OutputFolder;
@@ -12,17 +12,16 @@ import dev.ariadne.sim.run.SeededTest;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.settings.ReplayLine;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 class MergeCommandTest {
     @TempDir
@@ -115,9 +114,7 @@ class MergeCommandTest {
 
     private int ariadne(String... args) {
         out.getBuffer().setLength(0);
-        PrintWriter writer = new PrintWriter(out);
-        CommandLine ariadne = Main.commandLine().setOut(writer).setErr(writer);
-        return ariadne.execute(args);
+        return Console.run(out, out, List.of(args));
     }
 
     /** Returns the output without the parts that vary between runs. */

@@ -3,13 +3,13 @@ package dev.ariadne.scenarios.cli.fuzz;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.raft.Jvms;
 import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.cli.Console;
 import dev.ariadne.scenarios.cli.Main;
 import dev.ariadne.sim.nemesis.PlanText;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,15 +41,7 @@ class ReplayInputTest {
             }
             out.write("end\n");
         }
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx32m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "replay",
-                        "--plan",
-                        plan.toString())
+        Process process = Jvms.of(List.of("-Xmx32m"), Main.class, "replay", "--plan", plan.toString())
                 .start();
         String errors = new String(process.getErrorStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).isEqualTo(2);
@@ -61,10 +53,9 @@ class ReplayInputTest {
 
     private String replay(String text) throws IOException {
         Path plan = Files.writeString(directory.resolve("calm.plan"), text);
-        StringWriter out = new StringWriter();
-        String[] arguments = {"replay", "--plan", plan.toString()};
-        assertThat(Main.commandLine(arguments).setOut(new PrintWriter(out)).execute(arguments))
-                .isZero();
-        return out.toString();
+        Console replay = Console.run("replay", "--plan", plan.toString());
+
+        assertThat(replay.exitCode()).isZero();
+        return replay.out();
     }
 }
