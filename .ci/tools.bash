@@ -1,14 +1,91 @@
-# Shared by the scripts that need a program from conda-forge.
+# Variables and functions that the scripts in .ci share.
+# shellcheck disable=SC2034
 
-# need PROGRAM...: installs the programs that are not on the PATH into a folder below $work, and adds that folder to the PATH.
+home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+script_path=$(realpath "$0")
+script_name=$(realpath --relative-to="$home/.ci" "$0")
+version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' "$home/pom.xml")
+bin=${JAVA_HOME:+$JAVA_HOME/bin/}
+mvn=(mvn -q -B -ntp)
+
+# The exit status of 'fail'. A script that reserves 1 for a failed check sets it to 2.
+failure_status=1
+
+# fail REASON [STATUS]
+fail() {
+  echo "$script_name: $1" >&2
+  exit "${2:-$failure_status}"
+}
+
+# help_if_asked ARGUMENT...: prints the comment at the top of the script and exits, if an argument is --help.
+help_if_asked() {
+  [[ " $* " == *" --help "* ]] || return 0
+  sed -n '2,/^set/s/^# \?//p' "$script_path"
+  exit
+}
+
+# Creates the folder $work, which is deleted when the script ends.
+make_work() {
+  work=$(mktemp -d)
+  trap 'rm -rf "$work"' EXIT
+}
+
+# passes COMMAND... and fails COMMAND...: run a command with its output in $work/log, and check its exit status.
+passes() { "$@" >"$work/log" 2>&1 </dev/null || fail_with_log "'$*' failed in $PWD"; }
+fails() { ! "$@" >"$work/log" 2>&1 </dev/null || fail_with_log "'$*' passed in $PWD, but should fail"; }
+
+fail_with_log() {
+  cat "$work/log" >&2
+  fail "$1"
+}
+
+# copy_repository DIR: copies the local Maven repository without Ariadne, so that what a script installs cannot replace modules in later builds.
+copy_repository() {
+  cp -al "${MAVEN_REPOSITORY:-$HOME/.m2/repository}" "$1" 2>/dev/null || mkdir -p "$1"
+  rm -rf "$1/dev/ariadne"
+}
+
+# install_modules MODULE,...: installs modules and their dependencies into $work/repository, and makes $mvn use that repository.
+install_modules() {
+  copy_repository "$work/repository"
+  mvn+=("-Dmaven.repo.local=$work/repository")
+  passes "${mvn[@]}" -f "$home/pom.xml" -pl "$1" -am install -Dmaven.test.skip
+}
+
+# from_conda FOLDER PACKAGE...: installs packages from conda-forge into $work/FOLDER.
+from_conda() {
+  command -v micromamba >/dev/null || fail "this script needs ${*: -1}; install it, or micromamba, which provides it"
+  passes micromamba create -y -q -p "$work/$1" -c conda-forge --override-channels "${@:2}"
+}
+
+# need PROGRAM...: installs the programs that are not on the PATH from conda-forge.
 need() {
-  local program missing=()
+  local program
   for program; do
-    command -v "$program" >/dev/null || missing+=("$program")
+    command -v "$program" >/dev/null || { from_conda "$program" "$program" && PATH=$PATH:$work/$program/bin; }
   done
-  ((${#missing[@]})) || return 0
-  command -v micromamba >/dev/null || { echo "${0##*.ci/}: ${missing[*]} not found; install it, or micromamba, which provides it" >&2 && exit 2; }
-  micromamba create -y -q -p "${work:?}/tools" -c conda-forge --override-channels "${missing[@]}" >"$work/tools.log" 2>&1 </dev/null ||
-    { cat "$work/tools.log" >&2 && exit 2; }
-  PATH=$PATH:$work/tools/bin
+}
+
+need_gradle() {
+  [[ $(type -P gradle && gradle --version) == *"Gradle 9."* ]] || { from_conda gradle --no-deps gradle=9 && PATH=$work/gradle/bin:$PATH; }
+}
+
+# from_debian 'PACKAGE...' FOLDER PACKAGE...: installs the first packages if they are missing, and only unpacks the others into $work/FOLDER.
+from_debian() {
+  local package libraries missing=()
+  libraries=$(apt-cache depends --important "${@:3}" | sed -n 's/^ *Depends: \(lib.*\)/\1/p' | sort -u) && [[ $libraries ]] ||
+    fail "apt does not know ${*:3}; run 'apt-get update'"
+  for package in $1 $libraries; do
+    [[ $(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null) == installed* ]] || missing+=("$package")
+  done
+  if ((${#missing[@]})); then
+    [[ $EUID == 0 ]] || fail "install the missing packages as root: apt-get install ${missing[*]}"
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}"
+  fi
+  (cd "$work" && apt-get download -qq "${@:3}" && for package in *.deb; do dpkg -x "$package" "$2"; done)
+}
+
+# Prints the feature release of the JDK that JAVA_HOME selects, such as 17.
+jdk_release() {
+  "${bin}javac" -version 2>&1 | sed -n 's/^javac \([0-9]*\).*/\1/p'
 }
