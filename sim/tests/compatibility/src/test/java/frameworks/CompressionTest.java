@@ -40,9 +40,11 @@ class CompressionTest {
     }
 
     private void roundTrip(Sim sim, String name, Codec compress, Codec decompress) {
-        Runs.complete(sim, "writer", () -> compressed = compress.apply(text));
+        sim.client("writer", client -> compressed = compress.apply(text));
+        sim.run();
         assertTrue(compressed.length < text.length / 4);
-        Runs.complete(sim, "reader", () -> assertArrayEquals(text, decompress.apply(compressed)));
+        sim.client("reader", client -> assertArrayEquals(text, decompress.apply(compressed)));
+        sim.run();
         Runs.printHash(sim, name);
     }
 }

@@ -67,7 +67,7 @@ class MockReuseTest {
 
     @SimTest(seeds = 4, hangSeconds = 300)
     void real_objects_and_mocks_behave_alike_in_every_seed(Sim sim) {
-        Runs.complete(sim, "shop", () -> {
+        sim.client("shop", client -> {
             Till real = new Till();
             assertEquals(1, Till.opened);
             useFromTwoThreads(real);
@@ -101,6 +101,7 @@ class MockReuseTest {
             Set<Object> objects = new HashSet<>(List.of(real, spied, shelf, clerk, new Object()));
             Thread.sleep(Math.floorMod(objects.hashCode() + Clerk.HIRED + new Random().nextInt(), 1_000));
         });
+        sim.run();
         Runs.printHash(sim, "mock reuse");
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class MockitoTest {
     @SimTest(seeds = 2, hangSeconds = 300)
     void final_class_is_mocked_in_every_seed(Sim sim) {
-        Runs.complete(sim, "office", () -> {
+        sim.client("office", client -> {
             Postage.Scale scale = mock(Postage.Scale.class);
             when(scale.grams("book")).thenReturn(500);
             Postage postage = new Postage(scale);
@@ -25,6 +25,7 @@ class MockitoTest {
             assertEquals(150, postage.cents("book"));
             verify(scale).grams("letter");
         });
+        sim.run();
         Runs.printHash(sim, "Mockito");
     }
 

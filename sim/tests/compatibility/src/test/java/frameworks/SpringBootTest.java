@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
@@ -21,8 +20,7 @@ class SpringBootTest {
 
     @SimTest(seeds = 1, hangSeconds = 300)
     void service_keeps_its_data_across_a_kill_and_a_restart(Sim sim) {
-        Machine service = Simulator.of(sim).machine("stock");
-        service.main("frameworks.StockService", DATABASE);
+        Machine service = sim.server("stock", StockService.class, DATABASE);
         restartBetweenRequests(sim, service);
         Runs.printHash(sim, "Spring Boot");
     }
@@ -38,20 +36,22 @@ class SpringBootTest {
 
     /** Returns the number of classes that the JVM has loaded since the restart. */
     private static long restartBetweenRequests(Sim sim, Machine service) {
-        Runs.complete(sim, "before", () -> {
+        sim.client("before", client -> {
             request("PUT", "/stock/nails");
             request("PUT", "/stock/bolts");
         });
+        sim.run();
 
         ClassLoadingMXBean classes = ManagementFactory.getClassLoadingMXBean();
         long before = classes.getTotalLoadedClassCount();
         service.kill();
         service.start();
 
-        Runs.complete(sim, "after", () -> {
+        sim.client("after", client -> {
             request("PUT", "/stock/screws");
             assertEquals("[\"bolts\",\"nails\",\"screws\"]", request("GET", "/stock"));
         });
+        sim.run();
         return classes.getTotalLoadedClassCount() - before;
     }
 
