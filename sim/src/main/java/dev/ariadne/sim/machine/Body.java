@@ -23,12 +23,18 @@ interface Body {
     }
 
     /** Returns the classes for a new process. */
-    ProgramSpace takeSpace(ProgramSource program);
+    default ProgramSpace takeSpace(ProgramSource program) {
+        return program.take(command().get(0));
+    }
 
-    void giveBack(ProgramSpace space);
+    default void giveBack(ProgramSpace space) {
+        space.program().giveBack(space);
+    }
 
     /** Returns true if the test is unable to wake the threads of the process. */
-    boolean isAlone();
+    default boolean isAlone() {
+        return true;
+    }
 
     /** Returns whether an uncaught exception fails the run. */
     default boolean failsRun(Throwable uncaught, boolean isOfMainThread) {
@@ -64,21 +70,6 @@ interface Body {
         public List<String> command() {
             return Stream.concat(Stream.of(className), arguments.stream()).toList();
         }
-
-        @Override
-        public ProgramSpace takeSpace(ProgramSource program) {
-            return program.take(className);
-        }
-
-        @Override
-        public void giveBack(ProgramSpace space) {
-            space.program().giveBack(space);
-        }
-
-        @Override
-        public boolean isAlone() {
-            return true;
-        }
     }
 
     /** A {@code main} method that has its own classes and settings. */
@@ -102,21 +93,6 @@ interface Body {
             String target = Objects.toString(installation.jar(), main.className());
             return new Main(target, main.arguments()).launcherCommand();
         }
-
-        @Override
-        public ProgramSpace takeSpace(ProgramSource program) {
-            return main.takeSpace(program);
-        }
-
-        @Override
-        public void giveBack(ProgramSpace space) {
-            main.giveBack(space);
-        }
-
-        @Override
-        public boolean isAlone() {
-            return true;
-        }
     }
 
     /** Code of Ariadne itself, such as the client that runs a test's query. */
@@ -129,21 +105,6 @@ interface Body {
         @Override
         public List<String> command() {
             return List.of(task.getClass().getNestHost().getName());
-        }
-
-        @Override
-        public ProgramSpace takeSpace(ProgramSource program) {
-            return program.take(command().get(0));
-        }
-
-        @Override
-        public void giveBack(ProgramSpace space) {
-            space.program().giveBack(space);
-        }
-
-        @Override
-        public boolean isAlone() {
-            return true;
         }
 
         @Override

@@ -61,12 +61,6 @@ public final class Services {
         return server != null && server.setup.isEmpty() && process != null && !process.wasAskedToStop();
     }
 
-    /** Returns whether a machine's process has yet to open a port or to run for a second. Unlike {@link #whyNotReady}, this never affects the run. */
-    public static boolean isBooting(Machine machine) {
-        return machine.process().booted() instanceof MachineProcess process
-                && !new Readiness.Started().mayHaveHeld(machine, process);
-    }
-
     public static boolean isServer(Machine machine) {
         return machine.server() != null;
     }

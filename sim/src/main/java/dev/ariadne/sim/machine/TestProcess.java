@@ -2,7 +2,6 @@ package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.file.ProjectFolder;
-import dev.ariadne.sim.loading.ProgramSource;
 import dev.ariadne.sim.loading.ProgramSpace;
 import dev.ariadne.sim.socket.RequestFailure;
 import dev.ariadne.sim.thread.SimThread;
@@ -63,21 +62,6 @@ public record TestProcess(String testClass, Task task, ProjectFolder project, St
     @Override
     public List<String> command() {
         return List.of(testClass);
-    }
-
-    @Override
-    public ProgramSpace takeSpace(ProgramSource program) {
-        return program.take(testClass);
-    }
-
-    @Override
-    public void giveBack(ProgramSpace space) {
-        space.program().giveBack(space);
-    }
-
-    @Override
-    public boolean isAlone() {
-        return true;
     }
 
     @Override
