@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import planted.SourceLines;
 import searching.Launches;
 
 /** Drives a debugger through JDI, as an IDE does. Each debugged run must end with the hash of a run that had no debugger. */
@@ -52,7 +53,7 @@ class DebuggerTest {
 
     @Test
     void attached_debugger_stops_at_a_key_event_and_the_run_keeps_its_hash() throws Exception {
-        String event = Launches.find("(a\\d+) \\(" + Source.place(Ledger.class, "the write") + "\\)", report);
+        String event = Launches.find("(a\\d+) \\(" + SourceLines.place(Ledger.class, "the write") + "\\)", report);
         try (var replay = new DebuggedProcess(
                 folder, "loses_entries_in_a_hurry", DebuggedProcess.XRUN, "-Dsim.stopAt=" + event)) {
             VirtualMachine jvm = replay.attach();
@@ -60,7 +61,8 @@ class DebuggerTest {
             jvm.resume();
             ThreadReference thread = next(jvm, ExceptionEvent.class).thread();
             assertThat(thread.name()).isEqualTo("main");
-            assertThat(frame(thread, "book").location().lineNumber()).isEqualTo(Source.line(Ledger.class, "the write"));
+            assertThat(frame(thread, "book").location().lineNumber())
+                    .isEqualTo(SourceLines.line(Ledger.class, "the write"));
             assertThat(local(thread, "book", "entry").toString()).contains("entry 30");
             assertThat(invoke(thread, local(thread, "book", "request"), "toString"))
                     .contains("30 EUR");
@@ -76,7 +78,7 @@ class DebuggerTest {
     void breakpoints_steps_and_invocations_do_not_change_the_run() throws Exception {
         try (var replay = new DebuggedProcess(folder, "loses_entries_in_a_hurry", DebuggedProcess.AGENTLIB)) {
             VirtualMachine jvm = replay.attach();
-            int line = Source.line(Ledger.class, "before the hashes");
+            int line = SourceLines.line(Ledger.class, "before the hashes");
             ReferenceType ledger = prepared(jvm, Ledger.class);
             suspendThreadOnly(jvm.eventRequestManager()
                     .createBreakpointRequest(ledger.locationsOfLine(line).get(0)));
@@ -111,7 +113,7 @@ class DebuggerTest {
             VirtualMachine jvm = replay.attach();
             ThreadReference thread = next(jvm, ExceptionEvent.class).thread();
             StackFrame frame = thread.frame(Integer.parseInt(replay.await("'up (\\d+)'")));
-            assertThat(frame.location().lineNumber()).isEqualTo(Source.line(Samples.class, "the division"));
+            assertThat(frame.location().lineNumber()).isEqualTo(SourceLines.line(Samples.class, "the division"));
             assertThat(local(thread, "divide", "divisor")).hasToString("0");
             assertThat(local(thread, "divide", "dividend")).hasToString("2");
             jvm.dispose();
@@ -125,7 +127,7 @@ class DebuggerTest {
                 new DebuggedProcess(folder, "loses_entries", "-Dsim.stopAt=failure", "-Dsim.debugPort=" + freePort())) {
             VirtualMachine jvm = replay.attach();
             StackFrame test = frame(next(jvm, ExceptionEvent.class).thread(), "loses_entries");
-            assertThat(test.location().lineNumber()).isEqualTo(Source.line(Samples.class, "the assertion"));
+            assertThat(test.location().lineNumber()).isEqualTo(SourceLines.line(Samples.class, "the assertion"));
             test.setValue(test.visibleVariableByName("stored"), jvm.mirrorOf("entry 30"));
             jvm.dispose();
             assertThat(replay.finish())
@@ -143,7 +145,8 @@ class DebuggerTest {
                     .start();
             try (Writer commands = jdb.outputWriter()) {
                 awaitText(jdb, output, "main[1]");
-                commands.append("stop at debugging.Samples:" + Source.line(Samples.class, "the division") + "\ncont\n")
+                commands.append("stop at debugging.Samples:" + SourceLines.line(Samples.class, "the division")
+                                + "\ncont\n")
                         .flush();
                 awaitText(jdb, output, "debugging.Samples.divide()");
             } finally {

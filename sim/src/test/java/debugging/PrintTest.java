@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import planted.SourceLines;
 import searching.Launches;
 
 /** Checks {@code -Dsim.print} and {@code -Dsim.log}, as {@code docs/debugging.md} describes them. A replay fails with one line if they change it. */
@@ -20,14 +21,14 @@ class PrintTest {
         assertThat(launches.failures("loses_entries", "seed=1", option))
                 .singleElement()
                 .asString()
-                .startsWith("Assertion failed at " + Source.place(Samples.class, "the assertion"));
+                .startsWith("Assertion failed at " + SourceLines.place(Samples.class, "the assertion"));
         return Files.readAllLines(Path.of("target/sim/debugging.Samples.loses_entries/1.print.txt"));
     }
 
     @Test
     void expressions_are_printed_at_each_execution_without_changing_the_run() throws IOException {
-        String place = Source.place(Ledger.class, "before the hashes");
-        String assertion = Source.place(Samples.class, "the assertion");
+        String place = SourceLines.place(Ledger.class, "before the hashes");
+        String assertion = SourceLines.place(Samples.class, "the assertion");
         List<String> lines = printed("print=" + place
                 + " request.amount, total, seen.size(), entry.substring(0, 5), request, receipt.hashCode(); "
                 + assertion + " stored");
@@ -45,14 +46,15 @@ class PrintTest {
 
     @Test
     void line_without_expressions_prints_its_local_variables() throws IOException {
-        assertThat(printed("print=debugging/" + Source.place(Ledger.class, "before the hashes"))
+        assertThat(printed("print=debugging/" + SourceLines.place(Ledger.class, "before the hashes"))
                         .get(0))
                 .contains("this = Ledger{seen=[], audit=", "total=0", "request = 10 EUR", "entry = \"entry 10");
     }
 
     @Test
     void failed_evaluations_are_printed_and_do_not_reach_the_program() throws IOException {
-        assertThat(printed("print=" + Source.place(Ledger.class, "the write") + " missing, entry.charAt(99), audited()")
+        assertThat(printed("print=" + SourceLines.place(Ledger.class, "the write")
+                                + " missing, entry.charAt(99), audited()")
                         .get(0))
                 .contains(
                         "missing = <no variable missing at this line; it has ",
@@ -63,7 +65,9 @@ class PrintTest {
     @Test
     void expression_with_a_side_effect_fails_the_replay() throws IOException {
         assertThat(launches.failures(
-                        "loses_entries", "seed=1", "print=" + Source.place(Ledger.class, "the write") + " reset()"))
+                        "loses_entries",
+                        "seed=1",
+                        "print=" + SourceLines.place(Ledger.class, "the write") + " reset()"))
                 .singleElement()
                 .asString()
                 .startsWith("-Dsim.print or -Dsim.log changed the run of seed 1: its hash is ")
@@ -91,7 +95,7 @@ class PrintTest {
 
     @Test
     void test_without_machines_can_print() throws IOException {
-        String place = Source.place(HostSamples.class, "the wait");
+        String place = SourceLines.place(HostSamples.class, "the wait");
         assertThat(new Launches(HostSamples.class).failures("counts", "seed=1", "print=" + place + " round"))
                 .isEmpty();
         assertThat(Files.readAllLines(Path.of("target/sim/debugging.HostSamples.counts/1.print.txt")))
@@ -114,7 +118,7 @@ class PrintTest {
 
     @Test
     void report_names_the_stops_and_saves_their_commands() throws IOException {
-        String write = Source.place(Ledger.class, "the write");
+        String write = SourceLines.place(Ledger.class, "the write");
         String report = launches.failures("loses_entries", "seed=1").get(0);
         String stop = Launches.find("Debug:  set -Dsim.stopAt to failure or .*?(a\\d+) \\(" + write + "\\)", report);
         assertThat(Path.of("target/sim/debugging.Samples.loses_entries/1.debug.txt"))

@@ -318,10 +318,13 @@ class FrontierTest {
         recorder.complete(recorder.invoke(1, null, "read", null, 0), Outcome.OK, value, 0);
     }
 
-    /** Generates clients of a register, with occasional indeterminate operations. */
     private static List<Operation> registers(int operations, int clients, int values, int lost) {
+        return registers(new Recorder(), operations, clients, values, lost);
+    }
+
+    /** Records clients of a register. One write in eight is indeterminate, up to a total of {@code lost}. */
+    static List<Operation> registers(Recorder recorder, int operations, int clients, int values, int lost) {
         Random random = new Random(1);
-        Recorder recorder = new Recorder();
         Integer[] open = new Integer[clients];
         long[] value = new long[clients];
         boolean[] applied = new boolean[clients];

@@ -11,7 +11,6 @@ import dev.ariadne.checker.model.Models;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -64,7 +63,7 @@ class SinglePathSearchTest {
     /** Indeterminate writes can explain any later read, so a breadth-first search would keep them all. */
     @Test
     void indeterminate_writes_of_few_values_are_cheap() {
-        List<Operation> operations = losingEachTenthWrite(4_000);
+        List<Operation> operations = losingSomeWrites(4_000);
         long budget = operations.size();
         assertThat(succeeds(REGISTER, operations, budget)).isTrue();
         ObjectVerdict broad = new FrontierEngine(EnumSet.allOf(Reduction.class), FrontierEngine.NO_SINGLE_PATH)
@@ -143,7 +142,7 @@ class SinglePathSearchTest {
 
     @Test
     void single_path_and_frontier_together_stay_within_the_budget() {
-        ObjectVerdict verdict = new FrontierEngine().check(REGISTER, losingEachTenthWrite(400), Limits.steps(50));
+        ObjectVerdict verdict = new FrontierEngine().check(REGISTER, losingSomeWrites(400), Limits.steps(50));
         assertThat(verdict.answer()).isEqualTo(Answer.UNKNOWN);
         assertThat(verdict.steps()).isEqualTo(50);
     }
@@ -158,7 +157,7 @@ class SinglePathSearchTest {
 
     @Test
     void gives_up_when_the_budget_runs_out() {
-        List<Operation> operations = losingEachTenthWrite(200);
+        List<Operation> operations = losingSomeWrites(200);
         assertThat(succeeds(REGISTER, operations, PLENTY)).isTrue();
         assertThat(succeeds(REGISTER, operations, 20)).isFalse();
     }
@@ -216,7 +215,7 @@ class SinglePathSearchTest {
     /** The search can prove the violation without revisiting the distant past. */
     @Test
     void proves_a_violation_from_nearby_events() {
-        List<Operation> operations = losingEachTenthWrite(4_000);
+        List<Operation> operations = losingSomeWrites(4_000);
         assertThat(succeeds(REGISTER, operations, PLENTY)).isTrue();
         long before = steps;
         complete(invoke("read", null), 99L);
@@ -237,33 +236,7 @@ class SinglePathSearchTest {
     }
 
     /** Generates five clients that write and read a few values of a register. */
-    private List<Operation> losingEachTenthWrite(int operations) {
-        Random random = new Random(1);
-        int[] ids = new int[5];
-        long[] values = new long[5];
-        boolean[] applied = new boolean[5];
-        long held = 0;
-        for (int asked = 0; asked < operations; ) {
-            int client = random.nextInt(5);
-            boolean reads = values[client] == 0;
-            if (ids[client] == 0) {
-                values[client] = random.nextBoolean() ? 0 : 1 + random.nextInt(5);
-                boolean writes = values[client] > 0;
-                ids[client] = 1
-                        + recorder.invoke(
-                                client, null, writes ? "write" : "read", writes ? (Object) values[client] : null, 0);
-                applied[client] = false;
-                asked++;
-            } else if (!applied[client]) {
-                applied[client] = true;
-                held = reads ? held : values[client];
-            } else {
-                boolean lost = !reads && random.nextInt(10) == 0;
-                recorder.complete(
-                        ids[client] - 1, lost ? Outcome.UNKNOWN : Outcome.OK, reads ? (Object) held : null, 0);
-                ids[client] = 0;
-            }
-        }
-        return recorder.history().operations();
+    private List<Operation> losingSomeWrites(int operations) {
+        return FrontierTest.registers(recorder, operations, 5, 5, operations);
     }
 }

@@ -191,6 +191,17 @@ final class Cluster {
         return members.get(NodeId.of(id));
     }
 
+    Member otherThan(Member member) {
+        return member(member.id.value() == 1 ? 2 : 1);
+    }
+
+    /** Returns a leader that all members know, with no messages in flight. */
+    Member settledLeader() {
+        Member leader = leader();
+        run(3);
+        return leader;
+    }
+
     /** Runs until a member that is not isolated is the leader. */
     Member leader() {
         for (int i = 0; i < 1000; i++) {

@@ -34,7 +34,7 @@ class KvServerMembersTest {
     @Test
     void membership_change_completes_when_it_is_applied() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         cluster.lost = message -> message.to().equals(leader.id);
         List<KvReply> replies = cluster.ask(leader, change("l4"));
         cluster.run(5);
@@ -50,7 +50,7 @@ class KvServerMembersTest {
     @Test
     void leadership_transfer_to_a_non_voter_is_refused() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         assertThat(cluster.done(leader, change("l4"))).isEqualTo(CHANGED);
         for (long id = 4; id <= 5; id++) {
             assertRefused(cluster.ask(leader, new TransferLeadership(NodeId.of(id))), Reason.CHANGE_REFUSED, leader.id);
@@ -60,7 +60,7 @@ class KvServerMembersTest {
     @Test
     void follower_that_forwards_a_command_replies_unknown() {
         Cluster cluster = Cluster.forwarding(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         long applied = leader.node.applied();
         Member follower = cluster.member(leader.id.value() % 3 + 1);
         assertUnknown(cluster.ask(follower, OPEN));
@@ -71,7 +71,7 @@ class KvServerMembersTest {
     @Test
     void a_second_change_while_the_first_is_pending_is_refused_by_the_leader() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         List<KvReply> first = cluster.ask(leader, change("l4"));
         List<KvReply> second = cluster.ask(leader, change("l5"));
         cluster.settle();
@@ -84,7 +84,7 @@ class KvServerMembersTest {
     @Test
     void membership_change_is_refused_during_a_joint_configuration() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         assertThat(cluster.done(leader, change(Transition.JOINT_EXPLICIT, "l4")))
                 .isEqualTo(CHANGED);
         assertThat(configuration(leader).isJoint()).isTrue();
@@ -97,7 +97,7 @@ class KvServerMembersTest {
     @Test
     void the_last_voter_cannot_be_removed() {
         Cluster cluster = Cluster.of(1);
-        Member server = settledLeader(cluster);
+        Member server = cluster.settledLeader();
         assertRefused(settled(cluster, server, change("r1")), Reason.CHANGE_REFUSED, server.id);
         assertThat(configuration(server).voters()).containsExactly(server.id);
         assertThat(cluster.done(server, OPEN)).isInstanceOf(Result.SessionOpened.class);
@@ -106,7 +106,7 @@ class KvServerMembersTest {
     @Test
     void membership_changes_are_idempotent() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         for (String change : List.of("l4", "l4", "r4", "r4")) {
             assertThat(cluster.done(leader, change(change))).isEqualTo(CHANGED);
         }
@@ -117,7 +117,7 @@ class KvServerMembersTest {
     @Test
     void membership_change_ends_unknown_if_a_new_leader_overwrites_its_entry() {
         Cluster cluster = Cluster.of(3);
-        Member old = settledLeader(cluster);
+        Member old = cluster.settledLeader();
         old.isolated = true;
         List<KvReply> change = cluster.ask(old, change("l4"));
         cluster.leaderAfter(old);
@@ -129,8 +129,8 @@ class KvServerMembersTest {
     @Test
     void follower_refuses_administrative_requests_and_names_the_leader() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
-        Member follower = other(cluster, leader);
+        Member leader = cluster.settledLeader();
+        Member follower = cluster.otherThan(leader);
         assertRefused(cluster.ask(follower, change("l4")), Reason.NOT_LEADER, leader.id);
         assertRefused(cluster.ask(follower, new TransferLeadership(follower.id)), Reason.NOT_LEADER, leader.id);
     }
@@ -138,7 +138,7 @@ class KvServerMembersTest {
     @Test
     void new_node_joins_as_a_learner_becomes_a_voter_and_serves_reads() throws IOException {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         putMany(cluster, leader);
         Member joiner = cluster.join(4);
         cluster.run(30);
@@ -160,7 +160,7 @@ class KvServerMembersTest {
     @Test
     void learner_can_be_promoted_once_it_has_caught_up() throws IOException {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         putMany(cluster, leader);
         Member joiner = cluster.join(4);
         joiner.isolated = true;
@@ -170,7 +170,7 @@ class KvServerMembersTest {
         assertThat(Replies.result(early)).isEqualTo(new Result.NotCaughtUp(0, commit));
         joiner.isolated = false;
         cluster.run(30);
-        assertRefused(cluster.ask(other(cluster, leader), new Promote(joiner.id)), Reason.NOT_LEADER, leader.id);
+        assertRefused(cluster.ask(cluster.otherThan(leader), new Promote(joiner.id)), Reason.NOT_LEADER, leader.id);
         assertRefused(cluster.ask(leader, new Promote(NodeId.of(9))), Reason.CHANGE_REFUSED, leader.id);
         assertThat(cluster.done(leader, new Promote(joiner.id))).isEqualTo(CHANGED);
         assertThat(configuration(leader)).isEqualTo(Configuration.of(1, 2, 3, 4));
@@ -179,7 +179,7 @@ class KvServerMembersTest {
     @Test
     void node_that_replaces_the_only_voter_becomes_the_leader() throws IOException {
         Cluster cluster = Cluster.of(1);
-        Member old = settledLeader(cluster);
+        Member old = cluster.settledLeader();
         putMany(cluster, old);
         Member joiner = cluster.join(4);
         assertThat(Replies.result(settled(cluster, old, change("l4")))).isEqualTo(CHANGED);
@@ -197,8 +197,8 @@ class KvServerMembersTest {
     @Test
     void a_transfer_moves_leadership_and_later_requests_go_there() {
         Cluster cluster = Cluster.of(3);
-        Member old = settledLeader(cluster);
-        Member next = other(cluster, old);
+        Member old = cluster.settledLeader();
+        Member next = cluster.otherThan(old);
         assertThat(cluster.done(old, new TransferLeadership(next.id))).isEqualTo(new Result.TransferBegun());
         assertThat(next.node.isLeader())
                 .as("without waiting for an election timeout")
@@ -211,8 +211,8 @@ class KvServerMembersTest {
     @Test
     void updates_are_redirected_to_the_target_during_a_leadership_transfer() {
         Cluster cluster = Cluster.of(3);
-        Member old = settledLeader(cluster);
-        Member next = other(cluster, old);
+        Member old = cluster.settledLeader();
+        Member next = cluster.otherThan(old);
         next.isolated = true;
         cluster.ask(old, new TransferLeadership(next.id));
         assertRefused(cluster.ask(old, OPEN), Reason.NOT_LEADER, next.id);
@@ -250,15 +250,5 @@ class KvServerMembersTest {
 
     private static Configuration configuration(Member member) {
         return member.node.status().configuration();
-    }
-
-    private static Member settledLeader(Cluster cluster) {
-        Member leader = cluster.leader();
-        cluster.run(3);
-        return leader;
-    }
-
-    private static Member other(Cluster cluster, Member member) {
-        return cluster.member(member.id.value() == 1 ? 2 : 1);
     }
 }

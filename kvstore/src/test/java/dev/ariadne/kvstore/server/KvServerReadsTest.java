@@ -27,13 +27,13 @@ class KvServerReadsTest {
     @Test
     void leader_serves_a_read_only_after_a_quorum_confirms_its_leadership() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         put(cluster, leader, "v");
         cluster.lost = message -> message.to().equals(leader.id);
         List<KvReply> read = cluster.ask(leader, GET);
         cluster.run(5);
         assertThat(read).isEmpty();
-        Member one = other(cluster, leader);
+        Member one = cluster.otherThan(leader);
         cluster.lost =
                 message -> message.to().equals(leader.id) && !message.from().equals(one.id);
         cluster.run(1);
@@ -43,7 +43,7 @@ class KvServerReadsTest {
     @Test
     void heartbeat_response_from_before_the_read_does_not_confirm_it() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         List<Message> delayed = new ArrayList<>();
         cluster.lost = message -> message.to().equals(leader.id) && delayed.add(message);
         cluster.run(1);
@@ -58,10 +58,10 @@ class KvServerReadsTest {
     @Test
     void follower_serves_a_read_only_after_it_gets_the_read_index() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         put(cluster, leader, "v");
         cluster.run(3);
-        Member follower = other(cluster, leader);
+        Member follower = cluster.otherThan(leader);
         cluster.lost = message -> message instanceof Message.ReadIndexResponse;
         List<KvReply> unanswered = cluster.ask(follower, GET);
         cluster.run(5);
@@ -73,10 +73,10 @@ class KvServerReadsTest {
     @Test
     void follower_serves_a_read_only_after_it_has_applied_the_read_index() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         put(cluster, leader, "old");
         cluster.run(3);
-        Member follower = other(cluster, leader);
+        Member follower = cluster.otherThan(leader);
         cluster.lost = message ->
                 message instanceof Message.AppendEntries && message.to().equals(follower.id);
         put(cluster, leader, "new");
@@ -92,7 +92,7 @@ class KvServerReadsTest {
     @Test
     void new_leader_serves_no_read_before_it_knows_the_commit_index() {
         Cluster cluster = Cluster.of(3);
-        Member old = settledLeader(cluster);
+        Member old = cluster.settledLeader();
         put(cluster, old, "old");
         cluster.run(3);
         // The last update reaches the followers, but only the old leader learns that it is committed.
@@ -113,7 +113,7 @@ class KvServerReadsTest {
     @Test
     void restarted_single_server_serves_no_read_before_it_knows_the_commit_index() throws IOException {
         Cluster cluster = Cluster.of(1);
-        Member server = settledLeader(cluster);
+        Member server = cluster.settledLeader();
         put(cluster, server, "old");
         server.stuck = true;
         List<KvReply> update = cluster.ask(server, new Command.InSession(session, ++sequence, putOf("new")));
@@ -144,7 +144,7 @@ class KvServerReadsTest {
     void isolated_leader_never_serves_a_stale_read(ReadOption option) {
         KvOperation.Read asked = option == ReadOption.LEASE_IF_ASKED ? new KvOperation.Leased(GET) : GET;
         Cluster cluster = Cluster.of(3, option);
-        Member old = settledLeader(cluster);
+        Member old = cluster.settledLeader();
         put(cluster, old, "old");
         cluster.run(3);
         old.isolated = true;
@@ -177,7 +177,7 @@ class KvServerReadsTest {
     @Test
     void deposed_leader_refuses_pending_reads_when_it_learns_of_the_new_leader() {
         Cluster cluster = Cluster.of(3);
-        Member old = settledLeader(cluster);
+        Member old = cluster.settledLeader();
         Member leader = cluster.leaderAfter(old);
         List<KvReply> read = cluster.ask(old, GET);
         cluster.run(3);
@@ -190,7 +190,7 @@ class KvServerReadsTest {
     @Test
     void read_in_the_same_batch_as_a_leader_change_waits_for_the_new_leader() {
         Cluster cluster = Cluster.of(3);
-        Member old = settledLeader(cluster);
+        Member old = cluster.settledLeader();
         cluster.leaderAfter(old);
         List<Message> news = new ArrayList<>();
         cluster.lost =
@@ -205,8 +205,8 @@ class KvServerReadsTest {
     @Test
     void follower_refuses_pending_reads_when_it_loses_its_leader() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
-        Member follower = other(cluster, leader);
+        Member leader = cluster.settledLeader();
+        Member follower = cluster.otherThan(leader);
         leader.isolated = true;
         List<KvReply> read = cluster.ask(follower, GET);
         int ticks = 0;
@@ -221,10 +221,10 @@ class KvServerReadsTest {
     @Test
     void read_expires_without_a_leader_hint_if_its_read_index_request_is_lost() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         cluster.run(3);
         cluster.lost = message -> message instanceof Message.ReadIndex;
-        List<KvReply> read = cluster.ask(other(cluster, leader), GET);
+        List<KvReply> read = cluster.ask(cluster.otherThan(leader), GET);
         cluster.run(Cluster.READ_NANOS_MAX - 1);
         assertThat(read).isEmpty();
         cluster.run(1);
@@ -234,7 +234,7 @@ class KvServerReadsTest {
     @Test
     void server_is_busy_when_too_many_reads_are_pending() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         cluster.lost = message -> message.to().equals(leader.id);
         List<KvReply> oldest = cluster.ask(leader, GET);
         for (int i = 1; i < Cluster.SERVER.waitingMax(); i++) {
@@ -253,7 +253,7 @@ class KvServerReadsTest {
     @Test
     void stopping_refuses_pending_reads() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         leader.isolated = true;
         List<KvReply> read = cluster.ask(leader, GET);
         leader.server.stop("shutdown");
@@ -263,7 +263,7 @@ class KvServerReadsTest {
     @Test
     void disk_failure_refuses_pending_reads() {
         Cluster cluster = Cluster.of(3);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         leader.isolated = true;
         List<KvReply> read = cluster.ask(leader, GET);
         leader.disk.losingPowerAt(1);
@@ -275,7 +275,7 @@ class KvServerReadsTest {
     @Test
     void leader_with_a_lease_serves_a_read_without_messages() {
         Cluster cluster = Cluster.of(3, ReadOption.LEASE);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         put(cluster, leader, "v");
         cluster.run(3);
         cluster.sent.clear();
@@ -288,7 +288,7 @@ class KvServerReadsTest {
     @Test
     void optional_lease_is_used_only_for_reads_that_request_it() {
         Cluster cluster = Cluster.of(3, ReadOption.LEASE_IF_ASKED);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         put(cluster, leader, "v");
         cluster.run(3);
         cluster.sent.clear();
@@ -306,10 +306,10 @@ class KvServerReadsTest {
     @Test
     void follower_serves_a_lease_read_through_the_leader() {
         Cluster cluster = Cluster.of(3, ReadOption.LEASE_IF_ASKED);
-        Member leader = settledLeader(cluster);
+        Member leader = cluster.settledLeader();
         put(cluster, leader, "v");
         cluster.run(3);
-        List<KvReply> read = cluster.ask(other(cluster, leader), new KvOperation.Leased(GET));
+        List<KvReply> read = cluster.ask(cluster.otherThan(leader), new KvOperation.Leased(GET));
         cluster.settle();
         assertThat(Replies.value(Replies.result(read))).isEqualTo(value("v"));
     }
@@ -331,16 +331,5 @@ class KvServerReadsTest {
 
     private static Bytes value(String value) {
         return value == null ? null : Bytes.utf8(value);
-    }
-
-    /** Returns a leader that all members know, with no messages in flight. */
-    private static Member settledLeader(Cluster cluster) {
-        Member leader = cluster.leader();
-        cluster.run(3);
-        return leader;
-    }
-
-    private static Member other(Cluster cluster, Member member) {
-        return cluster.member(member.id.value() == 1 ? 2 : 1);
     }
 }

@@ -58,9 +58,8 @@ class KvServerTest {
     @Test
     void a_follower_names_the_leader() {
         Cluster cluster = Cluster.of(3);
-        Member leader = cluster.leader();
-        cluster.run(3);
-        assertRefused(cluster.ask(other(cluster, leader), OPEN), Reason.NOT_LEADER, leader.id);
+        Member leader = cluster.settledLeader();
+        assertRefused(cluster.ask(cluster.otherThan(leader), OPEN), Reason.NOT_LEADER, leader.id);
     }
 
     @Test
@@ -213,8 +212,7 @@ class KvServerTest {
     @Test
     void another_leaders_entry_at_its_index_leaves_a_request_unknown() {
         Cluster cluster = Cluster.of(3);
-        Member old = cluster.leader();
-        cluster.run(3);
+        Member old = cluster.settledLeader();
         old.isolated = true;
         List<KvReply> first = cluster.ask(old, OPEN);
         List<KvReply> second = cluster.ask(old, OPEN);
@@ -230,8 +228,7 @@ class KvServerTest {
     @Test
     void a_snapshot_beyond_its_index_leaves_a_request_unknown() {
         Cluster cluster = Cluster.of(3);
-        Member old = cluster.leader();
-        cluster.run(3);
+        Member old = cluster.settledLeader();
         old.isolated = true;
         List<KvReply> request = cluster.ask(old, OPEN);
         Member leader = cluster.leader();
@@ -249,9 +246,5 @@ class KvServerTest {
 
     private static Command put(long session, long sequence, String value) {
         return new Command.InSession(session, sequence, new KvOperation.Put(KEY, Bytes.utf8(value)));
-    }
-
-    private static Member other(Cluster cluster, Member member) {
-        return cluster.member(member.id.value() == 1 ? 2 : 1);
     }
 }

@@ -15,6 +15,7 @@ import dev.ariadne.raft.core.Message.RequestVoteResponse;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
+import dev.ariadne.raft.log.Logs;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,7 +37,7 @@ class PaperSection5TwinTest {
     @Test
     void vote_is_granted_exactly_as_the_paper_specifies() {
         int granted = 0;
-        for (long[] log : Script.logs(2, 3)) {
+        for (long[] log : Logs.all(2, 3)) {
             for (NodeId vote : Arrays.asList(null, TWO, THREE)) {
                 for (boolean hasLeader : new boolean[] {false, true}) {
                     for (int code = 0; code < 3 * 4 * 4; code++) {
@@ -81,8 +82,8 @@ class PaperSection5TwinTest {
     void follower_appends_exactly_as_the_paper_specifies() {
         int cut = 0;
         int refused = 0;
-        for (long[] own : Script.logs(3, 2)) {
-            for (long[] leaders : Script.logs(3, 3)) {
+        for (long[] own : Logs.all(3, 2)) {
+            for (long[] leaders : Logs.all(3, 3)) {
                 if (!match(own, leaders)) {
                     continue;
                 }
@@ -163,7 +164,7 @@ class PaperSection5TwinTest {
     @Test
     void leader_commits_exactly_as_the_paper_specifies() {
         for (int size = 3; size <= 4; size++) {
-            for (long[] older : Script.logs(3, 2)) {
+            for (long[] older : Logs.all(3, 2)) {
                 int end = older.length + 3;
                 for (int code = 0; code < Math.pow(end, size - 1); code++) {
                     commit(size, older, code, end);

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.raft.core.Message.AppendEntriesResponse;
 import dev.ariadne.raft.core.Message.InstallSnapshot;
 import dev.ariadne.raft.log.EntryId;
+import dev.ariadne.raft.log.Logs;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.Configuration;
 import java.util.ArrayList;
@@ -129,7 +130,7 @@ class PaperSection7Test {
     void snapshot_replaces_the_log_exactly_if_it_is_beyond_the_commit_index_and_the_log_lacks_its_last_entry() {
         int replaced = 0;
         int kept = 0;
-        for (long[] own : Script.logs(3, 2)) {
+        for (long[] own : Logs.all(3, 2)) {
             for (int commit = 0; commit <= own.length; commit++) {
                 for (int index = 1; index <= 4; index++) {
                     for (long term = commit == 0 ? 1 : own[commit - 1]; term <= 3; term++) {

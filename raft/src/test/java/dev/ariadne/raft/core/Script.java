@@ -119,21 +119,4 @@ final class Script {
                 .mapToLong(Long::parseLong)
                 .toArray();
     }
-
-    /** Returns all logs, as sequences of non-decreasing terms, up to the given length and term. */
-    static List<long[]> logs(int lengthMax, long termMax) {
-        List<long[]> all = new ArrayList<>();
-        all.add(new long[0]);
-        for (int i = 0; i < all.size(); i++) {
-            long[] log = all.get(i);
-            for (long term = log.length == 0 ? 1 : log[log.length - 1];
-                    term <= termMax && log.length < lengthMax;
-                    term++) {
-                long[] longer = Arrays.copyOf(log, log.length + 1);
-                longer[log.length] = term;
-                all.add(longer);
-            }
-        }
-        return all;
-    }
 }

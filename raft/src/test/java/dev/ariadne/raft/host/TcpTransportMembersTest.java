@@ -1,7 +1,6 @@
 package dev.ariadne.raft.host;
 
 import static dev.ariadne.raft.host.Eventually.eventually;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,68 +14,33 @@ import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
-import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Node 1 is a real transport that is configured with the address of node 2. The test simulates all other nodes. */
 @Tag("live")
-@Timeout(60)
-class TcpTransportMembersTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
+class TcpTransportMembersTest extends TransportFixture {
     private static final NodeId THREE = NodeId.of(3);
     private static final NodeId NINE = NodeId.of(9);
-    private static final Identity SELF = new Identity(77, ONE, 11);
 
-    @TempDir
-    Path directory;
-
-    private final Deque<Closeable> open = new ArrayDeque<>();
-    private final List<String> refusals = new CopyOnWriteArrayList<>();
-    private final List<Message> received = new CopyOnWriteArrayList<>();
-    private ServerSocket two;
     private ServerSocket three;
-    private TcpTransport transport;
 
     @BeforeEach
     void start() throws IOException {
-        two = listen();
         three = listen();
         begin(AddressBook.EMPTY);
     }
 
     private void begin(AddressBook book) throws IOException {
-        transport = new TcpTransport(
-                new Address("127.0.0.1", 0), Wire.PLAIN, Map.of(TWO, address(two)), refusals::add, (reason, bug) -> {
-                    throw new AssertionError(reason, bug);
-                });
-        open.push(transport);
+        createTransport(Wire.PLAIN);
         transport.members(book);
-        transport.start(SELF, 8080, KnownPeers.open(directory), (from, message) -> received.add(message));
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        while (!open.isEmpty()) {
-            open.pop().close();
-        }
+        startTransport();
     }
 
     // ---- outgoing connections
@@ -200,7 +164,7 @@ class TcpTransportMembersTest {
         transport.members(book(TWO, 0, two));
         ServerSocket nine = listen();
         Socket guest = welcomed(hello(NINE, 99, nine.getLocalPort()));
-        Socket answers = acceptAs(nine, NINE, 99, 0);
+        Socket answers = acceptAsGuest(nine, NINE, 99);
         arrives(answers, NINE);
         assertThat(transport.clientAddress(NINE)).isEqualTo(new Address("127.0.0.1", 9129));
         guest.close();
@@ -213,17 +177,17 @@ class TcpTransportMembersTest {
     void reconnecting_guest_is_dialled_at_its_new_port() throws IOException {
         ServerSocket nine = listen();
         Socket guest = welcomed(hello(NINE, 99, three.getLocalPort()));
-        acceptAs(three, NINE, 99, 0);
+        acceptAsGuest(three, NINE, 99);
         welcomed(hello(NINE, 99, nine.getLocalPort()));
         ended(guest);
-        arrives(acceptAs(nine, NINE, 99, 0), NINE);
+        arrives(acceptAsGuest(nine, NINE, 99), NINE);
     }
 
     @Test
     void guest_becomes_a_member_when_the_address_book_lists_it() throws IOException {
         ServerSocket nine = listen();
         Socket guest = welcomed(hello(NINE, 99, three.getLocalPort()));
-        Socket answers = acceptAs(three, NINE, 99, 0);
+        Socket answers = acceptAsGuest(three, NINE, 99);
         transport.members(book(NINE, 99, nine));
         ended(guest);
         ended(answers);
@@ -260,7 +224,7 @@ class TcpTransportMembersTest {
         Socket member = accept(three, TWO, 22);
         ServerSocket other = listen();
         Socket stranger = welcomed(leader(TWO, 23, other.getLocalPort()));
-        Socket answers = acceptAs(other, TWO, 23, 0);
+        Socket answers = acceptAsGuest(other, TWO, 23);
         assertThat(refusals).containsExactly("node 2 connected as incarnation 23, but the member is incarnation 22");
 
         Heartbeat heartbeat = new Heartbeat(TWO, ONE, 5, 0, 0, 0);
@@ -284,7 +248,7 @@ class TcpTransportMembersTest {
     void unrecognized_leader_reconnects_as_the_member_once_the_address_book_lists_it() throws IOException {
         transport.members(book(TWO, 22, two));
         Socket stranger = welcomed(leader(TWO, 23, three.getLocalPort()));
-        Socket answers = acceptAs(three, TWO, 23, 0);
+        Socket answers = acceptAsGuest(three, TWO, 23);
         transport.members(book(TWO, 23, three));
         ended(stranger);
         ended(answers);
@@ -295,7 +259,7 @@ class TcpTransportMembersTest {
     void unrecognized_leader_that_disconnects_is_no_longer_dialled() throws IOException {
         transport.members(book(TWO, 22, two));
         Socket stranger = welcomed(leader(TWO, 23, three.getLocalPort()));
-        Socket answers = acceptAs(three, TWO, 23, 0);
+        Socket answers = acceptAsGuest(three, TWO, 23);
         stranger.close();
         ended(answers);
         assertNoConnection(three);
@@ -305,7 +269,6 @@ class TcpTransportMembersTest {
     void handshake_includes_the_leader_flag() throws IOException {
         transport.leads(true);
         transport.members(book(THREE, 33, three));
-        three.setSoTimeout(10_000);
         Socket call = three.accept();
         open.push(call);
         assertThat(call.getInputStream().readNBytes(Handshake.BYTES))
@@ -313,16 +276,6 @@ class TcpTransportMembersTest {
     }
 
     // ---- simulated peers
-
-    private ServerSocket listen() throws IOException {
-        ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        open.push(server);
-        return server;
-    }
-
-    private static Address address(ServerSocket server) {
-        return new Address("127.0.0.1", server.getLocalPort());
-    }
 
     private static Contact contact(ServerSocket server, long incarnation) {
         return new Contact(address(server).toString(), incarnation);
@@ -343,61 +296,16 @@ class TcpTransportMembersTest {
 
     /** Accepts the transport's connection to a member. */
     private Socket accept(ServerSocket server, NodeId as, long incarnation) throws IOException {
-        return acceptAs(server, as, incarnation, transport.port());
+        return accept(server, transport.port(), hello(as, incarnation, 0));
     }
 
-    private Socket acceptAs(ServerSocket server, NodeId as, long incarnation, int peerPort) throws IOException {
-        server.setSoTimeout(10_000);
-        Socket socket = server.accept();
-        open.push(socket);
-        socket.setSoTimeout(10_000);
-        assertThat(socket.getInputStream().readNBytes(Handshake.BYTES))
-                .isEqualTo(new Handshake(SELF, as, peerPort, 8080).encode());
-        socket.getOutputStream().write(PeerLink.WELCOME);
-        socket.getOutputStream().write(hello(as, incarnation, 0).encode());
-        return socket;
-    }
-
-    private Socket call(Handshake hello) throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), transport.port());
-        open.push(socket);
-        socket.setSoTimeout(10_000);
-        socket.getOutputStream().write(hello.encode());
-        return socket;
-    }
-
-    private Socket welcomed(Handshake hello) throws IOException {
-        Socket socket = call(hello);
-        assertThat(socket.getInputStream().read()).isEqualTo(PeerLink.WELCOME);
-        assertThat(socket.getInputStream().readNBytes(Handshake.BYTES))
-                .isEqualTo(new Handshake(SELF, hello.from().nodeId(), 0, 8080)
-                        .asResponse()
-                        .encode());
-        return socket;
-    }
-
-    private void refused(Handshake hello, String line) throws IOException {
-        Socket socket = call(hello);
-        assertThat(socket.getInputStream().read()).isEqualTo(PeerLink.REFUSED);
-        assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8)).isEqualTo(line);
+    /** Accepts the transport's connection to a guest, to which it announces no peer port. */
+    private Socket acceptAsGuest(ServerSocket server, NodeId as, long incarnation) throws IOException {
+        return accept(server, 0, hello(as, incarnation, 0));
     }
 
     private void arrives(Socket socket, NodeId to) throws IOException {
-        Heartbeat heartbeat = new Heartbeat(ONE, to, 1, 0, 0, 0);
-        byte[] frame = MessageCodec.encode(77, heartbeat);
-        eventually("a message gets through", () -> {
-            transport.send(heartbeat);
-            return available(socket) >= frame.length;
-        });
-        assertThat(socket.getInputStream().readNBytes(frame.length)).isEqualTo(frame);
-    }
-
-    private static int available(Socket socket) {
-        try {
-            return socket.getInputStream().available();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        arrives(socket, new Heartbeat(ONE, to, 1, 0, 0, 0));
     }
 
     private static void ended(Socket socket) throws IOException {

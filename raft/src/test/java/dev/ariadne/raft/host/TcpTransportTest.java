@@ -16,59 +16,26 @@ import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Node 1 is a real transport. The test simulates node 2. */
-@Timeout(60)
-class TcpTransportTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-    private static final Identity SELF = new Identity(77, ONE, 11);
-    private static final Identity PEER = new Identity(77, TWO, 22);
-
-    @TempDir
-    Path directory;
-
-    private final List<Message> received = new CopyOnWriteArrayList<>();
-    private final List<String> refusals = new CopyOnWriteArrayList<>();
-    private ServerSocket peer;
-    private TcpTransport transport;
+class TcpTransportTest extends TransportFixture {
+    private static final Handshake HELLO = new Handshake(PEER, ONE, 0, 0);
 
     @BeforeEach
     void start() throws IOException {
-        peer = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        peer.setSoTimeout(10_000);
-        Address two = new Address("127.0.0.1", peer.getLocalPort());
-        transport = new TcpTransport(
-                new Address("127.0.0.1", 0), Wire.PLAIN, Map.of(TWO, two), refusals::add, (reason, bug) -> {
-                    throw new AssertionError(reason, bug);
-                });
-        transport.start(SELF, 8080, KnownPeers.open(directory), (from, message) -> received.add(message));
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        transport.close();
-        peer.close();
+        createTransport(Wire.PLAIN);
+        startTransport();
     }
 
     @Test
     void port_in_use_causes_a_one_line_error() {
-        Address taken = new Address("127.0.0.1", peer.getLocalPort());
+        Address taken = address(two);
         assertThatThrownBy(() -> new TcpTransport(taken, Wire.PLAIN, Map.of(), refusals::add, (reason, bug) -> {}))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("cannot listen at " + taken + " for other nodes: Address already in use");
@@ -80,18 +47,15 @@ class TcpTransportTest {
         for (int i = 0; i < 300; i++) {
             transport.close();
             transport = new TcpTransport(listen, Wire.PLAIN, Map.of(), refusals::add, (reason, bug) -> {});
-            transport.start(SELF, 8080, KnownPeers.open(directory), (from, message) -> received.add(message));
+            open.push(transport);
+            startTransport();
         }
     }
 
     @Test
     void messages_arrive_after_the_handshake() throws IOException {
         Heartbeat heartbeat = new Heartbeat(TWO, ONE, 5, 0, 0, 0);
-        try (Socket socket = dial(new Handshake(PEER, ONE, 0, 9121))) {
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            assertThat(in.readUnsignedByte()).isEqualTo(PeerLink.WELCOME);
-            assertThat(in.readNBytes(Handshake.BYTES))
-                    .isEqualTo(new Handshake(SELF, TWO, 0, 8080).asResponse().encode());
+        try (Socket socket = welcomed(new Handshake(PEER, ONE, 0, 9121))) {
             socket.getOutputStream().write(MessageCodec.encode(77, heartbeat));
             eventually("it arrives", () -> received.contains(heartbeat));
         }
@@ -105,7 +69,7 @@ class TcpTransportTest {
                 "node 2 incarnation 22 of cluster 78 does not belong to cluster 77");
         refused(new Handshake(PEER, NodeId.of(3), 0, 0), "node 2 tried to connect to node 3, but this is node 1");
         refused(new Handshake(new Identity(77, ONE, 22), ONE, 0, 0), "another node also has ID 1");
-        byte[] damaged = new Handshake(PEER, ONE, 0, 0).encode();
+        byte[] damaged = HELLO.encode();
         damaged[20] ^= 1;
         refused(damaged, "the client at /127.0.0.1 is not a Raft peer: the handshake does not match its checksum");
         refused(new byte[Handshake.BYTES], "the client at /127.0.0.1 is not a Raft peer: invalid handshake magic 0");
@@ -119,11 +83,11 @@ class TcpTransportTest {
 
     @Test
     void different_incarnation_is_rejected_even_after_a_restart() throws IOException {
-        dial(new Handshake(PEER, ONE, 0, 0)).getInputStream().readNBytes(1 + Handshake.BYTES);
+        welcomed(HELLO);
         String line = "node 2 lost its disk: it came back as incarnation 23;"
                 + " remove it from the cluster and add it again with this incarnation";
         refused(new Handshake(new Identity(77, TWO, 23), ONE, 0, 0), line);
-        stop();
+        transport.close();
         start();
         refusals.clear();
         refused(new Handshake(new Identity(77, TWO, 23), ONE, 0, 0), line);
@@ -137,24 +101,16 @@ class TcpTransportTest {
 
     @Test
     void outgoing_connection_is_closed_if_the_incarnation_has_changed() throws IOException {
-        try (Socket met = dial(new Handshake(PEER, ONE, 0, 0))) {
-            met.getInputStream().readNBytes(1 + Handshake.BYTES);
-            hangs_up_on(new Handshake(new Identity(77, TWO, 23), ONE, 0, 0));
-        }
+        welcomed(HELLO);
+        hangs_up_on(new Handshake(new Identity(77, TWO, 23), ONE, 0, 0));
         assertThat(refusals)
                 .containsExactly("node 2 lost its disk: it came back as incarnation 23;"
                         + " remove it from the cluster and add it again with this incarnation");
     }
 
     private void hangs_up_on(Handshake welcome) throws IOException {
-        try (Socket socket = peer.accept()) {
-            socket.setSoTimeout(10_000);
-            assertThat(socket.getInputStream().readNBytes(Handshake.BYTES))
-                    .isEqualTo(new Handshake(SELF, TWO, transport.port(), 8080).encode());
-            socket.getOutputStream().write(PeerLink.WELCOME);
-            socket.getOutputStream().write(welcome.encode());
-            assertThat(socket.getInputStream().read()).isEqualTo(-1);
-        }
+        assertThat(accept(two, transport.port(), welcome).getInputStream().read())
+                .isEqualTo(-1);
     }
 
     @Test
@@ -175,33 +131,26 @@ class TcpTransportTest {
     void peer_that_does_not_read_does_not_block_the_sender() throws IOException {
         Entry entry = Entry.normal(1, 1, Bytes.wrap(new byte[1 << 16]));
         Message message = new AppendEntries(ONE, TWO, 1, EntryId.ZERO, List.of(entry), 0);
-        try (Socket asleep = peer.accept()) {
-            asleep.getInputStream().readNBytes(Handshake.BYTES);
-            asleep.getOutputStream().write(PeerLink.WELCOME);
-            asleep.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
-            eventually("the queue is full", () -> {
-                for (int i = 0; i < 1000; i++) {
-                    transport.send(message);
-                }
-                return transport.droppedMessages() > 0;
-            });
-        }
+        accept(two, transport.port(), HELLO);
+        eventually("the queue is full", () -> {
+            for (int i = 0; i < 1000; i++) {
+                transport.send(message);
+            }
+            return transport.droppedMessages() > 0;
+        });
     }
 
     @Test
     void messages_queued_for_a_slow_peer_arrive_intact_and_in_order() throws Exception {
         Entry entry = Entry.normal(1, 1, Bytes.wrap(new byte[1 << 16]));
-        try (Socket slow = peer.accept()) {
+        try (Socket slow = accept(two, transport.port(), HELLO)) {
             DataInputStream in = new DataInputStream(slow.getInputStream());
-            in.readNBytes(Handshake.BYTES);
-            slow.getOutputStream().write(PeerLink.WELCOME);
-            slow.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
             AtomicLong sent = new AtomicLong();
             Runnable send = () -> transport.send(
                     new AppendEntries(ONE, TWO, 1, EntryId.ZERO, List.of(entry), sent.incrementAndGet()));
             eventually("it is connected", () -> {
                 send.run();
-                return isReadable(slow);
+                return available(slow) > 0;
             });
             for (int i = 0; i < 500; i++) {
                 send.run();
@@ -217,69 +166,19 @@ class TcpTransportTest {
         assertThat(transport.droppedMessages()).isZero();
     }
 
-    private static boolean isReadable(Socket socket) {
-        try {
-            return socket.getInputStream().available() > 0;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     @Test
     void transport_reconnects_to_a_restarted_peer() throws IOException {
         for (int life = 0; life < 3; life++) {
-            try (Socket socket = peer.accept()) {
-                socket.getInputStream().readNBytes(Handshake.BYTES);
-                socket.getOutputStream().write(PeerLink.WELCOME);
-                socket.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
-                Heartbeat heartbeat = new Heartbeat(ONE, TWO, 1, life, 0, 0);
-                byte[] frame = MessageCodec.encode(77, heartbeat);
-                eventually("a message gets through", () -> {
-                    transport.send(heartbeat);
-                    return available(socket) >= frame.length;
-                });
-                assertThat(socket.getInputStream().readNBytes(frame.length)).isEqualTo(frame);
+            try (Socket socket = accept(two, transport.port(), HELLO)) {
+                arrives(socket, new Heartbeat(ONE, TWO, 1, life, 0, 0));
             }
         }
     }
 
-    private static int available(Socket socket) {
-        try {
-            return socket.getInputStream().available();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
-    }
-
     private void ends_the_connection(byte[] frame) throws IOException {
-        try (Socket socket = dial(new Handshake(PEER, ONE, 0, 0))) {
-            socket.getInputStream().readNBytes(1 + Handshake.BYTES);
+        try (Socket socket = welcomed(HELLO)) {
             socket.getOutputStream().write(frame);
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
-    }
-
-    private void refused(Handshake hello, String line) throws IOException {
-        refused(hello.encode(), line);
-    }
-
-    private void refused(byte[] hello, String line) throws IOException {
-        try (Socket socket = dial(hello)) {
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            assertThat(in.readUnsignedByte()).isEqualTo(PeerLink.REFUSED);
-            assertThat(new String(in.readAllBytes(), UTF_8)).isEqualTo(line);
-        }
-        assertThat(refusals).contains(line);
-    }
-
-    private Socket dial(Handshake hello) throws IOException {
-        return dial(hello.encode());
-    }
-
-    private Socket dial(byte[] hello) throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), transport.port());
-        socket.setSoTimeout(10_000);
-        socket.getOutputStream().write(hello);
-        return socket;
     }
 }

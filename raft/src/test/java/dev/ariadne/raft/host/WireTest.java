@@ -15,7 +15,6 @@ import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
-import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -25,48 +24,21 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Node 1 is a real transport that uses TLS. The test simulates all other nodes. */
-@Timeout(60)
+/** Tests a transport that uses TLS. */
 @Tag("live")
-class WireTest {
-    private static final NodeId ONE = NodeId.of(1);
-    private static final NodeId TWO = NodeId.of(2);
-    private static final Identity SELF = new Identity(77, ONE, 11);
-    private static final Identity PEER = new Identity(77, TWO, 22);
-
-    @TempDir
-    Path directory;
-
-    private final List<Message> received = new CopyOnWriteArrayList<>();
-    private final List<String> refusals = new CopyOnWriteArrayList<>();
+class WireTest extends TransportFixture {
     private TestAuthority ours;
-    private ServerSocket peer;
-    private TcpTransport transport;
 
     @BeforeEach
     void start() throws IOException {
         ours = new TestAuthority(directory, "ours");
-        peer = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        peer.setSoTimeout(10_000);
-        transport = new TcpTransport(
-                new Address("127.0.0.1", 0),
-                wire(ours.sign("node-1")),
-                Map.of(TWO, new Address("127.0.0.1", peer.getLocalPort())),
-                refusals::add,
-                (reason, bug) -> {
-                    throw new AssertionError(reason, bug);
-                });
+        createTransport(wire(ours.sign("node-1")));
         transport.start(SELF, 8080, KnownPeers.open(directory), new Receiver() {
             @Override
             public void receive(Identity from, Message message) {
@@ -79,12 +51,6 @@ class WireTest {
                 return new Snapshot(new EntryId(3, 14), Configuration.of(1), book);
             }
         });
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        transport.close();
-        peer.close();
     }
 
     @Test
@@ -102,7 +68,7 @@ class WireTest {
     @Test
     void link_reconnects_if_its_peer_falls_silent_while_a_write_is_blocked() throws IOException {
         Entry entry = Entry.normal(1, 1, Bytes.wrap(new byte[1 << 20]));
-        try (Socket socket = peer.accept()) {
+        try (Socket socket = two.accept()) {
             Socket talk = wire(ours.sign("node-2")).accepted(socket);
             talk.getInputStream().readNBytes(Handshake.BYTES);
             talk.getOutputStream().write(PeerLink.WELCOME);
@@ -112,7 +78,7 @@ class WireTest {
             for (int i = 0; i < 50; i++) {
                 transport.send(new Message.AppendEntries(ONE, TWO, 1, EntryId.ZERO, List.of(entry), 0));
             }
-            try (Socket second = peer.accept()) {
+            try (Socket second = two.accept()) {
                 assertThat(second.getPort()).isNotEqualTo(socket.getPort());
                 assertThat(transport.trouble(TWO)).endsWith("it has not responded for 2000 ms");
             }
@@ -132,7 +98,7 @@ class WireTest {
     /** An idle link checks its connection with a read that normally times out, which must not break the connection. */
     @Test
     void messages_still_arrive_after_an_idle_period() throws Exception {
-        try (Socket socket = peer.accept()) {
+        try (Socket socket = two.accept()) {
             Socket talk = wire(ours.sign("node-2")).accepted(socket);
             DataInputStream in = new DataInputStream(talk.getInputStream());
             in.readNBytes(Handshake.BYTES);
@@ -185,11 +151,11 @@ class WireTest {
                     .isEqualTo(line);
         }
         assertThat(refusals).contains(line);
-        try (Socket socket = peer.accept()) {
+        try (Socket socket = two.accept()) {
             Socket talk = wire(ours.sign("node-3")).accepted(socket);
             assertThat(talk.getInputStream().read()).as("no data is sent to it").isEqualTo(-1);
         }
-        eventually("reported", () -> refusals.contains("at 127.0.0.1:" + peer.getLocalPort() + ": " + line));
+        eventually("reported", () -> refusals.contains("at 127.0.0.1:" + two.getLocalPort() + ": " + line));
         assertThatThrownBy(() -> Roster.ask(impostor(), wire(ours.sign("node-2")), 5_000))
                 .hasMessageEndingWith(
                         "the peer that claims to be node 1 has a certificate for [localhost, node-3], not for node-1");
@@ -223,12 +189,12 @@ class WireTest {
         refuses(
                 Wire.tls(Pem.context(foreign.certificate(), foreign.key(), ours.certificate())),
                 "the client at /127.0.0.1 is not a Raft peer: its certificate was issued by an untrusted authority");
-        try (Socket socket = peer.accept()) {
+        try (Socket socket = two.accept()) {
             assertThatThrownBy(() -> wire(theirs, foreign).accepted(socket)).isInstanceOf(IOException.class);
         }
         eventually(
                 "told",
-                () -> refusals.contains("node 2 at 127.0.0.1:" + peer.getLocalPort()
+                () -> refusals.contains("node 2 at 127.0.0.1:" + two.getLocalPort()
                         + " cannot be reached securely: its certificate was issued by an untrusted authority"));
     }
 
@@ -244,8 +210,7 @@ class WireTest {
         refuses(
                 Wire.tls(Pem.context(null, null, ours.certificate())),
                 "the client at /127.0.0.1 is not a Raft peer: it presented no certificate from the trusted authority");
-        try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), transport.port())) {
-            plain.setSoTimeout(10_000);
+        try (Socket plain = connect()) {
             plain.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
             assertThat(plain.getInputStream().readAllBytes()).hasSizeLessThan(20);
         }
@@ -256,8 +221,7 @@ class WireTest {
     }
 
     private void refuses(Wire wire, String line) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), transport.port())) {
-            socket.setSoTimeout(10_000);
+        try (Socket socket = connect()) {
             assertThatThrownBy(() -> {
                         Socket talk = wire.dialled(socket);
                         introduced(talk);
@@ -270,7 +234,7 @@ class WireTest {
     @Test
     void errors_name_the_invalid_pem_file() throws IOException {
         TestAuthority.Signed one = ours.sign("node-1");
-        TestAuthority.Signed two = ours.sign("node-2");
+        TestAuthority.Signed other = ours.sign("node-2");
         Path none = directory.resolve("none");
         Path letter = Files.writeString(directory.resolve("letter"), "Dear reader");
         Path old = Files.writeString(
@@ -287,7 +251,7 @@ class WireTest {
                 old,
                 authority,
                 old + " holds an EC PRIVATE KEY, but an unencrypted PKCS#8 key is required");
-        says(one.certificate(), two.key(), authority, two.key() + " is not the key of the certificate in ");
+        says(one.certificate(), other.key(), authority, other.key() + " is not the key of the certificate in ");
         says(one.certificate(), one.key(), letter, letter + " holds no certificate in PEM form");
     }
 
@@ -311,9 +275,7 @@ class WireTest {
     }
 
     private SSLSocket dial(TestAuthority.Signed own) throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), transport.port());
-        socket.setSoTimeout(10_000);
-        return (SSLSocket) wire(own).dialled(socket);
+        return (SSLSocket) wire(own).dialled(connect());
     }
 
     private static int introduced(Socket talk) throws IOException {

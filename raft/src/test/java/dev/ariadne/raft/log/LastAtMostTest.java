@@ -2,9 +2,6 @@ package dev.ariadne.raft.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,7 +14,7 @@ class LastAtMostTest {
 
     @Test
     void nothing_above_the_hint_can_match_and_the_hint_itself_may() {
-        for (long[] ours : logs()) {
+        for (long[] ours : Logs.all(LENGTH_MAX, TERM_MAX)) {
             RaftLog log = Logs.over(Logs.durable(ours), 0);
             for (int index = 1; index <= ours.length; index++) {
                 for (long term = 1; term <= TERM_MAX; term++) {
@@ -47,7 +44,7 @@ class LastAtMostTest {
      */
     private static EntryId highestAgreement(long[] ours, int index, long term) {
         int highest = ours[index - 1] < term ? index : 0;
-        for (long[] theirs : logs()) {
+        for (long[] theirs : Logs.all(LENGTH_MAX, TERM_MAX)) {
             if (theirs.length >= index && theirs[index - 1] == term) {
                 for (int i = index; i > highest; i--) {
                     if (theirs[i - 1] == ours[i - 1]) {
@@ -57,22 +54,5 @@ class LastAtMostTest {
             }
         }
         return highest == 0 ? EntryId.ZERO : new EntryId(ours[highest - 1], highest);
-    }
-
-    /** Returns all logs as sequences of non-decreasing terms. */
-    private static List<long[]> logs() {
-        List<long[]> all = new ArrayList<>();
-        all.add(new long[0]);
-        for (int i = 0; i < all.size(); i++) {
-            long[] log = all.get(i);
-            for (long term = log.length == 0 ? 1 : log[log.length - 1];
-                    term <= TERM_MAX && log.length < LENGTH_MAX;
-                    term++) {
-                long[] longer = Arrays.copyOf(log, log.length + 1);
-                longer[log.length] = term;
-                all.add(longer);
-            }
-        }
-        return all;
     }
 }

@@ -2,10 +2,11 @@ package dev.ariadne.raft.log;
 
 import dev.ariadne.raft.membership.Configuration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Test fixtures for entries and logs. */
-final class Logs {
+public final class Logs {
     /** Size of every {@link #entry} whose term and index are below 128. */
     static final int ENTRY_BYTES = 18;
 
@@ -40,5 +41,22 @@ final class Logs {
     /** Returns a durable log with entries of the given terms, starting at index 1. */
     static MemoryLog durable(long... terms) {
         return new MemoryLog(snapshot(0, 0), EntryId.ZERO, entries(1, terms));
+    }
+
+    /** Returns all logs, as sequences of non-decreasing terms, up to the given length and term. */
+    public static List<long[]> all(int lengthMax, long termMax) {
+        List<long[]> all = new ArrayList<>();
+        all.add(new long[0]);
+        for (int i = 0; i < all.size(); i++) {
+            long[] log = all.get(i);
+            for (long term = log.length == 0 ? 1 : log[log.length - 1];
+                    term <= termMax && log.length < lengthMax;
+                    term++) {
+                long[] longer = Arrays.copyOf(log, log.length + 1);
+                longer[log.length] = term;
+                all.add(longer);
+            }
+        }
+        return all;
     }
 }

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,13 +38,6 @@ class ChangerTest {
         refused("can't leave a non-joint config", () -> Changer.leaveJoint(Configuration.of(1)));
         refused("can't make a zero-voter config joint", () -> Changer.enterJoint(Configuration.of(), true, none));
         refused("removed all voters", () -> Changer.enterJoint(Configuration.of(1), true, changes("r1 l2")));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"r1", "l1", "r1 l2", "v2 r1 r2"})
-    void last_voter_cannot_be_removed_or_demoted(String changes) {
-        refused("removed all voters", () -> Changer.simple(Configuration.of(1), changes(changes)));
-        refused("removed all voters", () -> Changer.enterJoint(Configuration.of(1), true, changes(changes)));
     }
 
     @ParameterizedTest
@@ -75,38 +69,6 @@ class ChangerTest {
                     .isEqualTo(Changer.enterJoint(one, autoLeave, changes("v2 v3")));
         }
         assertThat(Changer.apply(JOINT, V2.LEAVE_JOINT)).isEqualTo(Changer.leaveJoint(JOINT));
-    }
-
-    /** Starts with voters 1, 2, 3 and learner 4. A member's progress is lost exactly when it is removed. */
-    @ParameterizedTest
-    @CsvSource({
-        "v5,       5, ''",
-        "l5,       5, ''",
-        "r2,      '', 2",
-        "r4,      '', 4",
-        "l2,      '', ''",
-        "v4,      '', ''",
-        "l2 v2,   '', ''",
-        "r2 v2,    2, ''",
-        "r4 l4,    4, ''",
-        "v5 r5,   '', ''",
-        "r9 u9,   '', ''"
-    })
-    void simple_change_reports_added_and_removed_members(String changes, String added, String removed)
-            throws Exception {
-        Configuration before = new Configuration(ids(1, 2, 3), List.of(), ids(4), List.of(), false);
-        Result result = Changer.simple(before, changes(changes));
-        assertThat(result.added()).map(NodeId::toString).isEqualTo(words(added));
-        assertThat(result.removed()).map(NodeId::toString).isEqualTo(words(removed));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"r2,'',''", "r2 v2,'',''", "r2 l2,'',''", "r4,'',4", "r4 v4,4,''", "v5 l5 r3,5,''"})
-    void outgoing_voters_remain_members(String changes, String added, String removed) throws Exception {
-        Configuration before = new Configuration(ids(1, 2, 3), List.of(), ids(4), List.of(), false);
-        Result result = Changer.enterJoint(before, false, changes(changes));
-        assertThat(result.added()).map(NodeId::toString).isEqualTo(words(added));
-        assertThat(result.removed()).map(NodeId::toString).isEqualTo(words(removed));
     }
 
     @Property(seed = "1", tries = 1_000)
@@ -187,7 +149,7 @@ class ChangerTest {
         int simple = 0;
         int joint = 0;
         List<List<Single>> changes = changesUpToTwo();
-        for (Configuration before : configurationsOfFour()) {
+        for (Configuration before : Configurations.allSimple(4)) {
             for (List<Single> change : changes) {
                 try {
                     assertQuorumsMeet(before, Changer.simple(before, change).configuration());
@@ -227,20 +189,6 @@ class ChangerTest {
         return configuration.quorum().committedIndex(id -> set >> (id.value() - 1) & 1) > 0;
     }
 
-    private static List<Configuration> configurationsOfFour() {
-        List<Configuration> all = new ArrayList<>();
-        for (int code = 0; code < 81; code++) {
-            List<List<NodeId>> lists = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-            for (int node = 1, rest = code; node <= 4; node++, rest /= 3) {
-                lists.get(rest % 3).add(NodeId.of(node));
-            }
-            if (!lists.get(0).isEmpty()) {
-                all.add(new Configuration(lists.get(0), List.of(), lists.get(1), List.of(), false));
-            }
-        }
-        return all;
-    }
-
     private static List<List<Single>> changesUpToTwo() {
         List<List<Single>> all = new ArrayList<>();
         List<Single> singles = changes("v1 v2 v3 v4 l1 l2 l3 l4 r1 r2 r3 r4");
@@ -266,15 +214,7 @@ class ChangerTest {
         return Single.parseAll(text);
     }
 
-    private static List<String> words(String text) {
-        return text.isEmpty() ? List.of() : List.of(text.split(" "));
-    }
-
-    private interface Attempt {
-        void run() throws ConfChangeException;
-    }
-
-    private static void refused(String why, Attempt attempt) {
-        assertThatThrownBy(attempt::run).isInstanceOf(ConfChangeException.class).hasMessage(why);
+    private static void refused(String why, ThrowingCallable attempt) {
+        assertThatThrownBy(attempt).isInstanceOf(ConfChangeException.class).hasMessage(why);
     }
 }

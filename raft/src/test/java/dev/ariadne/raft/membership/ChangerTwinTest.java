@@ -50,7 +50,7 @@ class ChangerTwinTest {
     @Test
     void simple_changes_match_the_model() {
         int applied = 0;
-        for (Configuration before : configurations()) {
+        for (Configuration before : Configurations.allSimple(NODES)) {
             for (List<Single> changes : changes()) {
                 List<Fate> fates = fates(before, changes, false);
                 long moved = fates.stream().filter(f -> f.votes != f.voted).count();
@@ -72,7 +72,7 @@ class ChangerTwinTest {
     @Test
     void entering_and_leaving_a_joint_configuration_match_the_model() throws ConfChangeException {
         int applied = 0;
-        for (Configuration before : configurations()) {
+        for (Configuration before : Configurations.allSimple(NODES)) {
             for (List<Single> changes : changes()) {
                 List<Fate> fates = fates(before, changes, true);
                 if (fates.stream().noneMatch(f -> f.votes)) {
@@ -155,24 +155,6 @@ class ChangerTwinTest {
         } catch (ConfChangeException e) {
             assertThat(e.getMessage()).isEqualTo(why);
         }
-    }
-
-    /** Returns all configurations in which each node is a voter, a learner or absent, with at least one voter. */
-    private static List<Configuration> configurations() {
-        List<Configuration> all = new ArrayList<>();
-        for (int code = 0; code < 27; code++) {
-            List<NodeId> voters = new ArrayList<>();
-            List<NodeId> learners = new ArrayList<>();
-            for (int node = 1, rest = code; node <= NODES; node++, rest /= 3) {
-                if (rest % 3 < 2) {
-                    (rest % 3 == 0 ? voters : learners).add(NodeId.of(node));
-                }
-            }
-            if (!voters.isEmpty()) {
-                all.add(new Configuration(voters, List.of(), learners, List.of(), false));
-            }
-        }
-        return all;
     }
 
     private static List<List<Single>> changes() {

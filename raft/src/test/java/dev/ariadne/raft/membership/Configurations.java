@@ -38,6 +38,24 @@ public final class Configurations {
         return new Configuration(voters, outgoing, learners, learnersNext, !outgoing.isEmpty() && random.nextBoolean());
     }
 
+    /** Returns all configurations in which each node is a voter, a learner or absent, with at least one voter. */
+    static List<Configuration> allSimple(int nodes) {
+        List<Configuration> all = new ArrayList<>();
+        for (int code = 0; code < Math.pow(3, nodes); code++) {
+            List<NodeId> voters = new ArrayList<>();
+            List<NodeId> learners = new ArrayList<>();
+            for (int node = 1, rest = code; node <= nodes; node++, rest /= 3) {
+                if (rest % 3 < 2) {
+                    (rest % 3 == 0 ? voters : learners).add(NodeId.of(node));
+                }
+            }
+            if (!voters.isEmpty()) {
+                all.add(new Configuration(voters, List.of(), learners, List.of(), false));
+            }
+        }
+        return all;
+    }
+
     static List<NodeId> ids(long... ids) {
         return Configuration.of(ids).voters();
     }

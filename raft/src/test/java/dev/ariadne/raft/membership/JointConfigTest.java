@@ -16,7 +16,7 @@ class JointConfigTest {
 
     @Test
     void vote_is_decided_exactly_when_the_missing_responses_cannot_change_it() {
-        for (List<Boolean> answers : combinations(Arrays.asList(true, false, null))) {
+        for (List<Boolean> answers : MajorityTest.combinations(NODES, Arrays.asList(true, false, null))) {
             Map<NodeId, Boolean> votes = new TreeMap<>();
             for (int node = 1; node <= NODES; node++) {
                 if (answers.get(node - 1) != null) {
@@ -32,7 +32,7 @@ class JointConfigTest {
 
     @Test
     void the_committed_index_is_the_highest_that_quorums_of_both_halves_have() { // §6
-        for (List<Long> acknowledged : combinations(List.of(0L, 3L, 5L))) {
+        for (List<Long> acknowledged : MajorityTest.combinations(NODES, List.of(0L, 3L, 5L))) {
             forAllHalves((incoming, outgoing) -> assertThat(
                             joint(incoming, outgoing).committedIndex(id -> acknowledged.get((int) id.value() - 1)))
                     .as("%s of %s and %s", acknowledged, incoming, outgoing)
@@ -51,7 +51,7 @@ class JointConfigTest {
     }
 
     private static void forAllHalves(Check check) {
-        List<List<NodeId>> halves = combinations(List.of(true, false)).stream()
+        List<List<NodeId>> halves = MajorityTest.combinations(NODES, List.of(true, false)).stream()
                 .map(JointConfigTest::chosen)
                 .toList();
         assertThat(halves).hasSize(1 << NODES);
@@ -66,7 +66,7 @@ class JointConfigTest {
     private static VoteResult naiveVote(List<NodeId> incoming, List<NodeId> outgoing, Map<NodeId, Boolean> votes) {
         boolean won = false;
         boolean lost = false;
-        for (List<Boolean> answers : combinations(List.of(true, false))) {
+        for (List<Boolean> answers : MajorityTest.combinations(NODES, List.of(true, false))) {
             List<NodeId> granting = chosen(answers);
             if (votes.keySet().stream().allMatch(id -> votes.get(id) == granting.contains(id))) {
                 boolean both = mostOf(incoming, granting::contains) && mostOf(outgoing, granting::contains);
@@ -102,22 +102,5 @@ class JointConfigTest {
             }
         }
         return ids;
-    }
-
-    /** Returns all lists with one value per node. */
-    private static <T> List<List<T>> combinations(List<T> values) {
-        List<List<T>> all = List.of(List.of());
-        for (int node = 1; node <= NODES; node++) {
-            List<List<T>> longer = new ArrayList<>();
-            for (List<T> prefix : all) {
-                for (T value : values) {
-                    List<T> next = new ArrayList<>(prefix);
-                    next.add(value);
-                    longer.add(next);
-                }
-            }
-            all = longer;
-        }
-        return all;
     }
 }

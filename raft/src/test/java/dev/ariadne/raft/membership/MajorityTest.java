@@ -115,7 +115,7 @@ class MajorityTest {
         return 0;
     }
 
-    private static <T> List<List<T>> combinations(int n, List<T> values) {
+    static <T> List<List<T>> combinations(int n, List<T> values) {
         List<List<T>> all = new ArrayList<>();
         all.add(List.of());
         for (int i = 0; i < n; i++) {

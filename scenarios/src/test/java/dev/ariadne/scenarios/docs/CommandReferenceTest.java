@@ -1,11 +1,7 @@
 package dev.ariadne.scenarios.docs;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.ariadne.scenarios.cli.Main;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -17,20 +13,9 @@ import picocli.CommandLine.Model.CommandSpec;
  * {@code -Ddocs.update}, the test rewrites the page's generated part instead.
  */
 class CommandReferenceTest {
-    private static final Path PAGE = Path.of("../docs/cli.md");
-    private static final String MARKER = "<!-- CommandReferenceTest generates the rest of this page. -->\n";
-
     @Test
     void the_reference_matches_the_commands() throws IOException {
-        String page = Files.readString(PAGE);
-        assertThat(page).contains(MARKER);
-        String expected = page.substring(0, page.indexOf(MARKER)) + MARKER + reference();
-        if (System.getProperty("docs.update") != null) {
-            Files.writeString(PAGE, expected);
-        }
-        assertThat(Files.readAllLines(PAGE))
-                .as("docs/cli.md is out of date; run this test with -Ddocs.update")
-                .containsExactlyElementsOf(expected.lines().toList());
+        GeneratedPage.check("cli.md", getClass(), reference());
     }
 
     private static String reference() {
