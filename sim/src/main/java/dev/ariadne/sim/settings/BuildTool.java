@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,7 @@ public enum BuildTool {
     IDE;
 
     private static final String POM = "pom.xml";
+    private static final Pattern MODULE = Pattern.compile("<(?:module|subproject)>\\s*([^<]*?)\\s*</");
 
     /** Caches the commit, because Git scans the whole checkout and every batch and replay line needs the result. */
     private static volatile @Nullable String knownCommit;
@@ -96,13 +100,25 @@ public enum BuildTool {
         return SimOption.TOP.value().map(Path::of).orElseGet(() -> outermostPom(module()));
     }
 
-    /** Returns the outermost folder that is connected to the given one through folders with a POM. */
+    /** Returns the folder of the outermost POM whose modules include the given folder, directly or through other modules. */
     public static Path outermostPom(Path module) {
         Path top = module;
-        while (top.getParent() != null && Files.exists(top.resolveSibling(POM)) && Files.exists(top.resolve(POM))) {
-            top = top.getParent();
+        for (Path folder = module.getParent(); folder != null; folder = folder.getParent()) {
+            top = modulesOf(folder).contains(top) ? folder : top;
         }
         return top;
+    }
+
+    private static List<Path> modulesOf(Path folder) {
+        try {
+            return MODULE.matcher(Files.readString(folder.resolve(POM), StandardCharsets.ISO_8859_1))
+                    .results()
+                    .map(match -> folder.resolve(match.group(1)).normalize())
+                    .map(path -> Files.isRegularFile(path) ? path.resolve("..").normalize() : path)
+                    .toList();
+        } catch (IOException | InvalidPathException e) {
+            return List.of();
+        }
     }
 
     /** Returns the commit under test, marked as dirty if there are changes, or nothing outside a Git checkout. */
