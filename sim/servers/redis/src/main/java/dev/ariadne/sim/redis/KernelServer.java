@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class KernelServer implements Server, LinuxServer.Product {
     private static final String SETTINGS_FILE = "/etc/ariadne/redis.conf";
     private static final String MODULE_FILE = "/etc/ariadne/key-events.so";
-    private static final Pattern READY = Pattern.compile("^Ariadne: the server has loaded its data");
+    private static final Pattern READY = Pattern.compile("Ariadne: the server has loaded its data");
 
     private static @Nullable ByteBuffer compiledModule;
 
