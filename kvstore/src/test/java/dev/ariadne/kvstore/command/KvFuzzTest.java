@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.codec.Fuzz;
+import dev.ariadne.raft.codec.Mutator;
 import dev.ariadne.raft.log.Bytes;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
-import java.util.zip.CRC32C;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.RandomGenerator;
@@ -51,19 +50,9 @@ class KvFuzzTest {
         for (int i = 0; i < SAMPLES; i++) {
             valid.add(encoder.apply(generator.next(random).value()).toByteArray());
         }
-        new Fuzz(name, CodecException.class, 1 << 15, 32).run(valid, KvFuzzTest::seal, input -> {
+        new Fuzz(name, CodecException.class, 1 << 15, 32).run(valid, Mutator::seal, input -> {
             T value = decoder.decode(Bytes.wrap(input));
             assertThat(encoder.apply(value)).isEqualTo(Bytes.wrap(input));
         });
-    }
-
-    private static byte[] seal(byte[] form) {
-        if (form.length >= Integer.BYTES) {
-            int end = form.length - Integer.BYTES;
-            CRC32C crc = new CRC32C();
-            crc.update(form, 0, end);
-            ByteBuffer.wrap(form).putInt(end, (int) crc.getValue());
-        }
-        return form;
     }
 }

@@ -13,11 +13,9 @@ import dev.ariadne.raft.codec.Mutator;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 class KvSnapshotFuzzTest {
@@ -39,7 +37,7 @@ class KvSnapshotFuzzTest {
         List<byte[]> records = records();
         byte[] last = records.get(records.size() - 1);
         System.arraycopy(records.get(records.size() - 2), 2 + Long.BYTES, last, 2 + Long.BYTES, Long.BYTES);
-        seal(last);
+        Mutator.seal(last);
         ByteWriter all = new ByteWriter();
         records.forEach(record -> all.bytes(Bytes.wrap(record)));
         assertThatThrownBy(() ->
@@ -77,21 +75,11 @@ class KvSnapshotFuzzTest {
         switch (random.nextInt(4)) {
             case 0 -> changed.remove(place);
             case 1 -> changed.add(place, records.get(random.nextInt(records.size())));
-            default -> changed.set(place, seal(mutator.mutate(List.of(records.get(place)))));
+            default -> changed.set(place, Mutator.seal(mutator.mutate(List.of(records.get(place)))));
         }
         ByteWriter all = new ByteWriter();
         changed.forEach(record -> all.bytes(Bytes.wrap(record)));
         byte[] whole = all.toByteArray();
         return random.nextInt(4) == 0 ? mutator.mutate(List.of(whole)) : whole;
-    }
-
-    private static byte[] seal(byte[] form) {
-        if (form.length >= Integer.BYTES) {
-            int end = form.length - Integer.BYTES;
-            CRC32C crc = new CRC32C();
-            crc.update(form, 0, end);
-            ByteBuffer.wrap(form).putInt(end, (int) crc.getValue());
-        }
-        return form;
     }
 }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.zip.CRC32C;
 
 /** Mutates valid inputs by flipping bits, deleting, repeating or splicing bytes, and inserting extreme lengths. */
 public final class Mutator {
@@ -39,6 +40,17 @@ public final class Mutator {
             input = change(input, valid.get(random.nextInt(valid.size())));
         }
         return input;
+    }
+
+    /** Replaces the last four bytes with the checksum of the preceding bytes. */
+    public static byte[] seal(byte[] contents) {
+        if (contents.length >= Integer.BYTES) {
+            int end = contents.length - Integer.BYTES;
+            CRC32C crc = new CRC32C();
+            crc.update(contents, 0, end);
+            ByteBuffer.wrap(contents).putInt(end, (int) crc.getValue());
+        }
+        return contents;
     }
 
     private byte[] change(byte[] input, byte[] other) {

@@ -25,14 +25,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +45,7 @@ class IntroductionFuzzTest {
     void handshakes_are_decoded_or_rejected() throws Exception {
         List<byte[]> valid =
                 List.of(new Handshake(PEER, ONE, 9021, 9121, true).encode(), new Handshake(PEER, ONE, 0, 0).encode());
-        new Fuzz("hellos", CodecException.class, 1 << 15, 16).run(valid, IntroductionFuzzTest::seal, Handshake::decode);
+        new Fuzz("hellos", CodecException.class, 1 << 15, 16).run(valid, Mutator::seal, Handshake::decode);
     }
 
     @Test
@@ -57,8 +55,7 @@ class IntroductionFuzzTest {
         Snapshot membership = new Snapshot(new EntryId(3, 14), Configuration.of(1, 2), book);
         byte[] answer = new Roster(PEER, 8080, membership).encode();
         byte[] roster = Arrays.copyOfRange(answer, Byte.BYTES + Integer.BYTES, answer.length);
-        new Fuzz("rosters", CodecException.class, 1 << 15, 64)
-                .run(List.of(roster), IntroductionFuzzTest::seal, Roster::decode);
+        new Fuzz("rosters", CodecException.class, 1 << 15, 64).run(List.of(roster), Mutator::seal, Roster::decode);
     }
 
     /** Fuzzes several consecutive frames. The stream may end at any point without counting as corrupt. */
@@ -82,17 +79,6 @@ class IntroductionFuzzTest {
         } catch (EOFException end) {
             assertThat(in.available()).isZero();
         }
-    }
-
-    /** Replaces the last four bytes with the checksum of the preceding bytes. */
-    private static byte[] seal(byte[] contents) {
-        if (contents.length >= Integer.BYTES) {
-            int end = contents.length - Integer.BYTES;
-            CRC32C crc = new CRC32C();
-            crc.update(contents, 0, end);
-            ByteBuffer.wrap(contents).putInt(end, (int) crc.getValue());
-        }
-        return contents;
     }
 
     @Test
