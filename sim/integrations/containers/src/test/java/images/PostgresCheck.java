@@ -76,6 +76,7 @@ class PostgresCheck {
                 \\copy item from '/data.csv' csv
                 alter system set work_mem = '7MB';
                 alter system set wal_level = logical;
+                alter system set logging_collector = on;
                 create schema hidden;
                 set search_path = hidden;
                 \\connect app
@@ -95,13 +96,16 @@ class PostgresCheck {
 
         assertThat(query(db, URL, "select string_agg(name, ' ') from item")).isEqualTo("Äpfel pear shop sourced");
         assertThat(query(db, URL, "show work_mem")).isEqualTo("7MB");
+        assertThat(query(db, URL, "show wal_level")).isEqualTo("logical");
         assertThat(query(db, URL.replace("/shop", "/audit"), "select 1")).isEqualTo("1");
         assertThat(query(
                         db,
                         "jdbc:postgresql://localhost:%d/app?user=app&password=own",
                         "select count(*) from pg_tables where tablename ~ '^t[12]'"))
                 .isEqualTo("2");
-        assertThat(differences()).contains("ignores the setting wal_level.").doesNotContain("OTHER_DATABASE");
+        assertThat(differences())
+                .contains("ignores the setting logging_collector.")
+                .doesNotContain("OTHER_DATABASE");
     }
 
     /** {@code .ci/images} also runs this test with an installation that lacks the clients. */
@@ -138,7 +142,7 @@ class PostgresCheck {
         file(
                 db,
                 "/etc/pg.conf",
-                "listen_addresses = '*'\nlock_timeout = 3s # short\nautovacuum = on\nlc_monetary = 'en_US.utf8'\n");
+                "listen_addresses = '*'\nlock_timeout = 3s # short\nlog_directory = logs\nlc_monetary = 'en_US.utf8'\n");
         db.waitingFor(Wait.forSuccessfulCommand("pg_isready -U postgres")).start();
         db.copyFileToContainer(
                 Transferable.of("create table late (id int); insert into late values (7);"), "/tmp/late.sql");
@@ -155,7 +159,7 @@ class PostgresCheck {
         ExecResult failed = db.execInContainer("psql", "-c", "select 1");
         assertThat(failed.getExitCode()).isEqualTo(2);
         assertThat(failed.getStderr()).contains("role \"root\" does not exist");
-        assertThat(differences()).contains("ignores the setting autovacuum.");
+        assertThat(differences()).contains("ignores the setting log_directory.");
     }
 
     /** {@code .ci/images} runs this test with and without the extension. */
