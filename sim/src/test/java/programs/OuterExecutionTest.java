@@ -8,9 +8,11 @@ import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Disabled;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -111,6 +113,24 @@ class OuterExecutionTest {
                 .satisfies(failure -> assertThat(failure.getException()).hasMessageContaining("cannot be simulated"));
     }
 
+    @Test
+    void default_timeout_of_junit_applies() {
+        assertThat(Launches.execute(SAMPLES.request("blocks")
+                        .configurationParameter("junit.jupiter.execution.timeout.default", "1 h")
+                        .configurationParameter("junit.jupiter.execution.timeout.testtemplate.method.default", "50ms")))
+                .singleElement()
+                .asString()
+                .contains("FAILED", "timed out after 50 ms");
+    }
+
+    @Test
+    void repetitions_stop_at_their_failure_threshold() {
+        assertThat(SAMPLES.failures("always_fails"))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("planted"),
+                        second -> assertThat(second).isEqualTo("skipped: Failure threshold [1] exceeded"));
+    }
+
     static final class Recorder
             implements BeforeAllCallback, BeforeEachCallback, TestInstancePostProcessor, TestWatcher {
         @Override
@@ -179,6 +199,17 @@ class OuterExecutionTest {
         @OnMachine
         @EnabledIfSystemProperty(named = "user.name", matches = "ariadne")
         void needs_the_user_of_a_machine() {}
+
+        @SimTest(seeds = 1)
+        void blocks(Sim sim) throws InterruptedException {
+            new CountDownLatch(1).await();
+        }
+
+        @RepeatedTest(value = 2, failureThreshold = 1)
+        @OnMachine
+        void always_fails() {
+            throw new AssertionError("planted");
+        }
 
         @Test
         @OnMachine

@@ -8,10 +8,19 @@ import dev.ariadne.sim.settings.ReplayLine;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.TestDescriptor;
@@ -26,6 +35,20 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
     private static final String ENGINE_SEGMENT = "[engine:junit-jupiter]";
     private static final Pattern INVOCATION = Pattern.compile("-invocation:#(\\d+)]");
+    private static final Pattern TIMEOUT = Pattern.compile("([1-9]\\d*) ?([n\\u03bcm]?s|[mhd]|)");
+    private static final Map<String, ChronoUnit> UNITS = Map.of(
+            "ns",
+            ChronoUnit.NANOS,
+            "\u03bcs",
+            ChronoUnit.MICROS,
+            "ms",
+            ChronoUnit.MILLIS,
+            "m",
+            ChronoUnit.MINUTES,
+            "h",
+            ChronoUnit.HOURS,
+            "d",
+            ChronoUnit.DAYS);
 
     /** Returns whether a node is a method that runs in a simulation, or an invocation of such a method. */
     static boolean isSimulated(TestDescriptor node) {
@@ -69,6 +92,23 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
 
     Options options() {
         return new Options(context::getConfigurationParameter);
+    }
+
+    /** Returns the limit in real time that {@code @Timeout} or JUnit's most specific default gives the test. */
+    Optional<Duration> timeout() {
+        String kind = AnnotationSupport.isAnnotated(method(), TestTemplate.class)
+                ? "testtemplate"
+                : AnnotationSupport.isAnnotated(method(), TestFactory.class) ? "testfactory" : "test";
+        return nearest(node, Timeout.class)
+                .map(limit -> Duration.of(limit.value(), limit.unit().toChronoUnit()))
+                .or(() -> Stream.of(kind + ".method.", "testable.method.", "")
+                        .map(scope -> "junit.jupiter.execution.timeout." + scope + "default")
+                        .flatMap(name -> context.getConfigurationParameter(name).stream())
+                        .map(text -> TIMEOUT.matcher(text.toLowerCase(Locale.ROOT)))
+                        .filter(Matcher::matches) // JUnit warns about any other value, and ignores it
+                        .map(value -> Duration.of(
+                                Long.parseLong(value.group(1)), UNITS.getOrDefault(value.group(2), ChronoUnit.SECONDS)))
+                        .findFirst());
     }
 
     boolean detectsExtensions() {

@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs the seeds of one {@link OnMachine} test. */
 final class OnMachineRunner {
@@ -50,9 +49,7 @@ final class OnMachineRunner {
             throw new BadSettingException(
                     folder.test() + ": @OnMachine needs at least one seed, and its limits must be positive");
         }
-        long timeout = AnnotatedTest.nearest(test.node(), Timeout.class)
-                .map(limit -> limit.unit().toSeconds(limit.value()))
-                .orElse(0L);
+        long timeout = test.timeout().map(Duration::toSeconds).orElse(0L);
         Duration hang = options.hang(
                 Duration.ofSeconds(Math.min(Math.max(settings.hangSeconds(), timeout), Integer.MAX_VALUE / 10)));
         Duration atMost = Duration.ofSeconds(settings.simulatedSecondsMax());

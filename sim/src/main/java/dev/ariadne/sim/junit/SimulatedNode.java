@@ -4,16 +4,19 @@ import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.batch.TestParts;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.JUnitException;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.engine.support.hierarchical.EngineExecutionContext;
 
@@ -28,6 +31,9 @@ final class SimulatedNode extends ProxyNode {
     private @Nullable ExtensionContext context;
     private SkipResult skip = SkipResult.doNotSkip();
     private boolean needsInstance;
+
+    /** For a template, the number of its invocations that have failed. */
+    private final AtomicInteger failures = new AtomicInteger();
 
     /** For an invocation of a {@link SimTest}, the part of the test that it performs. For the template, the part of its latest invocation. */
     private TestParts.@Nullable Part part;
@@ -106,7 +112,24 @@ final class SimulatedNode extends ProxyNode {
 
     @Override
     public SkipResult shouldBeSkipped(EngineExecutionContext prepared) {
-        return skip;
+        int threshold = AnnotatedTest.nearest(original, RepeatedTest.class)
+                .map(RepeatedTest::failureThreshold)
+                .orElse(Integer.MAX_VALUE);
+        return template().filter(parent -> parent.failures.get() >= threshold).isPresent()
+                ? SkipResult.skip("Failure threshold [" + threshold + "] exceeded")
+                : skip;
+    }
+
+    @Override
+    public void nodeFinished(EngineExecutionContext prepared, TestDescriptor node, TestExecutionResult result) {
+        super.nodeFinished(prepared, node, result);
+        if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+            template().ifPresent(parent -> parent.failures.incrementAndGet());
+        }
+    }
+
+    private Optional<SimulatedNode> template() {
+        return getParent().filter(SimulatedNode.class::isInstance).map(SimulatedNode.class::cast);
     }
 
     @Override
@@ -142,16 +165,14 @@ final class SimulatedNode extends ProxyNode {
         return prepared;
     }
 
-    /** Applies the test's {@code @Timeout}, in real time. */
     private <T> T withinTimeout(Callable<T> runs) throws Exception {
-        Timeout limit = AnnotatedTest.nearest(original, Timeout.class).orElse(null);
+        Duration limit = test().timeout().orElse(null);
         String mode = test().context()
                 .getConfigurationParameter(NestedJupiter.TIMEOUT_MODE)
                 .orElse("enabled");
         if (limit == null || mode.equals("disabled") || (mode.equals("disabled_on_debug") && Jdwp.isActive())) {
             return runs.call();
         }
-        return Assertions.assertTimeoutPreemptively(
-                Duration.of(limit.value(), limit.unit().toChronoUnit()), runs::call);
+        return Assertions.assertTimeoutPreemptively(limit, runs::call);
     }
 }
