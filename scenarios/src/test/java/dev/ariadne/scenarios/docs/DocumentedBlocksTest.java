@@ -142,6 +142,7 @@ class DocumentedBlocksTest {
                     operations.md | curl --cacert | KvNodeMembersTest
                     kafka.md | @SimTest | .ci/run
                     servers.md | @SimTest | .ci/servers
+                    servers.md | Postgres db = Postgres.withStandby | example
                     servers.md | Lost update | example
                     servers.md | Likely cause | example
                     containers.md | Containers that differ | example
