@@ -52,12 +52,10 @@ public final class KernelCost {
                 System.setProperty("sim.servers.fallback", Boolean.toString(mode == 0));
                 double cost = cpuSecondsOf(KernelCost::runStatements, seed);
                 seconds[mode] += seed < WARM_UP_SEEDS ? 0 : cost / MEASURED_SEEDS;
-                if (Boolean.getBoolean("v")) System.out.println(seed + " " + mode + " " + cost);
             }
         }
         System.out.printf("%-28s %10s %10s %7s%n", "CPU time", "fallback", "machine", "ratio");
         print("PostgreSQL, one warm seed", "ms", 1e3 * seconds[0], 1e3 * seconds[1]);
-        if (Boolean.getBoolean("v")) System.exit(0);
     }
 
     /** Machines run only test code that was loaded for the simulation. */
