@@ -11,7 +11,7 @@ public final class Hashes {
 
     private Hashes() {}
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws InterruptedException {
         order("untouched", Object::new);
         order("locked", () -> {
             Object lock = new Object();
@@ -37,6 +37,14 @@ public final class Hashes {
             Runtime.getRuntime().addShutdownHook(thread);
             return thread;
         });
+        int digest = 0;
+        for (int i = 0; i < 300; i++) { // the JVM locks the object of a real thread that is ending
+            Thread thread = new Thread(COUNT::incrementAndGet);
+            thread.start();
+            thread.join();
+            digest = 31 * digest + thread.hashCode();
+        }
+        System.out.println("ended " + digest);
     }
 
     private static void order(String name, Supplier<Object> objects) {
