@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 
-/** Checks what Redis's manual says about replication, and that the features work which need further processes. */
+/** Checks replication, background snapshots and eviction against Redis's manual. */
 @NeedsServer
 @DisabledIfSystemProperty(named = InFallback.PROPERTY, matches = "true")
 class StandbyTest {

@@ -12,7 +12,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.statistics.Statistics;
 
-/** Compares the engines with brute force on small histories that follow so many operations that their masks cross a word's boundary. */
+/** Compares the engines with brute force on small histories. Each has a long prefix, so its bit masks cross a word boundary. */
 @Sampled
 class AgainstBruteForceTest {
     private static final long STEP_BUDGET = 100_000;

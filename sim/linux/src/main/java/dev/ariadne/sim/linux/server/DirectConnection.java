@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /** The test's connection to a {@link LinuxServer}. It bypasses the network, and no simulated time passes while the server works for it. */
 public final class DirectConnection {
-    /** A request may include short sleeps, such as the back-off of a spin lock. A longer wait is for something that only time can bring. */
+    /** A request may include short sleeps, such as the back-off of a spin lock. A longer wait needs simulated time to pass. */
     private static final long SLEEP_MAX_NANOS = 50_000_000;
 
     private final LinuxServer server;

@@ -30,7 +30,7 @@ public final class Fallback {
                 : Probe.OBSTACLE;
     }
 
-    /** Tells the user that a server runs in the fallback, because faults and seeds then have other effects. */
+    /** Warns that a server runs in the fallback, because faults and seeds then have other effects. */
     public static void warn(Sim sim, String server) {
         Simulator.of(sim)
                 .warn(server

@@ -232,7 +232,7 @@ final class KernelServer implements Server, LinuxServer.Product {
                         List.of("set synchronous_commit = local; set default_transaction_read_only = off", creation));
                 knownRoles.add(user);
             } catch (IllegalStateException e) {
-                // A standby cannot create the role, for example. PostgreSQL then tells the client that it is missing.
+                // A standby cannot create the role, for example. PostgreSQL then rejects the client.
             }
         }
     }
