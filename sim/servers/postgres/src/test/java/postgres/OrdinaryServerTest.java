@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Tests that clients cannot tell the server from an ordinary installation, despite its prepared cluster and the test's session. */
+/** Tests that the server behaves like an ordinary installation, despite its prepared cluster and the test's session. */
 @NeedsPostgres
 class OrdinaryServerTest {
     private static final String KEEPALIVES =
