@@ -123,20 +123,13 @@ final class CopyCalls {
     }
 
     private static byte @Nullable [] peek(Side source, int most) throws IOException {
-        Message message;
         if (source.file instanceof RegularFile file) {
             return file.readAt(source.position, most);
         } else if (source.file instanceof Pipe.End end) {
-            message = end.pipe().channel.read(most, true);
+            return Message.dataOnly(end.pipe().channel.read(most, true));
         } else if (source.file instanceof LinuxSocket socket && !socket.keepsMessages()) {
-            message = socket.receive(most, true);
-        } else {
-            throw Errno.EINVAL.failure();
+            return Message.dataOnly(socket.receive(most, true));
         }
-        if (message == null) {
-            return null;
-        }
-        message.files().forEach(Description::release);
-        return message.data();
+        throw Errno.EINVAL.failure();
     }
 }

@@ -4,6 +4,7 @@ import dev.ariadne.sim.linux.abi.Errno;
 import dev.ariadne.sim.linux.abi.Unsupported;
 import dev.ariadne.sim.linux.file.RegularFile;
 import dev.ariadne.sim.linux.process.FileMappings;
+import dev.ariadne.sim.linux.tracer.Memory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -47,8 +48,8 @@ final class MemoryCalls {
         table.add("mlock mlock2 munlock mlockall munlockall", call -> 0); // a machine never swaps
         table.add("mincore", (call, address, length, result) -> {
             call.task.realCall("msync", address.word(), length.word(), MS_ASYNC); // fails in the same cases
-            byte[] resident = new byte
-                    [(int) Math.min((length.word() + FileMappings.PAGE - 1) / FileMappings.PAGE, Buffers.TRANSFER_MAX)];
+            byte[] resident =
+                    new byte[(int) Math.min((length.word() + Memory.PAGE - 1) / Memory.PAGE, Buffers.TRANSFER_MAX)];
             Arrays.fill(resident, (byte) 1);
             return result.store(ByteBuffer.wrap(resident));
         });

@@ -8,34 +8,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The inode of a pipe, a socket or another open file that has no name. */
 final class AnonymousInode extends Inode {
-    private final long number;
     private final @Nullable Pipe pipe;
     private int mode;
 
     AnonymousInode(long number, int type, @Nullable Pipe pipe) {
-        this.number = number;
+        super(Volume.ANONYMOUS, number, User.ID);
         this.pipe = pipe;
         mode = type | (type == Stat.S_IFSOCK ? 0777 : 0600);
     }
 
     @Override
-    public Volume volume() {
-        return Volume.ANONYMOUS;
-    }
-
-    @Override
-    public long number() {
-        return number;
-    }
-
-    @Override
     public int mode() {
         return mode;
-    }
-
-    @Override
-    public int owner() {
-        return User.ID;
     }
 
     @Override
@@ -45,7 +29,7 @@ final class AnonymousInode extends Inode {
 
     @Override
     public String describe() {
-        return (pipe != null ? "pipe" : type() == Stat.S_IFSOCK ? "socket" : "anon_inode") + ":[" + number + "]";
+        return (pipe != null ? "pipe" : type() == Stat.S_IFSOCK ? "socket" : "anon_inode") + ":[" + number() + "]";
     }
 
     @Override

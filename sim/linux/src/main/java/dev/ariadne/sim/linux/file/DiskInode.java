@@ -24,18 +24,8 @@ public final class DiskInode extends MachineInode {
     public final DiskNode node;
 
     public DiskInode(PosixFiles machine, DiskNode node) {
-        super(machine);
+        super(machine, Volume.DISK, node.id() + FIRST_NUMBER, User.ID);
         this.node = node;
-    }
-
-    @Override
-    public Volume volume() {
-        return Volume.DISK;
-    }
-
-    @Override
-    public long number() {
-        return node.id() + FIRST_NUMBER;
     }
 
     @Override
@@ -46,11 +36,6 @@ public final class DiskInode extends MachineInode {
             case SYMBOLIC_LINK -> Stat.S_IFLNK | stored;
             case FILE -> (stored & Stat.S_IFMT) == 0 ? Stat.S_IFREG | stored : stored;
         };
-    }
-
-    @Override
-    public int owner() {
-        return User.ID;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.ariadne.sim.linux.file;
 import dev.ariadne.sim.linux.abi.Errno;
 import dev.ariadne.sim.linux.abi.Names;
 import dev.ariadne.sim.linux.abi.Stat;
+import dev.ariadne.sim.linux.abi.User;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +16,7 @@ public class GeneratedInode extends Inode {
     private final int mode;
 
     private GeneratedInode(String path, int mode) {
+        super(Volume.GENERATED, 1L << 32 | Integer.toUnsignedLong(path.hashCode()), User.ROOT);
         this.path = path;
         this.mode = mode;
     }
@@ -103,16 +105,6 @@ public class GeneratedInode extends Inode {
                 return entries.find(name);
             }
         };
-    }
-
-    @Override
-    public Volume volume() {
-        return Volume.GENERATED;
-    }
-
-    @Override
-    public long number() {
-        return 1L << 32 | Integer.toUnsignedLong(path.hashCode());
     }
 
     @Override

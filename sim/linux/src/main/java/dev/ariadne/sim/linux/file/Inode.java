@@ -20,9 +20,15 @@ public abstract class Inode {
     /** Identifies an inode within one boot. */
     public record Key(long device, long number) {}
 
-    public abstract Volume volume();
+    private final Volume volume;
+    private final long number;
+    private final int owner;
 
-    public abstract long number();
+    Inode(Volume volume, long number, int owner) {
+        this.volume = volume;
+        this.number = number;
+        this.owner = owner;
+    }
 
     /** Returns the type and the permissions. */
     public abstract int mode();
@@ -33,6 +39,14 @@ public abstract class Inode {
     /** Opens this file. The caller has checked the flags against the type and the permissions. */
     public abstract Description open(int flags) throws IOException;
 
+    public final Volume volume() {
+        return volume;
+    }
+
+    public final long number() {
+        return number;
+    }
+
     public Key key() {
         return new Key(volume().device, number());
     }
@@ -41,16 +55,12 @@ public abstract class Inode {
         return 0;
     }
 
-    public int owner() {
-        return User.ROOT;
-    }
-
     public Stat status() throws IOException {
         return status(1, Stat.Times.allAt(INSTALLED_NANOS));
     }
 
     public final Stat status(int links, Stat.Times times) throws IOException {
-        return new Stat(key().device(), number(), mode(), links, owner(), specialDevice(), size(), times);
+        return new Stat(key().device(), number(), mode(), links, owner, specialDevice(), size(), times);
     }
 
     public long specialDevice() {
@@ -73,7 +83,7 @@ public abstract class Inode {
     /** Fails unless the user has the given access rights. */
     public final void checkAccess(int rights) throws IOException {
         Errno.EROFS.unless((rights & Stat.W_OK) == 0 || volume() != Volume.INSTALLED);
-        Errno.EACCES.unless((mode() >> (owner() == User.ID ? 6 : 0) & rights) == rights);
+        Errno.EACCES.unless((mode() >> (owner == User.ID ? 6 : 0) & rights) == rights);
     }
 
     /** Takes the time that a successful lookup of this file costs. */

@@ -2,6 +2,7 @@ package dev.ariadne.sim.linux.file;
 
 import dev.ariadne.sim.linux.abi.Errno;
 import dev.ariadne.sim.linux.abi.Stat;
+import dev.ariadne.sim.linux.abi.User;
 import dev.ariadne.sim.linux.tracer.Tracer;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -107,16 +108,20 @@ final class InstalledFiles {
         return isWithinAny(target, OF_MACHINE) || (path.equals(real.toString()) && isWithinAny(target, roots));
     }
 
+    private long numberOf(BasicFileAttributes attributes) {
+        return numbers.computeIfAbsent(attributes.fileKey(), key -> numbers.size() + 1L);
+    }
+
     /** An installed file, link or directory. */
     final class RealInode extends Inode {
         private final String path;
         private final Path real;
         private final int mode;
-        private final long number;
         private final long size;
         private final Map<String, Optional<Inode>> entries = new HashMap<>();
 
         private RealInode(String path, Path real, BasicFileAttributes attributes) {
+            super(Volume.INSTALLED, numberOf(attributes), User.ROOT);
             this.path = path;
             this.real = real;
             if (attributes.isDirectory()) {
@@ -126,18 +131,7 @@ final class InstalledFiles {
             } else {
                 mode = Stat.S_IFREG | (Files.isExecutable(real) ? 0755 : 0644);
             }
-            number = numbers.computeIfAbsent(attributes.fileKey(), key -> numbers.size() + 1L);
             size = attributes.isDirectory() ? Stat.BLOCK_BYTES : attributes.size();
-        }
-
-        @Override
-        public Volume volume() {
-            return Volume.INSTALLED;
-        }
-
-        @Override
-        public long number() {
-            return number;
         }
 
         @Override

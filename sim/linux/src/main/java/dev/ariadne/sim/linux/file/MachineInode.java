@@ -7,6 +7,7 @@ import dev.ariadne.sim.file.PosixFiles;
 import dev.ariadne.sim.linux.abi.Errno;
 import dev.ariadne.sim.linux.abi.OpenFlags;
 import dev.ariadne.sim.linux.abi.Stat;
+import dev.ariadne.sim.linux.abi.User;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 abstract class MachineInode extends Inode {
     final PosixFiles machine;
 
-    MachineInode(PosixFiles machine) {
+    MachineInode(PosixFiles machine, Volume volume, long number, int owner) {
+        super(volume, number, owner);
         this.machine = machine;
     }
 
@@ -151,7 +153,7 @@ abstract class MachineInode extends Inode {
         private final int mode;
 
         External(PosixFiles machine, String path, PosixFiles.Status status) {
-            super(machine);
+            super(machine, volumeOf(status), status.inode(), User.ROOT);
             this.path = path;
             this.status = status;
             boolean isProgram = (status.mode() & Stat.S_IFMT) == Stat.S_IFREG
@@ -161,19 +163,13 @@ abstract class MachineInode extends Inode {
         }
 
         /** The files that a program creates in one of these directories are on the disk. */
-        @Override
-        public Volume volume() {
+        private static Volume volumeOf(PosixFiles.Status status) {
             return status.device() == Volume.GENERATED.device ? Volume.GENERATED : Volume.DISK;
         }
 
         @Override
         public Key key() {
             return new Key(status.device(), status.inode());
-        }
-
-        @Override
-        public long number() {
-            return status.inode();
         }
 
         @Override

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.linux.file;
 
+import static dev.ariadne.sim.linux.tracer.Memory.PAGE;
+
 import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.DiskNode;
 import dev.ariadne.sim.file.PosixFile;
@@ -14,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The real memory behind the mappings of a file on the simulated disk. The disk keeps both consistent. */
 public final class MappedFile implements PosixFile.Mapped {
-    private static final int PAGE = 4096;
-
     public final MemoryFile memory;
     private final DiskNode node;
     private final DiskFile file;

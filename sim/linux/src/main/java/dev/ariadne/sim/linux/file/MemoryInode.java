@@ -31,7 +31,6 @@ public final class MemoryInode extends Inode {
     }
 
     private final Store store;
-    private final long number;
     private final Map<String, MemoryInode> entries = new TreeMap<>();
     private int mode;
     private Stat.Times times;
@@ -46,9 +45,9 @@ public final class MemoryInode extends Inode {
     private String name = "";
 
     private MemoryInode(Store store, int mode) {
+        super(Volume.MEMORY, ++store.lastNumber, User.ID);
         this.store = store;
         this.mode = mode;
-        number = ++store.lastNumber;
         times = Stat.Times.allAt(store.clock.fileTimeNanos());
     }
 
@@ -67,23 +66,8 @@ public final class MemoryInode extends Inode {
     }
 
     @Override
-    public Volume volume() {
-        return Volume.MEMORY;
-    }
-
-    @Override
-    public long number() {
-        return number;
-    }
-
-    @Override
     public int mode() {
         return mode;
-    }
-
-    @Override
-    public int owner() {
-        return User.ID;
     }
 
     @Override

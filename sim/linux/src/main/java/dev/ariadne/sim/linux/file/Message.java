@@ -1,6 +1,7 @@
 package dev.ariadne.sim.linux.file;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Data that passes through a socket or a pipe.
@@ -17,5 +18,14 @@ public record Message(byte[] data, byte[] address, List<Description> files, int 
 
     public static Message of(byte[] data, byte[] address) {
         return new Message(data, address, List.of(), 0);
+    }
+
+    /** Releases the files of a received message, and returns its data. The result is null if there is no message. */
+    public static byte @Nullable [] dataOnly(@Nullable Message received) {
+        if (received == null) {
+            return null;
+        }
+        received.files.forEach(Description::release);
+        return received.data;
     }
 }

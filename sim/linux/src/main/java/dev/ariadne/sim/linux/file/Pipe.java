@@ -2,6 +2,7 @@ package dev.ariadne.sim.linux.file;
 
 import dev.ariadne.sim.linux.abi.Errno;
 import dev.ariadne.sim.linux.abi.OpenFlags;
+import dev.ariadne.sim.linux.tracer.Memory;
 import java.io.IOException;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 public final class Pipe {
     private static final int CAPACITY = 1 << 16;
     private static final int CAPACITY_MAX = 1 << 20;
-    private static final int PAGE = 4096;
 
     public final Channel channel = new Channel(CAPACITY, false);
 
@@ -42,7 +42,7 @@ public final class Pipe {
     public int resize(int bytes) throws IOException {
         Errno.EINVAL.unless(bytes >= 0);
         Errno.EPERM.unless(bytes <= CAPACITY_MAX);
-        int capacity = Integer.highestOneBit(2 * Math.max(PAGE, bytes) - 1);
+        int capacity = Integer.highestOneBit(2 * Math.max(Memory.PAGE, bytes) - 1);
         Errno.EBUSY.unless(capacity >= channel.size());
         channel.capacity = capacity;
         channel.forWriter.signal(Description.OUT);
@@ -99,8 +99,7 @@ public final class Pipe {
 
         @Override
         public byte @Nullable [] read(int most) {
-            Message message = channel.read(most, false);
-            return message == null ? null : message.data();
+            return Message.dataOnly(channel.read(most, false));
         }
 
         @Override

@@ -98,12 +98,7 @@ public abstract class LinuxSocket extends Description {
 
     @Override
     public final byte @Nullable [] read(int most) throws IOException {
-        Message message = receive(most, false);
-        if (message == null) {
-            return null;
-        }
-        message.files().forEach(Description::release);
-        return message.data();
+        return Message.dataOnly(receive(most, false));
     }
 
     @Override

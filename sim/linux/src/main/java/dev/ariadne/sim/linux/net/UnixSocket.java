@@ -6,7 +6,6 @@ import dev.ariadne.sim.linux.abi.Names;
 import dev.ariadne.sim.linux.abi.Stat;
 import dev.ariadne.sim.linux.file.Caller;
 import dev.ariadne.sim.linux.file.Channel;
-import dev.ariadne.sim.linux.file.Description;
 import dev.ariadne.sim.linux.file.Inode;
 import dev.ariadne.sim.linux.file.Location;
 import dev.ariadne.sim.linux.file.Message;
@@ -267,12 +266,8 @@ public final class UnixSocket extends LinuxSocket {
         if (type != SOCK_DGRAM) {
             return input.size();
         }
-        Message next = input.read(0, true);
-        if (next == null) {
-            return 0;
-        }
-        next.files().forEach(Description::release);
-        return next.data().length;
+        byte[] next = Message.dataOnly(input.read(0, true));
+        return next == null ? 0 : next.length;
     }
 
     @Override

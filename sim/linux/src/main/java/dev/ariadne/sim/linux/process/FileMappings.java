@@ -7,6 +7,7 @@ import dev.ariadne.sim.linux.file.DiskInode;
 import dev.ariadne.sim.linux.file.MappedFile;
 import dev.ariadne.sim.linux.file.RegularFile;
 import dev.ariadne.sim.linux.time.Clock;
+import dev.ariadne.sim.linux.tracer.Memory;
 import dev.ariadne.sim.linux.tracer.MemoryFile;
 import dev.ariadne.sim.linux.tracer.Region;
 import java.io.IOException;
@@ -28,7 +29,6 @@ public final class FileMappings {
     static final int PROT_READ = 1;
     static final int PROT_WRITE = 2;
     static final int MAP_SHARED = 1;
-    public static final int PAGE = 4096;
 
     private static final int MAP_ANONYMOUS = 0x20;
     private static final int MAP_LOCKED = 0x2000;
@@ -63,7 +63,7 @@ public final class FileMappings {
     }
 
     public long map(Task task, RegularFile file, Request request) throws IOException {
-        Errno.EINVAL.unless(request.length > 0 && request.offset >= 0 && request.offset % PAGE == 0);
+        Errno.EINVAL.unless(request.length > 0 && request.offset >= 0 && request.offset % Memory.PAGE == 0);
         Errno.EACCES.unless(OpenFlags.reads(file.flags) && (OpenFlags.writes(file.flags) || !request.changesFile()));
         // The real file has the same access mode, so that the real kernel decides about mprotect.
         int access = file.flags & OpenFlags.O_ACCMODE;
@@ -81,7 +81,7 @@ public final class FileMappings {
         }
         Errno.ENODEV.unless(file.inode.type() == Stat.S_IFREG);
         try (MemoryFile copy = kernel.tracer.newMemoryFile()) {
-            file.copyTo(copy, request.offset, request.length + PAGE);
+            file.copyTo(copy, request.offset, request.length + Memory.PAGE);
             return mapReal(task, copy.path, access, request);
         }
     }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.linux.process;
 
 import dev.ariadne.sim.linux.abi.Errno;
+import dev.ariadne.sim.linux.tracer.Memory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +14,6 @@ public final class Futexes {
     public static final int HAS_WAITERS = 0x8000_0000;
     public static final int OWNER_DIED = 0x4000_0000;
     public static final int OWNER = 0x3fff_ffff;
-
-    private static final int PAGE = 4096;
 
     /**
      * The futex that a call names.
@@ -74,6 +73,6 @@ public final class Futexes {
 
     /** Another process may map the same word at another address. Every candidate is woken, and checks its word again. */
     private static boolean mayBeShared(Futex one, Futex other) {
-        return !one.isPrivate && !other.isPrivate && (one.address - other.address) % PAGE == 0;
+        return !one.isPrivate && !other.isPrivate && (one.address - other.address) % Memory.PAGE == 0;
     }
 }

@@ -92,7 +92,7 @@ public final class LinuxProcess implements Caller {
         this.id = id;
         this.realId = realId;
         this.parent = parent;
-        memory = kernel.tracer.memory(realId);
+        memory = new Memory(realId);
         startNanos = kernel.clock.now();
         descriptors = parent == null ? new Descriptors() : parent.descriptors.copy();
         actions = parent == null ? new SignalActions() : parent.actions.copy();

@@ -129,7 +129,7 @@ public final class ProgramLoader {
     private static void resetProcess(Task task, LinuxProcess.Program program) {
         LinuxProcess process = task.process;
         process.closeMemory();
-        process.memory = task.kernel.tracer.memory(process.realId);
+        process.memory = new Memory(process.realId);
         process.program = program;
         process.executions++;
         process.mapsDiskFiles = false;
