@@ -36,9 +36,6 @@ public final class LinuxServer extends BootListener {
 
     /** The parts that depend on the product. */
     public interface Product {
-        /** Returns the name of the server in messages, such as "PostgreSQL". */
-        String name();
-
         int port();
 
         default String dataDirectory() {
@@ -61,10 +58,12 @@ public final class LinuxServer extends BootListener {
     }
 
     /**
+     * @param name names the server in messages, such as "PostgreSQL"
      * @param protocol the kind of the server's lines in the trace, such as "postgres"
      * @param readyLine matches the line that the program prints when it serves requests
      */
-    public record Program(String protocol, JavaProgram program, List<String> arguments, Pattern readyLine) {}
+    public record Program(
+            String name, String protocol, JavaProgram program, List<String> arguments, Pattern readyLine) {}
 
     private final Sim sim;
     private final Program program;
@@ -107,7 +106,7 @@ public final class LinuxServer extends BootListener {
 
     /** Returns a phrase such as "PostgreSQL on db". */
     public String name() {
-        return product.name() + " on " + machine.name();
+        return program.name + " on " + machine.name();
     }
 
     /** Returns whether the program or a stand-in has started. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.lockstep;
 
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.machine.Machine;
@@ -236,9 +237,9 @@ public final class Bridge<S extends RealServer> {
         hasFailed = true;
         if (e instanceof ServerException known) {
             String message = String.valueOf(e.getMessage());
-            sim.checks().violated(known.reason().violation, message, new AssertionError(message));
+            sim.checks().violated(known.type.label, message, new AssertionError(message));
         } else {
-            sim.checks().violated(ServerException.Reason.FAILED.violation, machine.name() + ": " + e, e);
+            sim.checks().violated(FailureType.SERVER_FAILED.label, machine.name() + ": " + e, e);
         }
     }
 }

@@ -27,9 +27,7 @@ public interface RealServer extends Closeable {
     void kill() throws IOException;
 
     /** Shuts the server down gracefully. Data that it sends during this call still reaches the clients. */
-    default void stop() throws IOException {
-        kill();
-    }
+    void stop() throws IOException;
 
     /** Returns whether the server, which has started, still rejects requests at the given {@link Bridge#monotonicMicros}. */
     default boolean isRecovering(long monotonicMicros) {

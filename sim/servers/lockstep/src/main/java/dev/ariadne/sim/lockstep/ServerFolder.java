@@ -74,14 +74,13 @@ public final class ServerFolder implements Closeable {
         return Path.of(SimOption.SERVERS_FOLDER.value().orElse(otherwise)).toAbsolutePath();
     }
 
-    /** Copies a library to a temporary folder, because the server's user may be unable to read the cache. */
+    /**
+     * Copies a library to a temporary folder, because the server's user may be unable to read the cache. The loader splits {@code LD_PRELOAD} at
+     * spaces and colons, expands dollar signs, and ignores a library on a {@code noexec} mount.
+     */
     static Path publishLibrary(Path library) throws IOException {
         Path preferred = configuredOr(System.getProperty("java.io.tmpdir"));
-        return publishLibrary(library, List.of(preferred, Path.of("/tmp"), Path.of("/var/tmp"), MEMORY));
-    }
-
-    /** The loader splits {@code LD_PRELOAD} at spaces and colons, expands dollar signs, and ignores a library on a {@code noexec} mount. */
-    static Path publishLibrary(Path library, List<Path> parents) throws IOException {
+        List<Path> parents = List.of(preferred, Path.of("/tmp"), Path.of("/var/tmp"), MEMORY);
         for (Path parent : parents) {
             if (parent.toString().matches("[^ :$]*") && Files.isWritable(parent)) {
                 Path copy = Files.copy(library, root(parent).path.resolve(library.getFileName()));
@@ -165,7 +164,7 @@ public final class ServerFolder implements Closeable {
     }
 
     /** Deletes a folder and its contents, without following symbolic links. */
-    public static void deleteTree(Path top) throws IOException {
+    private static void deleteTree(Path top) throws IOException {
         if (Files.isDirectory(top, LinkOption.NOFOLLOW_LINKS)) {
             try (DirectoryStream<Path> children = Files.newDirectoryStream(top)) {
                 for (Path child : children) {

@@ -2,7 +2,7 @@ package dev.ariadne.sim.lockstep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ariadne.sim.lockstep.ServerException.Reason;
+import dev.ariadne.sim.check.FailureType;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +85,8 @@ public final class ServerProcess implements Closeable {
         List<String> lines = output().lines().toList();
         List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
         return new ServerException(
-                Reason.FAILED, name + " " + event + (last.isEmpty() ? "." : ":\n  " + String.join("\n  ", last)));
+                FailureType.SERVER_FAILED,
+                name + " " + event + (last.isEmpty() ? "." : ":\n  " + String.join("\n  ", last)));
     }
 
     /** Kills the program and its descendants with SIGKILL, and waits until they are gone. */

@@ -16,15 +16,11 @@ public final class UnixChannel implements Closeable {
     private final SelectionKey key;
     private final ByteBuffer received = ByteBuffer.allocate(1 << 14).flip();
 
-    /** Takes over a connected channel. */
-    public UnixChannel(SocketChannel channel) throws IOException {
-        this.channel = channel;
+    /** Connects to a socket. */
+    public UnixChannel(Path socket) throws IOException {
+        channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
         selector = Selector.open();
         key = channel.configureBlocking(false).register(selector, 0);
-    }
-
-    public static UnixChannel connect(Path socket) throws IOException {
-        return new UnixChannel(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
     }
 
     /** Writes all remaining bytes of the buffer. */

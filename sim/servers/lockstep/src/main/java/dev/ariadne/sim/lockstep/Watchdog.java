@@ -1,5 +1,6 @@
 package dev.ariadne.sim.lockstep;
 
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -39,7 +40,7 @@ public final class Watchdog {
             throw new InterruptedIOException(task.get() + " before the test was interrupted.");
         } else if (remaining <= 0) {
             throw new ServerException(
-                    ServerException.Reason.STUCK,
+                    FailureType.SERVER_STUCK,
                     task.get() + " within " + seconds
                             + " s of real time. The server's clock stands still while it computes, so"
                             + " its own timeouts cannot end a loop. If it only needs more time, raise -D" + PROPERTY

@@ -73,7 +73,7 @@ final class Backend {
         if (!cluster.postmaster().isAlive()) {
             throw cluster.postmaster().failure("has exited");
         }
-        channel = UnixChannel.connect(cluster.socket());
+        channel = new UnixChannel(cluster.socket());
     }
 
     // These calls take effect in the next turn.

@@ -24,7 +24,7 @@ final class ClientSession implements RealServer.Session, Backend.Owner {
     ClientSession(PostgresServer server, ClientConnection client) {
         this.server = server;
         this.client = client;
-        observer = new SessionObserver(client, server::worldNanos, server.history(), server.lostCommitResponse());
+        observer = server.newObserver(client);
     }
 
     @Override

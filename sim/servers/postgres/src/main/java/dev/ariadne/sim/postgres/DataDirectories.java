@@ -44,13 +44,10 @@ record DataDirectories(Installation installation, Initdb initdb) {
                 initdb.program(installation.program("initdb")),
                 initdb.argumentsFor(Images.DIRECTORY),
                 initdb::installLocales);
-        List<String> creation = initdb.equals(Initdb.USUAL)
-                ? List.of("create role app superuser login", "create database app owner app strategy file_copy")
-                : List.of("create database app strategy file_copy");
         return changed(user, this, initialized, new Settings(false), (sim, server) -> {
             server.execute("template1", List.of(TestSession.HIDE));
             server.execute("postgres", List.of(TestSession.HIDE));
-            server.execute("postgres", creation);
+            server.execute("postgres", initdb.creationStatements());
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
@@ -21,7 +22,7 @@ final class Images {
     private static final Schema.Recipe EMPTY = new Schema.Scripts(List.of());
     private static final ServerClock START = new ServerClock(0, Bridge.START_EPOCH_MICROS);
 
-    private record Key(Installation installation, Schema.Recipe recipe, List<String> options) {}
+    private record Key(Installation installation, Initdb initdb, Schema.Recipe recipe, List<String> options) {}
 
     private static final Map<Key, Cluster> prepared = new HashMap<>();
 
@@ -31,17 +32,16 @@ final class Images {
     private Images() {}
 
     /** Returns a cluster that is shut down, and whose database "app" is empty. */
-    static Cluster empty(Installation installation) throws IOException {
-        return of(installation, EMPTY, new Settings(true));
+    static Cluster empty(Installation installation, Initdb initdb) throws IOException {
+        return of(installation, initdb, EMPTY, new Settings(true));
     }
 
     /** Returns a cluster that is shut down, and whose database "app" has the given contents. */
-    static synchronized Cluster of(Installation installation, Schema.Recipe recipe, Settings serverSettings)
+    static synchronized Cluster of(
+            Installation installation, Initdb initdb, Schema.Recipe recipe, Settings serverSettings)
             throws IOException {
-        Settings settings = recipe.equals(EMPTY) || recipe instanceof Schema.Custom
-                ? new Settings(true)
-                : serverSettings.forSchema();
-        Key key = new Key(installation, recipe, settings.options(installation));
+        Settings settings = recipe.equals(EMPTY) ? new Settings(true) : serverSettings.forSchema();
+        Key key = new Key(installation, initdb, recipe, settings.options(installation));
         ServerException failure = failures.get(key);
         if (failure != null) {
             throw failure;
@@ -49,7 +49,7 @@ final class Images {
         Cluster image = prepared.get(key);
         if (image == null) {
             try {
-                image = prepare(installation, recipe, settings);
+                image = prepare(installation, initdb, recipe, settings);
             } catch (ServerException e) {
                 failures.put(key, e);
                 throw e;
@@ -59,29 +59,19 @@ final class Images {
         return image;
     }
 
-    private static Cluster prepare(Installation installation, Schema.Recipe recipe, Settings settings)
+    private static Cluster prepare(Installation installation, Initdb initdb, Schema.Recipe recipe, Settings settings)
             throws IOException {
         if (recipe.equals(EMPTY)) {
-            return initialize(
-                    installation,
-                    Initdb.USUAL,
-                    "create role app superuser login",
-                    "create database app owner app strategy file_copy");
-        } else if (recipe instanceof Schema.Custom custom) {
-            return initialize(installation, custom.initdb(), "create database app strategy file_copy");
+            Cluster cluster = Cluster.initialize(installation, initdb);
+            runScripts(cluster, settings, "template1", initdb.creationStatements());
+            cluster.setBuiltInDatabasesAside();
+            return cluster;
         } else if (recipe instanceof Schema.Scripts scripts) {
-            Cluster cluster = empty(installation).copy();
+            Cluster cluster = empty(installation, initdb).copy();
             runScripts(cluster, settings, Settings.DATABASE, scripts.texts());
             return cluster;
         }
-        return migrate(empty(installation), settings, (Schema.Migration) recipe);
-    }
-
-    private static Cluster initialize(Installation installation, Initdb initdb, String... scripts) throws IOException {
-        Cluster cluster = Cluster.initialize(installation, initdb);
-        runScripts(cluster, new Settings(true), "template1", List.of(scripts));
-        cluster.setBuiltInDatabasesAside();
-        return cluster;
+        return migrate(empty(installation, initdb), settings, (Schema.Migration) recipe);
     }
 
     private static void runScripts(Cluster cluster, Settings settings, String database, List<String> scripts)
@@ -128,6 +118,6 @@ final class Images {
     }
 
     private static ServerException failure(String detail) {
-        return new ServerException(ServerException.Reason.FAILED, "The schema could not be prepared. " + detail);
+        return new ServerException(FailureType.SERVER_FAILED, "The schema could not be prepared. " + detail);
     }
 }

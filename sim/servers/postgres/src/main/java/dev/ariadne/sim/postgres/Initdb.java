@@ -66,6 +66,13 @@ public record Initdb(String superuser, List<String> arguments, Map<String, Strin
         }
     }
 
+    /** Returns the statements that add the database "app" to a new cluster. A container has only the roles of its image. */
+    List<String> creationStatements() {
+        return equals(USUAL)
+                ? List.of("create role app superuser login", "create database app owner app strategy file_copy")
+                : List.of("create database app strategy file_copy");
+    }
+
     /** Returns the arguments of the program {@code initdb}. */
     List<String> argumentsFor(String dataDirectory) {
         List<String> all = new ArrayList<>(arguments);

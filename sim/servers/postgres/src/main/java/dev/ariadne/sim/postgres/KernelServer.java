@@ -58,6 +58,7 @@ final class KernelServer implements Server, LinuxServer.Product {
         this.settings = settings;
         this.data = data;
         var program = new LinuxServer.Program(
+                "PostgreSQL",
                 "postgres",
                 initdb.program(installation.program("postgres"))
                         .withProperty(Linux.STOP_SIGNAL_PROPERTY, SIGINT), // a fast shutdown
@@ -79,8 +80,12 @@ final class KernelServer implements Server, LinuxServer.Product {
 
     /** Adds a primary, and a standby for each further host name. */
     static List<KernelServer> add(
-            Sim sim, List<String> hosts, Installation installation, Schema.Recipe recipe, Settings settings) {
-        Initdb initdb = recipe instanceof Schema.Custom custom ? custom.initdb() : Initdb.USUAL;
+            Sim sim,
+            List<String> hosts,
+            Installation installation,
+            Initdb initdb,
+            Schema.Recipe recipe,
+            Settings settings) {
         Supplier<DiskImage> data = () -> new DataDirectories(installation, initdb).of(sim, recipe, settings);
         List<KernelServer> all = new ArrayList<>();
         for (String host : hosts) {
@@ -101,11 +106,6 @@ final class KernelServer implements Server, LinuxServer.Product {
             });
             data = null;
         }
-    }
-
-    @Override
-    public String name() {
-        return "PostgreSQL";
     }
 
     @Override

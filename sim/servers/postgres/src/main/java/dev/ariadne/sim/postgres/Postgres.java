@@ -58,7 +58,7 @@ public final class Postgres {
 
     /** Adds a server whose database "app" has the given contents. */
     public static Postgres on(Sim sim, String name, Schema schema) {
-        return add(sim, List.of(name), schema.recipe);
+        return add(sim, List.of(name), Initdb.USUAL, schema);
     }
 
     /**
@@ -67,16 +67,16 @@ public final class Postgres {
      */
     public static Postgres withStandby(Sim sim, String name, Schema schema) {
         Fallback.reject(sim, "A standby");
-        return add(sim, List.of(name + 1, name + 2), schema.recipe);
+        return add(sim, List.of(name + 1, name + 2), Initdb.USUAL, schema);
     }
 
     /** Adds a server whose cluster has other options, and only the roles that {@code initdb} creates. */
     @Internal
     public static Postgres on(Sim sim, String name, Initdb initdb) {
-        return add(sim, List.of(name), new Schema.Custom(initdb));
+        return add(sim, List.of(name), initdb, Schema.sql());
     }
 
-    private static Postgres add(Sim sim, List<String> hosts, Schema.Recipe recipe) {
+    private static Postgres add(Sim sim, List<String> hosts, Initdb initdb, Schema schema) {
         return Simulator.of(sim).onDriver(() -> {
             try {
                 Installation installation = Installation.find();
@@ -85,8 +85,9 @@ public final class Postgres {
                         sim,
                         settings,
                         Fallback.isUsed()
-                                ? List.of(PostgresServer.add(sim, hosts.get(0), installation, recipe, settings))
-                                : KernelServer.add(sim, hosts, installation, recipe, settings));
+                                ? List.of(PostgresServer.add(
+                                        sim, hosts.get(0), installation, initdb, schema.recipe, settings))
+                                : KernelServer.add(sim, hosts, installation, initdb, schema.recipe, settings));
             } catch (IOException e) {
                 throw sim.fail(String.valueOf(e.getMessage()));
             }
@@ -98,7 +99,7 @@ public final class Postgres {
         try {
             Installation installation = Installation.find();
             if (Fallback.isUsed()) {
-                Images.empty(installation);
+                Images.empty(installation, Initdb.USUAL);
             }
             return Optional.empty();
         } catch (IOException e) {

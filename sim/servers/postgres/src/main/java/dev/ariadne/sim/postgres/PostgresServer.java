@@ -1,5 +1,6 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.server.Fallback;
@@ -59,13 +60,14 @@ final class PostgresServer implements RealServer, Server {
         trace.decode(bridge.machine().id(), Postgres.PORT, SqlDecoder::new);
     }
 
-    static PostgresServer add(Sim sim, String name, Installation installation, Schema.Recipe recipe, Settings settings)
+    static PostgresServer add(
+            Sim sim, String name, Installation installation, Initdb initdb, Schema.Recipe recipe, Settings settings)
             throws IOException {
         Fallback.warn(sim, "PostgreSQL on " + name);
-        if (!(recipe instanceof Schema.Custom)) {
-            Images.empty(installation); // reports a missing program at once
+        if (initdb.equals(Initdb.USUAL)) {
+            Images.empty(installation, initdb); // reports a missing program at once
         }
-        return add(sim, name, settings, () -> Images.of(installation, recipe, settings))
+        return add(sim, name, settings, () -> Images.of(installation, initdb, recipe, settings))
                 .server();
     }
 
@@ -94,7 +96,7 @@ final class PostgresServer implements RealServer, Server {
     public void start() throws IOException {
         if (bridge.sim().supervisor().process(bridge.machine().id()).disk().wipes() > 0) {
             throw new ServerException(
-                    ServerException.Reason.NOT_SIMULATED,
+                    FailureType.NOT_SIMULATED,
                     "The fault WIPE hit " + name()
                             + ", whose data is not on the simulated disk. Aim it at other machines with Faults.on.");
         }
@@ -112,7 +114,7 @@ final class PostgresServer implements RealServer, Server {
         recoveredAtMicros = isFirstStart ? 0 : bridge.monotonicMicros() + RECOVERY_MICROS;
         if (isFirstStart && !database.equals(Settings.DATABASE)) {
             DirectSession session = new DirectSession(name(), backends(), "template1");
-            if (database.equals("postgres")) { // DROP Settings.DATABASE would wait for the background processes
+            if (database.equals("postgres")) { // DROP DATABASE would wait for the background processes
                 session.query("delete from pg_database where datname = 'postgres'");
             }
             session.query("alter database " + Settings.DATABASE + " rename to " + SqlToken.quoted(database));
@@ -209,16 +211,12 @@ final class PostgresServer implements RealServer, Server {
         return isRecovering(bridge.monotonicMicros());
     }
 
-    long worldNanos() {
-        return bridge.sim().world().now();
-    }
-
     Backends backends() {
         return Objects.requireNonNull(backends);
     }
 
-    History history() {
-        return history;
+    SessionObserver newObserver(ClientConnection client) {
+        return new SessionObserver(client, bridge.sim().world()::now, history, lostCommitResponse);
     }
 
     @Override

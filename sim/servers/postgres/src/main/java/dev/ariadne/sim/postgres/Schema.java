@@ -17,9 +17,6 @@ public final class Schema {
 
     record Migration(MigrationProgram program) implements Recipe {}
 
-    /** An empty database in a cluster that {@code initdb} creates with other options. */
-    record Custom(Initdb initdb) implements Recipe {}
-
     final Recipe recipe;
 
     private Schema(Recipe recipe) {

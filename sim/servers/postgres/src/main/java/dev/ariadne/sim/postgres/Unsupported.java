@@ -1,5 +1,6 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.lockstep.ServerException;
 import java.util.List;
 import java.util.Set;
@@ -57,7 +58,7 @@ final class Unsupported {
     /** @param reason completes the phrase "because it" */
     static ServerException rejection(String serverName, String task, String reason) {
         return new ServerException(
-                ServerException.Reason.NOT_SIMULATED,
+                FailureType.NOT_SIMULATED,
                 serverName + " cannot run " + task + ", because it " + reason
                         + ", which is not simulated. Disable this feature in the test.");
     }

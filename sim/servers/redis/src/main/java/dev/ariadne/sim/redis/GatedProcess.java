@@ -99,7 +99,7 @@ final class GatedProcess implements Closeable {
                         loadingStepMicros));
         process = folder.start(name(), environment, List.of(program.toString(), configuration.toString()));
         process.awaitStart(() -> Files.exists(gateSocket));
-        gate = UnixChannel.connect(gateSocket);
+        gate = new UnixChannel(gateSocket);
         selector = Selector.open();
         awaitIdle(() -> "its start");
     }

@@ -56,7 +56,7 @@ final class KernelServer implements Server, LinuxServer.Product {
         trace = sim.world().trace();
         module = module();
         var program = new LinuxServer.Program(
-                Redis.PROTOCOL, Linux.program(ServerProgram.find().toString()), List.of(SETTINGS_FILE), READY);
+                "Redis", Redis.PROTOCOL, Linux.program(ServerProgram.find().toString()), List.of(SETTINGS_FILE), READY);
         server = new LinuxServer(sim, name, program, this);
         if (primary != null) {
             leases = primary.leases;
@@ -86,11 +86,6 @@ final class KernelServer implements Server, LinuxServer.Product {
 
     private void tell(String text) {
         trace.tell(sim.world().now(), Redis.PROTOCOL, machine().id(), machine().id(), text);
-    }
-
-    @Override
-    public String name() {
-        return "Redis";
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.redis;
 
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.lockstep.ServerException;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ final class UnsupportedCommands {
         Optional<String> reason = objection(command, isInTransaction);
         if (reason.isPresent()) {
             throw new ServerException(
-                    ServerException.Reason.NOT_SIMULATED,
+                    FailureType.NOT_SIMULATED,
                     "The Redis command " + command + " is not supported in the fallback mode, because " + reason.get()
                             + ".");
         }
