@@ -2,10 +2,8 @@ package postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.postgres.Postgres;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,15 +25,11 @@ class CleanupTest {
     /** Starts a server, and keeps a backend busy until the JVM is killed. */
     static final class Victim {
         public static void main(String[] arguments) {
-            Sim run = Sim.play(
-                    sim -> {
-                        Postgres db = Postgres.on(sim, "db");
-                        System.out.println("running " + db.queryLong("select 1"));
-                        db.execute("do 'begin loop end loop; end'");
-                    },
-                    1,
-                    Budget.USUAL,
-                    new Trace());
+            Sim run = Runs.play(1, sim -> {
+                Postgres db = Postgres.on(sim, "db");
+                System.out.println("running " + db.queryLong("select 1"));
+                db.execute("do 'begin loop end loop; end'");
+            });
             System.out.println(run.violation().detail());
         }
     }
@@ -74,16 +68,11 @@ class CleanupTest {
     @InFallback
     void no_process_or_file_survives_a_failed_run() {
         List<Path> data = new ArrayList<>();
-        Sim.play(
-                sim -> {
-                    data.add(Path.of(Postgres.on(sim, "db")
-                            .queryColumn("show data_directory")
-                            .get(0)));
-                    throw sim.fail("on purpose");
-                },
-                1,
-                Budget.USUAL,
-                new Trace());
+        Runs.play(1, sim -> {
+            data.add(Path.of(
+                    Postgres.on(sim, "db").queryColumn("show data_directory").get(0)));
+            throw sim.fail("on purpose");
+        });
         assertThat(data.get(0).getParent()).doesNotExist();
         assertThat(ProcessHandle.current().descendants().toList()).noneMatch(CleanupTest::isPostgres);
     }

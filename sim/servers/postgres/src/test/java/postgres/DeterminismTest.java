@@ -2,7 +2,6 @@ package postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.world.Chronicle;
@@ -58,11 +57,7 @@ class DeterminismTest {
     void random_numbers_and_uuids_depend_on_the_seed() {
         List<List<String>> rows = new ArrayList<>();
         for (long seed : new long[] {1, 2, 1}) {
-            Sim.play(
-                    sim -> rows.addAll(Postgres.on(sim, "db").query("select random(), gen_random_uuid()")),
-                    seed,
-                    Budget.USUAL,
-                    new Trace());
+            Runs.play(seed, sim -> rows.addAll(Postgres.on(sim, "db").query("select random(), gen_random_uuid()")));
         }
         assertThat(rows.get(2)).isEqualTo(rows.get(0)).doesNotContainAnyElementsOf(rows.get(1));
     }

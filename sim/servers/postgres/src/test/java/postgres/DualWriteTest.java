@@ -2,14 +2,11 @@ package postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.cause.Patterns;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
 import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.world.Chronicle;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -79,10 +76,7 @@ class DualWriteTest {
     }
 
     private static List<Cause> causes(String method) {
-        Chronicle chronicle = new Chronicle();
-        assertThat(Runs.outcome(new Runs(DualWriteTest.class, method).seed(1, new Trace(chronicle))))
-                .contains("the check failed");
-        return Patterns.of(chronicle);
+        return new Runs(DualWriteTest.class, method).causes("the check failed");
     }
 
     @Test

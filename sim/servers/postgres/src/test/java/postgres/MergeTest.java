@@ -3,13 +3,10 @@ package postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static postgres.Jdbc.sql;
 
-import dev.ariadne.sim.cause.Patterns;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
 import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.world.Chronicle;
-import dev.ariadne.sim.world.Trace;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -62,10 +59,8 @@ class MergeTest {
     }
 
     private static List<Cause> causes(String method) {
-        Chronicle chronicle = new Chronicle();
-        assertThat(Runs.outcome(new Runs(MergeTest.class, method).seed(1, new Trace(chronicle))))
-                .contains("the report is wanted");
-        return Patterns.of(chronicle).stream()
+        List<Cause> all = new Runs(MergeTest.class, method).causes("the report is wanted");
+        return all.stream()
                 .filter(cause -> cause.kind() == Cause.Kind.LOST_UPDATE)
                 .toList();
     }

@@ -2,7 +2,6 @@ package postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.nemesis.FaultKind;
@@ -25,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @NeedsPostgres
 class RejectionTest {
     private static String outcome(Simulation simulation) {
-        return Runs.outcome(Sim.play(simulation, 1, Budget.USUAL, new Trace()));
+        return Runs.outcome(Runs.play(1, simulation));
     }
 
     /** The paths are relative to the run's own data directory. */

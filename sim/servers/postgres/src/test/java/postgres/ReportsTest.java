@@ -105,10 +105,7 @@ class ReportsTest {
 
     @Test
     void updates_under_a_row_lock_are_not_called_lost() {
-        Chronicle chronicle = new Chronicle();
-        assertThat(Runs.outcome(new Runs(ReportsTest.class, "otherFailure").seed(1, new Trace(chronicle))))
-                .contains("100L");
-        assertThat(Patterns.of(chronicle)).isEmpty();
+        assertThat(new Runs(ReportsTest.class, "otherFailure").causes("100L")).isEmpty();
     }
 
     @Test

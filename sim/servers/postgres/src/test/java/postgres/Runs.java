@@ -1,16 +1,22 @@
 package postgres;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.cause.Patterns;
 import dev.ariadne.sim.harness.Batch;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.story.Cause;
+import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -35,6 +41,18 @@ record Runs(Class<?> owner, String method) {
         };
         Batch.runEach(recorded, seeds, Budget.USUAL, 2, Duration.ofMinutes(5), (ended, failed) -> {});
         return runs;
+    }
+
+    /** Traces the first seed, which must fail with the given text, and returns the causes that its report would show. */
+    List<Cause> causes(String failure) {
+        Chronicle chronicle = new Chronicle();
+        assertThat(outcome(seed(1, new Trace(chronicle)))).contains(failure);
+        return Patterns.of(chronicle);
+    }
+
+    /** Runs a simulation that has no client code. */
+    static Sim play(long seed, Simulation simulation) {
+        return Sim.play(simulation, seed, Budget.USUAL, new Trace());
     }
 
     /** Returns the name and the detail of the run's violation, or "passed". */
