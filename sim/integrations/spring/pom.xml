@@ -12,7 +12,7 @@
 
   <artifactId>ariadne-sim-spring</artifactId>
   <name>Ariadne sim Spring</name>
-  <description>Connects the context of a Spring Boot test to simulated PostgreSQL, Redis and Kafka servers.</description>
+  <description>Connects the context of a Spring Boot test to simulated PostgreSQL, MySQL, MongoDB, Redis and Kafka servers.</description>
 
   <properties>
     <module.name>dev.ariadne.spring</module.name>
