@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>dev.ariadne.sim.linux</module.name>
-    <top.directory>${project.basedir}/../..</top.directory>
     <!-- All tests here are live. With several forks, Surefire filters the tests first, and starts no JVM if none is left. -->
     <tests.forks>2</tests.forks>
   </properties>
@@ -32,11 +31,6 @@
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
       <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

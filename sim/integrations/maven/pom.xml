@@ -21,7 +21,6 @@
 
   <properties>
     <module.name>dev.ariadne.maven</module.name>
-    <top.directory>${project.basedir}/../../..</top.directory>
     <plugin-tools.version>3.16.0</plugin-tools.version>
   </properties>
 

@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>dev.ariadne.sim.kafka</module.name>
-    <top.directory>${project.basedir}/../../..</top.directory>
   </properties>
 
   <dependencies>
@@ -29,11 +28,6 @@
       <!-- The parent declares Guava, but users of this module must not inherit it. -->
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

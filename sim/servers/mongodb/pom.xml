@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>dev.ariadne.sim.mongodb</module.name>
-    <top.directory>${project.basedir}/../../..</top.directory>
     <mongodb.version>5.15.0</mongodb.version>
     <!-- All tests here are live. With several forks, Surefire filters the tests first, and starts no JVM if none is left. -->
     <tests.forks>2</tests.forks>
@@ -45,11 +44,6 @@
       <groupId>org.mongodb</groupId>
       <artifactId>mongodb-driver-sync</artifactId>
       <version>${mongodb.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>dev.ariadne.sim.mysql</module.name>
-    <top.directory>${project.basedir}/../../..</top.directory>
     <!-- All tests here are live. With several forks, Surefire filters the tests first, and starts no JVM if none is left. -->
     <tests.forks>2</tests.forks>
   </properties>
@@ -43,11 +42,6 @@
       <groupId>com.mysql</groupId>
       <artifactId>mysql-connector-j</artifactId>
       <version>9.6.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

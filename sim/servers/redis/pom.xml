@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>dev.ariadne.sim.redis</module.name>
-    <top.directory>${project.basedir}/../../..</top.directory>
   </properties>
 
   <dependencyManagement>
@@ -42,11 +41,6 @@
       <!-- The parent declares Guava, but users of this module must not inherit it. -->
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
