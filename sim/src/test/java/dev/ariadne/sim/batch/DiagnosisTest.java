@@ -13,7 +13,6 @@ import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.SeedRunner;
-import dev.ariadne.sim.run.SeededTest;
 import dev.ariadne.sim.settings.ReplayLine;
 import java.time.Duration;
 import java.util.List;
@@ -23,31 +22,22 @@ import programs.Ticker;
 class DiagnosisTest {
     @Test
     void violation_of_an_oracle_shows_the_events_even_if_the_run_has_machines() {
-        TracedRun run = TracedRun.of(runner(), 1, null, line -> {});
+        ReplayLine replay = ReplayLine.ofTest(DiagnosisTest.class, "test");
+        OutputFolder folder = new OutputFolder("DiagnosisTest");
+        SeedRunner runner =
+                new SeedRunner(DiagnosisTest::failAfterTwoCrashes, Budget.USUAL, Duration.ofMinutes(5), folder, replay);
+        TracedRun run = TracedRun.of(runner, 1, null, line -> {});
         SeedFailure failure =
                 new SeedFailure(1, "", run.result().violation(), new FailureKind.NoStack("three starts", null));
         assertThat(run.chronicle().activities()).isNotEmpty();
         assertThat(new FailureReport(failure).cause(run).lines()).anyMatch(line -> line.contains("BROKEN few starts"));
     }
 
-    private static SeedRunner runner() {
-        ReplayLine replay = ReplayLine.ofTest(DiagnosisTest.class, "test");
-        return new SeedRunner(
-                new FailsAfterTwoCrashes(),
-                Budget.USUAL,
-                Duration.ofMinutes(5),
-                new OutputFolder("DiagnosisTest"),
-                replay);
-    }
-
-    private static final class FailsAfterTwoCrashes implements SeededTest {
-        @Override
-        public void run(Sim sim) {
-            sim.server("shop", Ticker.class);
-            Fault crash = new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000);
-            sim.faults(List.of(new TimedFault(10_000_000, crash), new TimedFault(20_000_000, crash)));
-            sim.runFor(Duration.ofMillis(30));
-            sim.always("few starts", sim.supervisor().process(1).incarnations() < 3, () -> "three starts");
-        }
+    private static void failAfterTwoCrashes(Sim sim) {
+        sim.server("shop", Ticker.class);
+        Fault crash = new Fault.Crash(1, Crash.PROCESS_KILL, 1_000_000);
+        sim.faults(List.of(new TimedFault(10_000_000, crash), new TimedFault(20_000_000, crash)));
+        sim.runFor(Duration.ofMillis(30));
+        sim.always("few starts", sim.supervisor().process(1).incarnations() < 3, () -> "three starts");
     }
 }

@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import programs.Ticker;
@@ -41,13 +40,7 @@ class ResultsFileTest {
     @TempDir
     Path top;
 
-    private SeedBatch batch(Map<String, String> options, Consumer<Sim> code) {
-        SeededTest test = new SeededTest() {
-            @Override
-            public void run(Sim sim) {
-                code.accept(sim);
-            }
-        };
+    private SeedBatch batch(Map<String, String> options, SeededTest test) {
         OutputFolder folder = new OutputFolder("Sample.test", top.resolve("out"), top);
         ReplayLine replay = new ReplayLine(given -> "replay " + given, Map.of());
         return new SeedBatch(

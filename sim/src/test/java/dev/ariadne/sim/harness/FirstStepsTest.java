@@ -12,6 +12,12 @@ import org.junit.jupiter.api.Test;
 
 /** Tests situations that users meet in their first simulation. */
 class FirstStepsTest {
+    private static String failureOf(Simulation simulation) {
+        Violation violation = play(1, simulation).violation();
+        assertThat(violation).isNotNull();
+        return violation.detail();
+    }
+
     @Test
     void random_faults_start_at_the_current_time() {
         for (long seed = 1; seed <= 100; seed++) {
@@ -30,45 +36,39 @@ class FirstStepsTest {
 
     @Test
     void expired_fault_window_is_rejected_with_both_times() {
-        Violation violation = play(1, run -> {
-                    run.start(1, host -> (from, message) -> {});
-                    run.runFor(Duration.ofSeconds(5));
-                    Simulator.of(run).faults(FaultLimits.upTo(Duration.ofSeconds(2)));
-                })
-                .violation();
-        assertThat(violation).isNotNull();
-        assertThat(violation.detail())
+        String failure = failureOf(run -> {
+            run.start(1, host -> (from, message) -> {});
+            run.runFor(Duration.ofSeconds(5));
+            Simulator.of(run).faults(FaultLimits.upTo(Duration.ofSeconds(2)));
+        });
+        assertThat(failure)
                 .isEqualTo(
                         "The fault window ends at 2000 ms, but simulated time is already 5000 ms. upTo() takes an absolute time.");
     }
 
     @Test
     void disk_call_on_the_event_loop_is_rejected_with_a_remedy() {
-        Violation violation = play(1, run -> {
-                    run.start(1, host -> {
-                        host.after(1_000, () -> {
-                            try {
-                                host.disk().create("notes");
-                            } catch (IOException e) {
-                                throw new AssertionError(e);
-                            }
-                        });
-                        return (from, message) -> {};
-                    });
-                    run.runFor(Duration.ofSeconds(1));
-                })
-                .violation();
-        assertThat(violation).isNotNull();
-        assertThat(violation.detail()).contains("create of 'notes' on the event loop", "Host.startActor");
+        String failure = failureOf(run -> {
+            run.start(1, host -> {
+                host.after(1_000, () -> {
+                    try {
+                        host.disk().create("notes");
+                    } catch (IOException e) {
+                        throw new AssertionError(e);
+                    }
+                });
+                return (from, message) -> {};
+            });
+            run.runFor(Duration.ofSeconds(1));
+        });
+        assertThat(failure).contains("create of 'notes' on the event loop", "Host.startActor");
     }
 
     @Test
     void report_includes_the_exception_and_its_innermost_cause() {
-        Violation violation = play(1, run -> {
-                    throw new IllegalStateException("wrapped", new IOException("the disk is on fire"));
-                })
-                .violation();
-        assertThat(violation).isNotNull();
-        assertThat(violation.detail()).isEqualTo("wrapped, caused by java.io.IOException: the disk is on fire");
+        String failure = failureOf(run -> {
+            throw new IllegalStateException("wrapped", new IOException("the disk is on fire"));
+        });
+        assertThat(failure).isEqualTo("wrapped, caused by java.io.IOException: the disk is on fire");
     }
 }

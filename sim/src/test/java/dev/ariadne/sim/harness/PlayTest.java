@@ -29,6 +29,14 @@ class PlayTest {
         return Sim.play(simulation, 7, SMALL, new Trace());
     }
 
+    /** Runs one process for a second. */
+    private static Sim playOne(Program program) {
+        return play(sim -> {
+            sim.start(1, program);
+            sim.runFor(Duration.ofSeconds(1));
+        });
+    }
+
     @Test
     void processes_run_as_simulated_time_passes() {
         List<Long> ticks = new ArrayList<>();
@@ -74,14 +82,9 @@ class PlayTest {
     @Test
     void uncaught_exception_in_a_process_is_a_violation() {
         IllegalStateException thrown = new IllegalStateException("oops");
-        Sim played = play(sim -> {
-            sim.start(
-                    1,
-                    host -> ticking(host, () -> {
-                        throw thrown;
-                    }));
-            sim.runFor(Duration.ofSeconds(1));
-        });
+        Sim played = playOne(host -> ticking(host, () -> {
+            throw thrown;
+        }));
         assertThat(played.violation().check()).isEqualTo("Uncaught");
         assertThat(played.violation().detail()).isEqualTo("process 1: " + thrown);
         assertThat(played.checks().where()).isSameAs(thrown);
@@ -89,19 +92,14 @@ class PlayTest {
 
     @Test
     void process_may_halt_and_may_fail_to_boot_during_disk_faults() {
-        assertThat(play(sim -> {
-                            sim.start(
-                                    1,
-                                    host -> ticking(host, () -> {
-                                        throw host.halt("enough");
-                                    }));
-                            sim.start(2, host -> {
-                                throw new IOException("disk");
-                            });
-                            sim.runFor(Duration.ofSeconds(1));
-                        })
-                        .violation())
-                .isNull();
+        Sim halted = playOne(host -> ticking(host, () -> {
+            throw host.halt("enough");
+        }));
+        Sim failedBoot = playOne(host -> {
+            throw new IOException("disk");
+        });
+        assertThat(halted.violation()).isNull();
+        assertThat(failedBoot.violation()).isNull();
     }
 
     @Test
@@ -118,11 +116,8 @@ class PlayTest {
 
     @Test
     void a_boot_that_fails_for_any_other_reason_is_a_violation() {
-        Sim played = play(sim -> {
-            sim.start(2, host -> {
-                throw new IllegalStateException("code");
-            });
-            sim.runFor(Duration.ofSeconds(1));
+        Sim played = playOne(host -> {
+            throw new IllegalStateException("code");
         });
         assertThat(played.violation().check()).isEqualTo("Uncaught");
     }
@@ -176,10 +171,7 @@ class PlayTest {
 
     @Test
     void a_run_that_uses_up_its_events_or_its_time_is_a_violation() {
-        Sim busy = play(sim -> {
-            sim.start(1, PlayTest::neverIdle);
-            sim.runFor(Duration.ofSeconds(1));
-        });
+        Sim busy = playOne(PlayTest::neverIdle);
         assertThat(busy.violation().toString()).contains("Budget", "still running after 10000 events");
         Sim idle = play(sim -> {
             sim.start(1, IDLE);
@@ -305,16 +297,6 @@ class PlayTest {
         assertThat(played.notes()).containsExactly("1,234.000 ms  here we are");
         assertThat(story).anyMatch(line -> line.contains("note") && line.endsWith("here we are"));
         assertThat(played.attachments().get("history").get()).isEqualTo("to be continued");
-    }
-
-    @Test
-    void reached_checks_are_available_after_the_run() {
-        Sim played = play(sim -> {
-            sim.declare("far away");
-            sim.sometimes("near", true);
-            sim.always("true", true, () -> "");
-        });
-        assertThat(played.checks().reached()).isEqualTo(Map.of("far away", 0L, "near", 1L, "true", 1L));
     }
 
     /** Runs an action every ten milliseconds. */

@@ -2,6 +2,7 @@ package dev.ariadne.sim.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultKind;
@@ -42,9 +43,7 @@ class SimTestTest {
 
     @Test
     void seeds_that_fail_in_the_same_way_are_one_result() {
-        assertThat(run(Samples.class, "fails_on_multiples_of_ten"))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("fails_on_multiples_of_ten"))
                 .startsWith("FAILED 40 seeds: Check \"round\" failed at SimTestTest.java:")
                 .contains("(seed 10, at 0.020 s)\n  ten of them", "Seeds:  4 of 40 failed: 10, 20, 30, 40");
     }
@@ -155,32 +154,22 @@ class SimTestTest {
 
     @Test
     void a_test_that_exercises_nothing_fails_as_vacuous() {
-        assertThat(run(Samples.class, "does_nothing"))
-                .singleElement()
-                .asString()
-                .contains("The test exercised nothing");
+        assertThat(onlyResult("does_nothing")).contains("The test exercised nothing");
     }
 
     @Test
     void unreached_checks_are_listed_and_fail_with_reachAll() throws IOException {
         assertThat(run(Samples.class, "never_gets_there")).containsExactly("SUCCESSFUL 40 seeds: ");
         assertThat(read("never_gets_there/report.txt")).contains("Never reached: the moon");
-        assertThat(run(Samples.class, "must_get_there"))
-                .singleElement()
-                .asString()
-                .contains("did not reach everything", "Never reached: the moon");
+        assertThat(onlyResult("must_get_there")).contains("did not reach everything", "Never reached: the moon");
         assertThat(run(Samples.class, "must_get_there", "seeds=2")).containsExactly("SUCCESSFUL 2 seeds: ");
     }
 
     @Test
     void nondeterministic_test_shows_the_first_difference_and_its_source_line() {
-        assertThat(run(Samples.class, "depends_on_what_ran_before"))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("depends_on_what_ran_before"))
                 .contains("Check \"not three\" failed", "The run is not deterministic", "First event that differs");
-        assertThat(run(Samples.class, "depends_on_what_ran_before", "seeds=2"))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("depends_on_what_ran_before", "seeds=2"))
                 .containsSubsequence(
                         "The test is not deterministic: two runs of seed 1 differ",
                         "one run: ",
@@ -207,9 +196,7 @@ class SimTestTest {
 
     @Test
     void failure_is_shrunk_by_default_and_lists_the_events_that_led_to_it() {
-        assertThat(run(Samples.class, "breaks_by_a_crash"))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("breaks_by_a_crash"))
                 .contains("Page:   sim/target/sim/SimTestTest$Samples.breaks_by_a_crash/")
                 .containsPattern(
                         "Minimal faults \\(1 of \\d+\\):\n +[\\d.]+ s  power loss on all nodes, restart after ")
@@ -223,9 +210,7 @@ class SimTestTest {
                     .contains("\nFaults:\n")
                     .doesNotContain("-Dsim.faults");
         }
-        assertThat(run(Samples.class, "breaks_by_a_crash", "shrink=soon"))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("breaks_by_a_crash", "shrink=soon"))
                 .contains("-Dsim.shrink must be a number of seconds, true or false, but is 'soon'");
     }
 
@@ -241,16 +226,11 @@ class SimTestTest {
         }
         String smallest = Files.readString(plan);
         Path elsewhere = Files.writeString(folder("kept.plan"), smallest);
-        assertThat(run(Samples.class, "breaks_by_a_crash", "plan=" + elsewhere))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("breaks_by_a_crash", "plan=" + elsewhere))
                 .startsWith("FAILED plan ")
                 .contains("never down");
         Files.writeString(elsewhere, smallest.replaceAll("(?m)^fault .*\n", ""));
-        assertThat(run(Samples.class, "breaks_by_a_crash", "plan=" + elsewhere))
-                .singleElement()
-                .asString()
-                .startsWith("SUCCESSFUL plan ");
+        assertThat(onlyResult("breaks_by_a_crash", "plan=" + elsewhere)).startsWith("SUCCESSFUL plan ");
     }
 
     @Test
@@ -279,6 +259,11 @@ class SimTestTest {
 
     private static List<String> run(Class<?> type, String method, String... options) {
         return new Launches(type).results(method, options);
+    }
+
+    /** Runs a method of {@link Samples} that must have exactly one result. */
+    private static String onlyResult(String method, String... options) {
+        return Iterables.getOnlyElement(run(Samples.class, method, options));
     }
 
     /** Runs for twenty milliseconds. */

@@ -89,15 +89,8 @@ class FaultMixTest {
     }
 
     private static FaultLimits limits(List<FaultKind> kinds, boolean leavesOut) {
-        return new FaultLimits(
-                kinds,
-                leavesOut,
-                LIMITS.untilNanos(),
-                LIMITS.intervalMinNanos(),
-                LIMITS.intervalMaxNanos(),
-                LIMITS.outageMaxNanos(),
-                LIMITS.driftMaxPpm(),
-                LIMITS.targets());
+        FaultLimits limits = LIMITS.only(kinds.toArray(FaultKind[]::new));
+        return leavesOut ? limits : limits.allAtOnce();
     }
 
     @Test

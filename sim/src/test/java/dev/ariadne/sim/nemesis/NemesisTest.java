@@ -18,12 +18,14 @@ import org.junit.jupiter.api.Test;
 class NemesisTest {
     private static final long MILLI = 1_000_000;
 
-    private static ToyCluster run(Fault... faults) {
+    private ToyCluster cluster = new ToyCluster(1);
+
+    private void run(Fault... faults) {
         List<TimedFault> timed = new ArrayList<>();
         for (Fault fault : faults) {
             timed.add(new TimedFault(100 * MILLI, fault));
         }
-        return new ToyCluster(1).run(timed);
+        cluster.run(timed);
     }
 
     @Test
@@ -39,7 +41,7 @@ class NemesisTest {
 
     @Test
     void a_failed_boot_is_retried() {
-        ToyCluster cluster = run(
+        run(
                 new Fault.Crash(1, Crash.PROCESS_KILL, 10 * MILLI),
                 new Fault.FailDisk(1, DiskCall.SYNC, 1, ToyCluster.SECOND));
         assertThat(cluster.ended).contains("boot failed: sync of count failed (injected)");
@@ -47,7 +49,6 @@ class NemesisTest {
 
     @Test
     void a_crashed_node_restarts_after_its_downtime() {
-        ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(
                 List.of(new TimedFault(100 * MILLI, new Fault.Crash(1, Crash.POWER_FAILURE, 50 * MILLI))));
         cluster.world.runUntil(149 * MILLI);
@@ -60,7 +61,7 @@ class NemesisTest {
     @Test
     void a_crash_in_call_occurs_inside_the_selected_call() {
         List<String> story = new ArrayList<>();
-        ToyCluster cluster = new ToyCluster(1, new Trace(story::add), 0);
+        cluster = new ToyCluster(1, new Trace(story::add), 0);
         cluster.nemesis.schedule(List.of(new TimedFault(
                 100 * MILLI, new Fault.CrashInCall(1, DiskCall.SYNC, 3, 500, Crash.PROCESS_KILL, 50 * MILLI))));
         cluster.world.runUntil(() -> !cluster.ended.isEmpty(), ToyCluster.SECOND, Long.MAX_VALUE);
@@ -76,7 +77,6 @@ class NemesisTest {
 
     @Test
     void a_crash_in_call_is_cancelled_when_the_process_stops() {
-        ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault( // Due over 200 ms after a sync that ends long before the other crash.
                         100 * MILLI, new Fault.CrashInCall(1, DiskCall.SYNC, 1, 1_000_000, Crash.PROCESS_KILL, 0)),
@@ -87,7 +87,6 @@ class NemesisTest {
 
     @Test
     void a_failed_sync_stops_the_toy_and_a_restart_brings_it_back() {
-        ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(100 * MILLI, new Fault.FailDisk(2, DiskCall.SYNC, 1, ToyCluster.SECOND)),
                 new TimedFault(200 * MILLI, new Fault.Restart(2))));
@@ -100,7 +99,6 @@ class NemesisTest {
 
     @Test
     void overlapping_partitions_end_independently() {
-        ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(10, new Fault.Partition(List.of(List.of(0), List.of(1, 2)), 100)),
                 new TimedFault(50, new Fault.CutLink(0, 1, 100))));
@@ -117,7 +115,6 @@ class NemesisTest {
 
     @Test
     void a_partition_lasts_exactly_its_duration() {
-        ToyCluster cluster = new ToyCluster(1);
         long nanos = 5_000_000_000L;
         Fault partition = new Fault.Partition(List.of(List.of(0), List.of(1, 2)), nanos);
         cluster.nemesis.schedule(List.of(new TimedFault(0, partition)));
@@ -129,7 +126,6 @@ class NemesisTest {
 
     @Test
     void overlapping_network_faults_end_when_the_last_one_ends() {
-        ToyCluster cluster = new ToyCluster(1);
         LinkQuality lossy = LinkQuality.GOOD.withLoss(0.5);
         LinkQuality slow = LinkQuality.GOOD.withLatency(new Latency.Uniform(1, 3));
         cluster.nemesis.schedule(List.of(
@@ -144,7 +140,7 @@ class NemesisTest {
 
     @Test
     void the_cluster_survives_pauses_clock_faults_and_a_slow_disk() {
-        ToyCluster cluster = run(
+        run(
                 new Fault.Pause(0, 50 * MILLI),
                 new Fault.Drift(1, -1_000_000, 50 * MILLI),
                 new Fault.SkipClock(2, 50 * MILLI),
@@ -154,7 +150,6 @@ class NemesisTest {
 
     @Test
     void healing_cancels_pending_faults() {
-        ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(10 * MILLI, new Fault.Crash(0, Crash.PROCESS_KILL, ToyCluster.SECOND)),
                 new TimedFault(10 * MILLI, new Fault.Pause(1, ToyCluster.SECOND)),
@@ -174,7 +169,6 @@ class NemesisTest {
     @Test
     void healing_a_subset_leaves_faults_outside_it_active_permanently() {
         LinkQuality slow = LinkQuality.GOOD.withLatency(new Latency.Uniform(1, 3));
-        ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(10 * MILLI, new Fault.Network(slow, 50 * MILLI)),
                 new TimedFault(10 * MILLI, new Fault.CutLink(0, 1, 50 * MILLI)),
@@ -199,7 +193,6 @@ class NemesisTest {
 
     @Test
     void only_processes_in_the_healed_subset_are_restarted() {
-        ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(10 * MILLI, new Fault.Crash(0, Crash.PROCESS_KILL, 50 * MILLI)),
                 new TimedFault(10 * MILLI, new Fault.Crash(2, Crash.PROCESS_KILL, 50 * MILLI))));
@@ -214,7 +207,6 @@ class NemesisTest {
 
     @Test
     void disks_outside_the_healed_subset_keep_their_active_faults_and_get_no_new_ones() {
-        ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(10 * MILLI, new Fault.SlowDisk(2, 50, 20 * MILLI)),
                 new TimedFault(30 * MILLI, new Fault.FailDisk(2, DiskCall.SYNC, 1, ToyCluster.SECOND))));
@@ -230,7 +222,6 @@ class NemesisTest {
 
     @Test
     void a_process_that_halts_after_healing_because_of_an_earlier_fault_is_restarted() {
-        ToyCluster cluster = new ToyCluster(1);
         cluster.nemesis.schedule(List.of(
                 new TimedFault(100 * MILLI, new Fault.SlowDisk(1, 1_000, ToyCluster.SECOND)),
                 new TimedFault(100 * MILLI, new Fault.FailDisk(1, DiskCall.SYNC, 1, ToyCluster.SECOND))));
@@ -244,7 +235,6 @@ class NemesisTest {
 
     @Test
     void a_fault_for_an_unknown_process_is_rejected_immediately() {
-        ToyCluster cluster = new ToyCluster(1);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.nemesis.schedule(List.of(new TimedFault(0, new Fault.SlowDisk(9, 2, 1)))))
                 .withMessage("there is no process 9");
