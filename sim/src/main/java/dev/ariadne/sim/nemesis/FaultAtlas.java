@@ -2,7 +2,6 @@ package dev.ariadne.sim.nemesis;
 
 import dev.ariadne.sim.process.Supervisor;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
@@ -22,8 +21,11 @@ public final class FaultAtlas {
 
     /** Returns whether the fault may begin now. A fault that corrupts no data is always permitted. */
     boolean permits(Fault fault) {
-        OptionalInt victim = victim(fault);
-        return victim.isEmpty() || permits(victim.getAsInt());
+        boolean corrupts = fault instanceof Fault.BitRot
+                || fault instanceof Fault.MisdirectedWrite
+                || fault instanceof Fault.MisdirectedReads
+                || fault instanceof Fault.Wipe;
+        return !corrupts || permits(FaultVariants.nodeOf(fault).orElseThrow());
     }
 
     private boolean permits(int victim) {
@@ -40,18 +42,5 @@ public final class FaultAtlas {
 
     private boolean isWhole(int node) {
         return supervisor.process(node).disk().damage().isEmpty();
-    }
-
-    private static OptionalInt victim(Fault fault) {
-        if (fault instanceof Fault.BitRot f) {
-            return OptionalInt.of(f.node());
-        } else if (fault instanceof Fault.MisdirectedWrite f) {
-            return OptionalInt.of(f.node());
-        } else if (fault instanceof Fault.MisdirectedReads f) {
-            return OptionalInt.of(f.node());
-        } else if (fault instanceof Fault.Wipe f) {
-            return OptionalInt.of(f.node());
-        }
-        return OptionalInt.empty();
     }
 }

@@ -31,31 +31,7 @@ public final class FaultVariants {
     private FaultVariants() {}
 
     public static Group groupOf(Fault fault) {
-        return switch (FaultText.kind(fault).replaceFirst(" .*", "")) {
-            case "crash", "crash-in-call", "crash-in-recovery", "power-loss", "rolling-restart", "wipe" -> Group.CRASH;
-            case "stop", "stop-target", "deploy" -> Group.STOP;
-            case "pause" -> Group.PAUSE;
-            case "drift", "skip-clock", "set-clock" -> Group.CLOCK;
-            case "fail-disk",
-                    "slow-disk",
-                    "stall-disk",
-                    "fill-disk",
-                    "short-transfers",
-                    "bit-rot",
-                    "misdirected-write",
-                    "misdirected-reads" -> Group.DISK;
-            case "partition",
-                    "cut-link",
-                    "cut",
-                    "isolate",
-                    "hang",
-                    "clog",
-                    "late-delivery",
-                    "reset",
-                    "network",
-                    "bad-link" -> Group.NETWORK;
-            default -> Group.OTHER;
-        };
+        return FaultText.group(fault);
     }
 
     /** Returns whether a fault makes a process, a link or a disk unavailable for its duration. */
