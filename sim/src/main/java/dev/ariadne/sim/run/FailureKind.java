@@ -126,7 +126,8 @@ public record FailureKind(String title, String place) {
                 && !failure.where().getStackTrace()[0].getClassName().equals(Checks.class.getName());
     }
 
-    private static Optional<StackTraceElement> frame(Throwable thrown) {
+    /** Returns the frame of the user's code that the headline of a failure names. */
+    public static Optional<StackTraceElement> frame(Throwable thrown) {
         return Frames.firstOfUser(origin(thrown));
     }
 

@@ -9,17 +9,14 @@ import dev.ariadne.sim.debug.LineSurvey;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.FailureKind;
-import dev.ariadne.sim.run.Frames;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
-import dev.ariadne.sim.world.Origin;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * the failure, the replay only finds the place, and a repetition stops there.
  */
 final class ReplayStop {
-    /** Bounds the search through an exception's causes, which can form a cycle. */
-    private static final int CAUSES_MAX = 20;
 
     private final Runner runner;
     private final String where;
@@ -88,7 +83,7 @@ final class ReplayStop {
         } else if (failure == null) {
             throw notReached("The run passes, so it has no failure. Use the options of the report's replay command.");
         }
-        StackTraceElement frame = frameOf(failure);
+        StackTraceElement frame = FailureKind.frame(failure.where()).orElse(null);
         // Other threads may execute the line again before an uncaught exception ends the run.
         Activity uncaught = replay.chronicle().activities().stream()
                 .filter(activity -> activity.kind() == Activity.Kind.UNCAUGHT && frame != null)
@@ -97,23 +92,6 @@ final class ReplayStop {
                 .reduce((earlier, later) -> later)
                 .orElse(null);
         return stop(replay, frame, uncaught, "the failure: " + replay.result().headline());
-    }
-
-    /** Returns the frame that the failure's headline names, or else the user's innermost frame. */
-    private static @Nullable StackTraceElement frameOf(SeedFailure failure) {
-        String headline = FailureKind.headline(failure);
-        return Stream.<Throwable>iterate(failure.where(), Objects::nonNull, ReplayStop::causeOf)
-                .limit(CAUSES_MAX)
-                .flatMap(thrown -> Frames.firstOfUser(thrown).stream())
-                .filter(frame -> headline.endsWith(" at " + Origin.line(frame)))
-                .findFirst()
-                .or(() -> Frames.firstOfUser(failure.where()))
-                .orElse(null);
-    }
-
-    private static @Nullable Throwable causeOf(Throwable thrown) {
-        List<?> grouped = FailureKind.groupedFailures(thrown);
-        return grouped.isEmpty() ? thrown.getCause() : (Throwable) grouped.get(0);
     }
 
     private static boolean isSameLine(StackTraceElement one, @Nullable StackTraceElement other) {
