@@ -83,6 +83,7 @@ public final class Diagnosis {
 
     /** Diagnoses a failure of a batch. The given fields end the report. */
     public SimFailure ofBatch(RunResult inBatch, List<String> fields) {
+        shownRun = null;
         // Other seeds ran beside this one and before it. The report must show the run that its replay command gives.
         RunResult alone = inBatch.sim() == null ? inBatch : runner.run(inBatch.seed(), inBatch.given());
         if (alone.isSameRun(inBatch)
@@ -120,7 +121,7 @@ public final class Diagnosis {
         return report(failed, null, stem, command).fields(fields).save(runner.folder, stem);
     }
 
-    /** Returns the run that the latest report shows, or null if no report shows a run. */
+    /** Returns the run that the latest report of {@link #ofBatch} shows, or null if that report shows no run. */
     public @Nullable TracedRun shownRun() {
         return shownRun;
     }
@@ -146,14 +147,12 @@ public final class Diagnosis {
     private TracedRun trace(Shrunk shrunk, String stem) {
         RunResult run = shrunk.run();
         TracedRun traced = TracedRun.saved(runner, run.seed(), run.given(), stem);
-        if (compare(traced)) {
-            runner.folder.write(stem + ".html", traced.page().html());
-        }
+        compare(traced);
         return traced;
     }
 
-    /** Adds the second run that the options request to the page of a run. Returns whether they request one. */
-    public boolean compare(TracedRun traced) {
+    /** Adds the second run that the options request to the page of a run, if they request one. */
+    public void compare(TracedRun traced) {
         String beside = options.get(SimOption.BESIDE).orElse(null);
         long seed = traced.result().seed();
         Plan other;
@@ -173,12 +172,11 @@ public final class Diagnosis {
             seed = number == null ? Objects.requireNonNull(other).seed() : number;
             title = number == null ? beside : "Seed " + seed;
         } else {
-            return false;
+            return;
         }
         Chronicle chronicle = new Chronicle();
         RunResult run = runner.runTraced(seed, other, new Trace(chronicle));
         traced.page().beside("The run", title + ": " + (run.failure() == null ? "passed" : run.headline()), chronicle);
-        return true;
     }
 
     private static Plan without(Plan plan, TimedFault fault) {
