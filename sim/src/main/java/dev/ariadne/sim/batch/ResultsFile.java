@@ -6,15 +6,13 @@ import dev.ariadne.sim.report.SimFailure;
 import dev.ariadne.sim.report.SweepSummary;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.FailureKind;
+import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Statistics;
 import dev.ariadne.sim.story.JsonText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,13 +100,10 @@ final class ResultsFile {
     /** Replaces the files atomically. A folder that cannot be written must not hide the batch's result, so it causes only a warning. */
     synchronized void write() {
         json.put("failures", failures.values().stream().map(FailureJson::json).toList());
-        byte[] text = JsonText.indented(json).getBytes(StandardCharsets.UTF_8);
+        String text = JsonText.indented(json);
         for (Path file : List.copyOf(files)) {
             try {
-                Files.createDirectories(file.toAbsolutePath().getParent());
-                Path unfinished = file.resolveSibling(
-                        file.getFileName() + "." + ProcessHandle.current().pid());
-                Files.move(Files.write(unfinished, text), file, StandardCopyOption.ATOMIC_MOVE);
+                OutputFolder.writeAtomically(file, text);
             } catch (IOException e) {
                 System.err.println("warning: cannot write " + file + ": " + e);
                 files.remove(file);

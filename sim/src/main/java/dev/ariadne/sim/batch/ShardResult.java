@@ -4,12 +4,12 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
 import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.BadSettingException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -76,9 +76,7 @@ public record ShardResult(
         totals.forEach(total -> lines.add("total\t" + String.join("\t", total)));
         String name = stem(batch.get(1), from(), seeds(), shard) + ".tsv";
         try {
-            Path half = Files.createTempFile(Files.createDirectories(folder), name, ".half");
-            Files.write(half, String.join("\n", lines).concat("\n").getBytes(StandardCharsets.UTF_8));
-            Files.move(half, folder.resolve(name), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            OutputFolder.writeAtomically(folder.resolve(name), String.join("\n", lines) + "\n");
         } catch (IOException e) {
             throw new BadSettingException("cannot write the results to " + folder + ": " + e);
         }

@@ -38,13 +38,8 @@ public final class ProjectSources implements SourceFile.Finder {
     public static ProjectSources ofCurrentModule() {
         Path module = BuildTool.module();
         Path top = BuildTool.top();
-        for (Path folder = module; top.equals(module) && folder != null; folder = folder.getParent()) {
-            if (Files.exists(folder.resolve("settings.gradle"))
-                    || Files.exists(folder.resolve("settings.gradle.kts"))) {
-                return new ProjectSources(module, folder);
-            }
-        }
-        return new ProjectSources(module, top);
+        return new ProjectSources(
+                module, top.equals(module) ? BuildTool.gradleRoot().orElse(top) : top);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -74,6 +75,15 @@ public record OutputFolder(String test, Path folder, Path base) {
         } catch (IOException e) {
             throw new BadSettingException("cannot write " + file + ": " + e);
         }
+    }
+
+    /** Replaces a file atomically, so that no reader sees a partly written file, even if this process is killed. */
+    public static void writeAtomically(Path file, String text) throws IOException {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        Path unfinished = file.resolveSibling(
+                file.getFileName() + "." + ProcessHandle.current().pid());
+        Files.write(unfinished, text.getBytes(StandardCharsets.UTF_8));
+        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Returns the paths of the files whose names have the given prefix and suffix, in the form of {@link #pathOf}. */

@@ -4,16 +4,17 @@ import dev.ariadne.sim.option.SimOption;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tool that runs the tests, and its syntax for running one test with options. */
@@ -74,16 +75,19 @@ public enum BuildTool {
     }
 
     private static String gradle() {
-        Path top = module();
-        while (top.getParent() != null
-                && !Files.exists(top.resolve("settings.gradle"))
-                && !Files.exists(top.resolve("settings.gradle.kts"))) {
-            top = top.getParent();
-        }
-        boolean isKnown = top.getParent() != null;
-        String project = isKnown ? withSlashes(top.relativize(module())).replace('/', ':') : "";
-        String command = isKnown && Files.exists(top.resolve("gradlew")) ? "./gradlew " : "gradle ";
+        Optional<Path> top = gradleRoot();
+        String project = top.map(root -> withSlashes(root.relativize(module())).replace('/', ':'))
+                .orElse("");
+        String command = top.isPresent() && Files.exists(top.get().resolve("gradlew")) ? "./gradlew " : "gradle ";
         return command + SimOption.GOAL.value().orElse(project.isEmpty() ? "test" : ":" + project + ":test");
+    }
+
+    /** Returns the nearest folder with Gradle's settings that contains the module. */
+    public static Optional<Path> gradleRoot() {
+        return Stream.iterate(module(), Objects::nonNull, Path::getParent)
+                .filter(folder -> Files.exists(folder.resolve("settings.gradle"))
+                        || Files.exists(folder.resolve("settings.gradle.kts")))
+                .findFirst();
     }
 
     public static String withSlashes(Path path) {
@@ -135,8 +139,7 @@ public enum BuildTool {
                     .directory(module().toFile())
                     .redirectErrorStream(true)
                     .start();
-            try (BufferedReader out =
-                    new BufferedReader(new InputStreamReader(git.getInputStream(), StandardCharsets.UTF_8))) {
+            try (BufferedReader out = git.inputReader(StandardCharsets.UTF_8)) {
                 String commit = out.readLine();
                 return Optional.ofNullable(git.waitFor() == 0 ? commit : null);
             }

@@ -4,6 +4,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.world.Mixer;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -73,10 +73,7 @@ public record Corpus(String option, Path folder) {
             Path file = fileOf(plan);
             if (Files.notExists(file)) {
                 // Shards can share the folder, so a reader must never see a partly written file.
-                Path unfinished = folder.resolve(
-                        file.getFileName() + "." + ProcessHandle.current().pid());
-                Files.writeString(unfinished, PlanText.write(plan));
-                Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+                OutputFolder.writeAtomically(file, PlanText.write(plan));
             }
         }
         for (Plan plan : replaced) {
