@@ -2,7 +2,6 @@ package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.nemesis.PlanText;
-import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.PageFiles;
@@ -80,10 +79,7 @@ final class FailureJson {
     }
 
     private static List<Map<String, @Nullable Object>> faults(TracedRun run) {
-        RunResult result = run.result();
-        Stream<DescribedFault> planned = Switches.otherFaults(
-                        result.plan().upTo(result.violation().at()))
-                .stream()
+        Stream<DescribedFault> planned = run.result().faultsBeforeFailure().stream()
                 .map(timed -> new DescribedFault(
                         timed.at(), FaultDescription.of(timed, run.chronicle()), PlanText.write(timed.fault())));
         Stream<DescribedFault> scripted = run.chronicle().attachments(ScriptedFault.class).stream()

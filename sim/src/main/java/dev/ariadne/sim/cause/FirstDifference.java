@@ -123,7 +123,7 @@ final class FirstDifference {
                 && (one.peer() == 0 ? one.target().equals(other.target()) : one.peer() == other.peer())
                 && one.bytes() == other.bytes()
                 && Excerpts.payload(one.text()).equals(Excerpts.payload(other.text()))
-                && one.origin().frames().equals(other.origin().frames());
+                && Places.isSameStack(one, other);
     }
 
     private List<Fact> describe(Difference difference) {
@@ -140,7 +140,7 @@ final class FirstDifference {
         if (fault.limitsWrites()
                 && first.kind() == Kind.WRITE
                 && other != null
-                && other.origin().frames().equals(first.origin().frames())
+                && Places.isSameStack(other, first)
                 && other.bytes() > first.bytes()
                 && other.text().startsWith(first.text())) {
             String effect = "let the call at " + first.origin().line() + " write only " + first.bytes() + " of "

@@ -35,7 +35,7 @@ public record HitWindow(@Nullable Activity after, @Nullable Activity before, Lis
     boolean isInformative() {
         boolean isRepetition = after != null
                 && before != null
-                && after.origin().frames().equals(before.origin().frames())
+                && Places.isSameStack(after, before)
                 && (recurs(after) || after.description().equals(before.description()));
         return !isRepetition && (after == null || before == null || changesState(after) || changesState(before));
     }
@@ -58,9 +58,7 @@ public record HitWindow(@Nullable Activity after, @Nullable Activity before, Lis
     }
 
     private boolean recurs(Activity edge) {
-        return inside.stream()
-                .anyMatch(other -> other.kind() == edge.kind()
-                        && other.origin().frames().equals(edge.origin().frames()));
+        return inside.stream().anyMatch(other -> other.kind() == edge.kind() && Places.isSameStack(other, edge));
     }
 
     /** Returns text such as "after Ledger.java:21 and before Ledger.java:22". At least one edge must be known. */

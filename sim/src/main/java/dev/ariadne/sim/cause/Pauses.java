@@ -111,7 +111,7 @@ final class Pauses {
                         ? one.peer() == other.peer()
                         : one.target().equals(other.target()))
                 && !one.origin().frames().isEmpty()
-                && one.origin().frames().equals(other.origin().frames());
+                && Places.isSameStack(one, other);
     }
 
     /** If the effect's thread has not read the clock since before this pause, returns the activity that records this. Otherwise returns null. */

@@ -49,6 +49,11 @@ final class Places {
         return String.join(", called from ", Step.callingLines(origin.frames()));
     }
 
+    /** Returns whether two activities have the same frames of the user's code. */
+    static boolean isSameStack(Activity one, Activity other) {
+        return one.origin().frames().equals(other.origin().frames());
+    }
+
     /** Describes an activity as a clause in the past tense, such as {@code wrote "note 1" to notes.txt}. */
     String action(Activity activity) {
         return action(activity, 0);

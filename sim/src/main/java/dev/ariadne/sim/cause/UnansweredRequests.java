@@ -80,10 +80,7 @@ final class UnansweredRequests {
         }
         // The request that was overtaken most recently by one of its own kind shows what the old one undoes.
         Exchange latest = newer.stream()
-                .filter(later -> later.request
-                        .origin()
-                        .frames()
-                        .equals(old.request.origin().frames()))
+                .filter(later -> Places.isSameStack(later.request, old.request))
                 .reduce((earlier, later) -> later)
                 .orElse(newer.get(newer.size() - 1));
         String server = run.name(old.server());

@@ -111,10 +111,7 @@ public final class WindowSearch {
     }
 
     private boolean isSameCall(int position, int other) {
-        return mainActivity(position)
-                .origin()
-                .frames()
-                .equals(mainActivity(other).origin().frames());
+        return Places.isSameStack(mainActivity(position), mainActivity(other));
     }
 
     private boolean isKnown(int position) {

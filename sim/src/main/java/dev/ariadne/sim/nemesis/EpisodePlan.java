@@ -7,7 +7,6 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Reseed;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -94,9 +93,7 @@ public final class EpisodePlan {
                 free = start - shift;
             }
         }
-        TreeMap<String, String> knobs = new TreeMap<>(plan.knobs());
-        knobs.put(KNOB, text(episodes));
-        return plan.withKnobs(knobs).withFaults(faults).withReseeds(reseeds);
+        return plan.withKnob(KNOB, text(episodes)).withFaults(faults).withReseeds(reseeds);
     }
 
     private static List<Reseed> reseedsIn(Plan plan, long start, long end) {

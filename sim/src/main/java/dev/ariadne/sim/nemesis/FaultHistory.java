@@ -1,9 +1,9 @@
 package dev.ariadne.sim.nemesis;
 
+import com.google.common.collect.Lists;
 import dev.ariadne.sim.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,10 +53,7 @@ public final class FaultHistory {
 
     /** Returns an equivalent plan in which each line that waited for a step names the machine that it has hit, and waits for the next pass. */
     public Plan resolve(Plan plan) {
-        return plan.withFaults(plan.faults().stream()
-                .map(line -> atSteps.getOrDefault(line, line))
-                .sorted(Comparator.comparingLong(Plan.TimedFault::at))
-                .toList());
+        return plan.withSortedFaults(Lists.transform(plan.faults(), line -> atSteps.getOrDefault(line, line)));
     }
 
     void healed(long time) {

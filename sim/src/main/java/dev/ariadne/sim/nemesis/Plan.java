@@ -4,7 +4,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Reseed;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,6 +74,14 @@ public record Plan(
         return new Plan(scenario, seed, knobs, other, operations, reseeds);
     }
 
+    /** Returns a copy with the given faults, sorted by time. Faults with the same time keep their order. */
+    @Internal
+    public Plan withSortedFaults(List<TimedFault> other) {
+        List<TimedFault> sorted = new ArrayList<>(other);
+        sorted.sort(Comparator.comparingLong(TimedFault::at));
+        return withFaults(sorted);
+    }
+
     /** Returns a copy with the given operations. */
     public Plan withOperations(List<TimedOperation> other) {
         return new Plan(scenario, seed, knobs, faults, other, reseeds);
@@ -80,6 +90,14 @@ public record Plan(
     /** Returns a copy with the given knobs. */
     public Plan withKnobs(SortedMap<String, String> other) {
         return new Plan(scenario, seed, other, faults, operations, reseeds);
+    }
+
+    /** Returns a copy in which one knob has the given value. */
+    @Internal
+    public Plan withKnob(String name, String value) {
+        TreeMap<String, String> other = new TreeMap<>(knobs);
+        other.put(name, value);
+        return withKnobs(other);
     }
 
     /** Returns a copy with the given reseeds. */

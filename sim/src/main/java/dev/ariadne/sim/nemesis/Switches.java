@@ -5,7 +5,6 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.schedule.Switch;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Converts between the scheduling decisions of a run and the lines of a plan. */
@@ -33,11 +32,9 @@ public final class Switches {
 
     /** Returns a plan in which threads switch only as the given plan lines specify. */
     public static Plan withOnly(Plan plan, List<TimedFault> switches) {
-        TreeMap<String, String> knobs = new TreeMap<>(plan.knobs());
-        knobs.put(Scheduling.KNOB, Scheduling.PLANNED.label());
         List<TimedFault> faults =
                 Stream.concat(switches.stream(), otherFaults(plan).stream()).toList();
-        return new Plan(plan.scenario(), plan.seed(), knobs, faults, plan.operations(), plan.reseeds());
+        return plan.withKnob(Scheduling.KNOB, Scheduling.PLANNED.label()).withFaults(faults);
     }
 
     /**

@@ -8,7 +8,6 @@ import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.FaultWindow;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
-import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.run.DebuggedJvm;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
@@ -108,9 +107,7 @@ public record TracedRun(
         return causes.stream()
                 .findFirst()
                 .filter(cause -> cause.kind() == Cause.Kind.RACE
-                        && Switches.otherFaults(
-                                        result.plan().upTo(result.violation().at()))
-                                .isEmpty());
+                        && result.faultsBeforeFailure().isEmpty());
     }
 
     /** Writes the page again, after the diagnosis has added its results. The given command replays the run. */

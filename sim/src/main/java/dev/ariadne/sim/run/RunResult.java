@@ -8,6 +8,8 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.DiskCallLog;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.Survey;
 import dev.ariadne.sim.thread.SpinningError;
@@ -84,6 +86,11 @@ public record RunResult(
     /** Returns the plan that replays the run. */
     public Plan plan() {
         return Objects.requireNonNull(sim).plan();
+    }
+
+    /** Returns the faults that were planned up to the violation of a failed run, without its thread switches. */
+    public List<TimedFault> faultsBeforeFailure() {
+        return Switches.otherFaults(plan().upTo(violation().at()));
     }
 
     public boolean hasPassed() {

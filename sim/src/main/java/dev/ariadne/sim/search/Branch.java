@@ -2,6 +2,7 @@ package dev.ariadne.sim.search;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import dev.ariadne.sim.nemesis.Fault;
@@ -9,7 +10,6 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Reseed;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -72,17 +72,12 @@ public record Branch(Plan given, long generatesFrom, Optional<Script> script) {
 
     /** Returns a plan for this run. It is used when the run hangs and therefore cannot supply its own plan. */
     public Plan asPlan() {
-        TreeMap<String, String> knobs = new TreeMap<>(given.knobs());
         if (script.isPresent()) {
-            knobs.put(WINDOW_KNOB, Integer.toString(script.get().window() + 1));
-            return given.withKnobs(knobs)
-                    .withFaults(script.get().lines().stream()
-                            .map(line -> new TimedFault(line.offset(), line.fault()))
-                            .sorted(Comparator.comparingLong(TimedFault::at))
-                            .toList());
+            return given.withKnob(WINDOW_KNOB, Integer.toString(script.get().window() + 1))
+                    .withSortedFaults(
+                            Lists.transform(script.get().lines(), line -> new TimedFault(line.offset(), line.fault())));
         }
-        knobs.put(KNOB, Long.toString(generatesFrom));
-        return isReplay() ? given : given.withKnobs(knobs);
+        return isReplay() ? given : given.withKnob(KNOB, Long.toString(generatesFrom));
     }
 
     /** Returns a run that follows the parent plan up to the reseed, and has different random choices and faults afterwards. */
@@ -132,7 +127,6 @@ public record Branch(Plan given, long generatesFrom, Optional<Script> script) {
     public Plan completedWith(List<TimedFault> generated) {
         List<TimedFault> faults = new ArrayList<>(given.faults());
         generated.stream().filter(timed -> timed.at() >= generatesFrom).forEach(faults::add);
-        faults.sort(Comparator.comparingLong(TimedFault::at));
-        return given.withFaults(faults);
+        return given.withSortedFaults(faults);
     }
 }

@@ -4,7 +4,6 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.story.Sentences;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,8 +54,7 @@ public final class FaultSelection {
                             : fault.at();
             faults.add(new TimedFault(at, fault.fault()));
         }
-        faults.sort(Comparator.comparingLong(TimedFault::at));
-        return whole.withFaults(faults);
+        return whole.withSortedFaults(faults);
     }
 
     private static TimedFault get(String option, Plan whole, String number) {

@@ -9,7 +9,6 @@ import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.shrink.PlanShrinker.Shrunk;
 import dev.ariadne.sim.world.Activity;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,9 +34,9 @@ public final class AnchoredShrinker {
     }
 
     private Shrunk improve(Shrunk shrunk) {
-        List<TimedFault> left = faultsOf(shrunk.run());
-        boolean hasShifted =
-                !left.equals(faultsOf(failed).stream().limit(left.size()).toList());
+        List<TimedFault> left = shrunk.run().faultsBeforeFailure();
+        boolean hasShifted = !left.equals(
+                failed.faultsBeforeFailure().stream().limit(left.size()).toList());
         Variants.Run run =
                 hasShifted || left.size() > 1 ? variants.run(shrunk.run().plan()) : null;
         if (run == null || !run.result().failsLike(failed)) {
@@ -57,13 +56,13 @@ public final class AnchoredShrinker {
     }
 
     private Shrunk replace(Shrunk shrunk, Variants.Run smaller) {
-        boolean isMinimal = faultsOf(smaller.result()).size() == 1 || !variants.isOver();
+        boolean isMinimal = smaller.result().faultsBeforeFailure().size() == 1 || !variants.isOver();
         return new Shrunk(smaller.result(), isMinimal, shrunk.otherFailures());
     }
 
     /** Returns a run with as few faults as possible, which is the given run if none can be removed. */
     private Variants.Run shrink(Variants.Run run) {
-        List<TimedFault> faults = faultsOf(run.result());
+        List<TimedFault> faults = run.result().faultsBeforeFailure();
         if (faults.size() < 2) {
             return run;
         }
@@ -120,21 +119,16 @@ public final class AnchoredShrinker {
             if (run != null
                     && run.result().failsLike(failed)
                     && run.result().plan().faults().containsAll(faults)
-                    && faultsOf(run.result()).size() <= faults.size()) {
+                    && run.result().faultsBeforeFailure().size() <= faults.size()) {
                 return run;
             }
         }
         return null;
     }
 
-    private static List<TimedFault> faultsOf(RunResult run) {
-        return Switches.otherFaults(run.plan().upTo(run.violation().at()));
-    }
-
     private static Plan with(Variants.Run run, List<TimedFault> faults) {
         Plan plan = run.result().plan();
-        return plan.withFaults(Stream.concat(Switches.of(plan).stream(), faults.stream())
-                .sorted(Comparator.comparingLong(TimedFault::at))
-                .toList());
+        return plan.withSortedFaults(
+                Stream.concat(Switches.of(plan).stream(), faults.stream()).toList());
     }
 }

@@ -9,7 +9,6 @@ import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.RunResult;
@@ -52,8 +51,7 @@ public final class Experiments {
     private List<Experiment> perform() {
         // Moving a fault takes most of the runs, so every fault gets its cheaper experiments first.
         List<Runnable> moves = new ArrayList<>();
-        for (TimedFault fault :
-                Lists.reverse(Switches.otherFaults(plan.upTo(failed.violation().at())))) {
+        for (TimedFault fault : Lists.reverse(failed.faultsBeforeFailure())) {
             if (done.size() < FAULTS_MAX) {
                 vary(fault, moves);
             }

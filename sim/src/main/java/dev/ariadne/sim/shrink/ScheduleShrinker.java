@@ -83,8 +83,7 @@ public final class ScheduleShrinker {
 
     /** Returns whether all switches of a run precede its last fault, so that they may do nothing but change where that fault hits. */
     private static boolean onlyMovesFaults(Runner runner, RunResult run) {
-        List<TimedFault> faults =
-                Switches.otherFaults(run.plan().upTo(run.violation().at()));
+        List<TimedFault> faults = run.faultsBeforeFailure();
         if (faults.isEmpty()) {
             return false;
         }

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.shrink;
 
 import dev.ariadne.sim.harness.FairClock;
-import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Search;
@@ -35,7 +34,8 @@ public final class SweepShrinker implements Strategy {
 
     /** Returns a shrunk run that fails like the given one with fewer faults, if the sweep finds one within the time. */
     public static Optional<Shrunk> improve(Runner runner, RunResult failed, Duration limit) {
-        if (faults(failed) < 2 || !SweepingStrategy.suits(Objects.requireNonNull(failed.sim()))) {
+        int faults = failed.faultsBeforeFailure().size();
+        if (faults < 2 || !SweepingStrategy.suits(Objects.requireNonNull(failed.sim()))) {
             return Optional.empty();
         }
         FairClock clock = new FairClock();
@@ -49,11 +49,7 @@ public final class SweepShrinker implements Strategy {
                 .run(1, () -> new Trace().withTimeouts(), planned -> {});
         return Optional.ofNullable(search.found)
                 .map(run -> PlanShrinker.shrink(runner, run, limit.dividedBy(2), 1))
-                .filter(shrunk -> faults(shrunk.run()) < faults(failed));
-    }
-
-    private static int faults(RunResult run) {
-        return Switches.otherFaults(run.plan().upTo(run.violation().at())).size();
+                .filter(shrunk -> shrunk.run().faultsBeforeFailure().size() < faults);
     }
 
     @Override

@@ -9,7 +9,6 @@ import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +59,6 @@ public final class Variants {
         int index = faults.indexOf(fault);
         faults.remove(index);
         faults.addAll(index, replacement);
-        faults.sort(Comparator.comparingLong(TimedFault::at));
-        return plan.withFaults(faults);
+        return plan.withSortedFaults(faults);
     }
 }

@@ -6,7 +6,6 @@ import dev.ariadne.sim.junit.DebuggedTest;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.SimFailure;
-import dev.ariadne.sim.summary.Outcome;
 import java.util.List;
 
 /** Performs the runs of one test that the options select, such as the seed of a replay line. */
@@ -40,12 +39,8 @@ final class Replay {
         } catch (SimFailure failure) {
             String reason =
                     String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
-            return new Verdict(
-                    Outcome.FAILED,
-                    true,
-                    reason,
-                    simulation.anyExecutionOf(test).orElse(null),
-                    new Verdict.Failure(failure, "", "", null));
+            return Verdict.ofReport(
+                    true, reason, simulation.anyExecutionOf(test).orElse(null), failure);
         }
         return Verdict.ofPassed(simulation.anyExecutionOf(test).orElseThrow());
     }

@@ -31,6 +31,11 @@ record Verdict(
             String replay,
             @Nullable Path page) {}
 
+    /** Returns a failure that has no message or replay command apart from its report. */
+    static Verdict ofReport(boolean isSimulated, String reason, @Nullable Execution execution, Throwable report) {
+        return new Verdict(Outcome.FAILED, isSimulated, reason, execution, new Failure(report, "", "", null));
+    }
+
     /** Returns the verdict on a test that has passed or was skipped on a machine. */
     static Verdict ofPassed(Execution execution) {
         String skipReason = execution.skipReason;
