@@ -130,7 +130,7 @@ final class Computation {
     private void computeFor(long nanos) {
         isComputing = true;
         useProcessor(nanos);
-        thread.waitFor(nanos, false);
+        thread.waits.waitFor(nanos, false);
         isComputing = false;
     }
 }

@@ -72,7 +72,7 @@ final class Execution {
                 }
                 throw new SpinningError(running);
             }
-            if (running.isKeptOut(turn)) {
+            if (running.monitors.isKeptOut(turn)) {
                 return;
             }
         }
@@ -109,7 +109,7 @@ final class Execution {
     /** Passes the turn to the given thread, or to the driver if that is null, and waits for the next turn. */
     void handOver(@Nullable SimThread next) {
         Execution successor = next == null ? null : next.execution;
-        if (continuation != null && relay.carriers().leave(this, successor, thread.holdsMonitorEnteredByJvm())) {
+        if (continuation != null && relay.carriers().leave(this, successor, thread.monitors.inJdk.isAnyByJvm())) {
             Runnable callback = arrival;
             if (callback != null) {
                 arrival = null;

@@ -57,7 +57,7 @@ public final class FrozenTime {
                 if (next == null) {
                     return false;
                 }
-                next.hurry();
+                next.waits.hurry();
             }
         } finally {
             isActive = wasActive;
@@ -67,8 +67,8 @@ public final class FrozenTime {
 
     private @Nullable SimThread nextToContinue(long horizonNanos) {
         return threads.alive().stream()
-                .filter(thread -> thread.remainingWait() <= horizonNanos)
-                .min(Comparator.comparingLong(SimThread::remainingWait))
+                .filter(thread -> thread.waits.remaining() <= horizonNanos)
+                .min(Comparator.comparingLong(thread -> thread.waits.remaining()))
                 .orElse(null);
     }
 

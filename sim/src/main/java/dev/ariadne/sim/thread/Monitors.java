@@ -148,7 +148,10 @@ public final class Monitors {
     /** Returns whether a thread other than the given one holds the object's JVM monitor. */
     boolean isHeldInJvm(SimThread thread, Object object) {
         Monitor monitor = find(object);
-        return monitor != null && monitor.owner != null && monitor.owner != thread && monitor.owner.holdsInJvm(object);
+        return monitor != null
+                && monitor.owner != null
+                && monitor.owner != thread
+                && monitor.owner.monitors.holdsInJvm(object);
     }
 
     /** Returns whether no other thread wants the object's monitor, so that the given thread can acquire it without publishing the acquisition. */
@@ -174,7 +177,7 @@ public final class Monitors {
             }
             for (Object object : all) {
                 if (object != null
-                        && owner.holdsInJvm(object)
+                        && owner.monitors.holdsInJvm(object)
                         && object.getClass().getName().equals(className)
                         && HashHooks.existingHash(object) == hash) {
                     return object;
@@ -186,9 +189,9 @@ public final class Monitors {
 
     private void waitFor(SimThread thread, long nanos, boolean isInterruptible) {
         if (areShared) {
-            thread.waitFor(nanos, isInterruptible);
+            thread.waits.waitFor(nanos, isInterruptible);
         } else {
-            thread.waitForThreads(nanos, isInterruptible);
+            thread.waits.waitForThreads(nanos, isInterruptible);
         }
     }
 
@@ -240,7 +243,7 @@ public final class Monitors {
 
     void await(SimThread thread, Object object, long nanos) throws InterruptedException {
         Monitor monitor = owned(thread, object);
-        thread.checkInterrupt();
+        thread.waits.checkInterrupt();
         int entered = monitor.entered;
         monitor.waiting.add(thread);
         release(monitor);
@@ -248,7 +251,7 @@ public final class Monitors {
         boolean wasNotified = !monitor.waiting.remove(thread);
         acquire(thread, monitor(object), entered, CodeSite.UNKNOWN);
         if (!wasNotified) {
-            thread.checkInterrupt();
+            thread.waits.checkInterrupt();
         }
     }
 

@@ -21,11 +21,11 @@ public final class WaitingThreads {
     public boolean await(SimThread thread, long nanos, boolean isInterruptible) {
         threads.add(thread);
         try {
-            thread.waitFor(nanos, isInterruptible);
+            thread.waits.waitFor(nanos, isInterruptible);
         } finally {
             threads.remove(thread);
         }
-        return !thread.hasTimedOut();
+        return !thread.waits.hasTimedOut();
     }
 
     /**
@@ -34,19 +34,19 @@ public final class WaitingThreads {
      * @param nanos the timeout, or {@link Long#MAX_VALUE} for none
      */
     public boolean park(SimThread thread, long nanos) {
-        if (thread.takePermit() || nanos <= 0) {
+        if (thread.waits.takePermit() || nanos <= 0) {
             return false;
         }
-        thread.showWaiting(nanos != Long.MAX_VALUE);
+        thread.waits.showWaiting(nanos != Long.MAX_VALUE);
         boolean hasTime = await(thread, nanos, true);
-        return !thread.takePermit() && hasTime;
+        return !thread.waits.takePermit() && hasTime;
     }
 
     /** Like {@link #await(SimThread)}, for a change that only another thread of the process can make. */
     public void awaitThreads(SimThread thread) {
         threads.add(thread);
         try {
-            thread.waitForThreads(Long.MAX_VALUE, false);
+            thread.waits.waitForThreads(Long.MAX_VALUE, false);
         } finally {
             threads.remove(thread);
         }

@@ -1,0 +1,252 @@
+package dev.ariadne.sim.thread;
+
+import dev.ariadne.sim.hook.Baton;
+import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.schedule.Timeouts;
+import dev.ariadne.sim.world.Timer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The waits of one thread, and the timeouts, permits and interrupts that end them. */
+final class Waits {
+    final WaitStatistics blocked = new WaitStatistics();
+    final WaitStatistics waited = new WaitStatistics();
+
+    /** Whether the thread is in a wait without a timeout that only another thread of the process can end. */
+    boolean dependsOnThreads;
+
+    boolean isInterrupted;
+
+    /** The state that the program sees while the thread waits. As on a JVM, waiting for I/O counts as running. */
+    Thread.State shownState = Thread.State.RUNNABLE;
+
+    private final SimThread thread;
+    private final Threads threads;
+    private final List<SimThread> joiners = new ArrayList<>();
+
+    private boolean isPermitted;
+    private boolean wakesOnInterrupt;
+    private boolean timedOut;
+    private boolean isSleeping;
+    private long sleepEnd;
+
+    /** The time of the local clock at which the current wait times out. */
+    private long waitEnd = Long.MAX_VALUE;
+
+    /** Whether the scheduler is delaying the thread at a code site. */
+    private boolean isHeld;
+
+    Waits(SimThread thread) {
+        this.thread = thread;
+        threads = thread.threads;
+    }
+
+    /**
+     * Waits for {@link SimThread#wake}, for a timeout on the local clock or, if the wait is interruptible, for an interrupt.
+     *
+     * @param nanos the timeout, or {@link Long#MAX_VALUE} for none
+     */
+    void waitFor(long nanos, boolean isInterruptible) {
+        thread.checkAlive();
+        threads.detail("waits", thread.label());
+        thread.computation.beforeWait(nanos, thread.waitsFor != null || isHeld);
+        thread.markWaiting();
+        wakesOnInterrupt = isInterruptible;
+        timedOut = false;
+        waitEnd = deadline(nanos);
+        WaitStatistics statistics =
+                Monitors.wantedBy(thread) != null ? blocked : shownState == Thread.State.RUNNABLE ? null : waited;
+        if (statistics != null) {
+            statistics.begin(threads.host.now());
+        }
+        Timeouts.Timeout timeout = thread.steps.beforeWait(nanos);
+        Timer timer = nanos == Long.MAX_VALUE ? null : threads.host.after(Math.max(0, nanos), this::timeOut);
+        try {
+            thread.pause();
+        } finally {
+            if (timer != null) {
+                timer.cancel(); // also for a killed thread, whose objects the timer would retain
+            }
+        }
+        if (timeout != null && timedOut) {
+            timeout.expired();
+        }
+        if (statistics != null) {
+            statistics.end(threads.host.now());
+        }
+        shownState = Thread.State.RUNNABLE;
+        wakesOnInterrupt = false;
+    }
+
+    /** Like {@link #waitFor}, for a wait that only another thread of the process can end. */
+    void waitForThreads(long nanos, boolean isInterruptible) {
+        dependsOnThreads = nanos == Long.MAX_VALUE;
+        try {
+            waitFor(nanos, isInterruptible);
+        } finally {
+            dependsOnThreads = false;
+        }
+    }
+
+    /** Makes the next wait appear as {@code WAITING} or {@code TIMED_WAITING}. */
+    void showWaiting(boolean isTimed) {
+        shownState = isTimed ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
+    }
+
+    /** Returns the time that the local clock will show after a delay, or {@link Long#MAX_VALUE} if the delay is practically infinite. */
+    private long deadline(long nanos) {
+        return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : threads.host.now() + nanos;
+    }
+
+    private void timeOut() {
+        timedOut = true;
+        thread.wake();
+    }
+
+    /** Returns whether the last wait timed out. */
+    boolean hasTimedOut() {
+        return timedOut;
+    }
+
+    /** Returns the time until the wait times out, or {@link Long#MAX_VALUE} if it has no timeout. A hold or a disk call counts as 0. */
+    long remaining() {
+        if (!thread.isWaiting()) {
+            return Long.MAX_VALUE;
+        }
+        return isHeld || thread.disk.isPending()
+                ? 0
+                : waitEnd == Long.MAX_VALUE ? waitEnd : waitEnd - threads.host.now();
+    }
+
+    /** Ends a wait early, as if its time had passed. */
+    void hurry() {
+        thread.disk.finish();
+        isHeld = false;
+        timeOut();
+    }
+
+    /** Suspends the thread for a duration that is independent of clock faults. The program sees the thread as runnable. */
+    void holdFor(long nanos) {
+        isHeld = true;
+        threads.host.laterAnywhere(nanos, "hold", () -> {
+            isHeld = false;
+            thread.wake();
+        });
+        while (isHeld) {
+            waitFor(Long.MAX_VALUE, false);
+        }
+    }
+
+    // Sleeping.
+
+    void sleep(long nanos) throws InterruptedException {
+        checkSleepInterrupt();
+        long until = deadline(nanos);
+        do {
+            showWaiting(true);
+            isSleeping = until != Long.MAX_VALUE;
+            sleepEnd = until;
+            waitFor(until == Long.MAX_VALUE ? Long.MAX_VALUE / 2 : until - threads.host.now(), true);
+            isSleeping = false;
+            checkSleepInterrupt();
+        } while (threads.host.now() < until);
+    }
+
+    /** Returns the time until the thread's finite sleep ends, or 0 if it is not in such a sleep. Any thread that has the turn may call this method. */
+    long remainingSleep() {
+        return isSleeping ? Math.max(0, sleepEnd - threads.host.now()) : 0;
+    }
+
+    private void checkSleepInterrupt() throws InterruptedException {
+        if (thread.clearInterrupt()) {
+            throw new InterruptedException("sleep interrupted");
+        }
+    }
+
+    // Parking.
+
+    void park(long nanos, boolean isTimed) {
+        thread.checkAlive();
+        if (threads.monitors.isLockedOutside(thread)) {
+            Baton.rest();
+            return;
+        }
+        if (!thread.takeSpuriousWakeUp() && !isPermitted && !isInterrupted) {
+            if (nanos == Long.MAX_VALUE) {
+                threads.monitors.checkLocks(thread);
+            }
+            showWaiting(isTimed);
+            waitForThreads(nanos, true);
+            thread.waitsFor = null;
+            if (timedOut && thread.observer != null) {
+                SimThread.simulate(() -> threads.activities().waitExpired(thread));
+            }
+        } else {
+            thread.point();
+        }
+        isPermitted = false;
+    }
+
+    /** Consumes the permit of {@link #unpark}. Returns whether a park must end, because there was a permit or the thread is interrupted. */
+    boolean takePermit() {
+        boolean ends = isPermitted || isInterrupted;
+        isPermitted = false;
+        return ends;
+    }
+
+    void unpark() {
+        if (isCallerOutsideRun()) {
+            return; // the thread polls whenever it waits for a thread outside its run
+        }
+        isPermitted = true;
+        if (wakesOnInterrupt) {
+            thread.wake();
+        }
+    }
+
+    /** Returns whether the current thread runs concurrently with this run, so that its effects would depend on real time. */
+    private boolean isCallerOutsideRun() {
+        Thread caller = Thread.currentThread();
+        return Guest.of(caller) == null ? threads.relay.isDriverWaiting() : !thread.isOfSameRun(caller);
+    }
+
+    // Joining.
+
+    /** @param nanos the timeout, or 0 for none */
+    void join(SimThread awaited, long nanos) throws InterruptedException {
+        long until = nanos == 0 ? Long.MAX_VALUE : deadline(nanos);
+        while (awaited.isAlive() && threads.host.now() < until) {
+            checkInterrupt();
+            long left = until == Long.MAX_VALUE ? until : until - threads.host.now();
+            if (threads.monitors.holds(thread, awaited.thread())) {
+                // As on a JVM, joining releases the monitor of the awaited thread.
+                thread.await(awaited.thread(), nanos == 0 ? 0 : left);
+            } else {
+                awaited.waits.joiners.add(thread);
+                showWaiting(nanos != 0);
+                waitForThreads(left, true);
+                awaited.waits.joiners.remove(thread);
+                checkInterrupt();
+            }
+        }
+    }
+
+    void wakeJoiners() {
+        joiners.forEach(SimThread::wake);
+    }
+
+    // Interrupts.
+
+    void interrupt() {
+        isInterrupted = true;
+        if (wakesOnInterrupt) {
+            thread.wake();
+        }
+    }
+
+    void checkInterrupt() throws InterruptedException {
+        if (thread.clearInterrupt()) {
+            throw new InterruptedException();
+        }
+    }
+}
