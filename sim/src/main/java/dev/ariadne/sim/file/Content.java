@@ -25,6 +25,14 @@ abstract class Content {
         return files.services.outside(call);
     }
 
+    /** Like {@link #call}, for operations without a result. */
+    final void run(SimFiles.IoRun call) throws IOException {
+        call(() -> {
+            call.run();
+            return this;
+        });
+    }
+
     boolean isDirectory() {
         return false;
     }

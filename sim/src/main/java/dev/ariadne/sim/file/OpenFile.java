@@ -173,10 +173,8 @@ public final class OpenFile {
     }
 
     private void run(SimFiles.IoRun call) throws IOException {
-        call(() -> {
-            call.run();
-            return this;
-        });
+        checkOpen();
+        file.run(call);
     }
 
     private void checkOpen() throws IOException {

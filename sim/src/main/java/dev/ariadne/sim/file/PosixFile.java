@@ -45,24 +45,17 @@ public final class PosixFile {
     }
 
     public void truncate(long size) throws IOException {
-        run(() -> content.truncate(size));
+        content.run(() -> content.truncate(size));
     }
 
     public void sync(boolean isDataOnly) throws IOException {
-        run(() -> content.sync(isDataOnly ? OpenMode.Sync.DATA : OpenMode.Sync.ALL));
-    }
-
-    private void run(SimFiles.IoRun call) throws IOException {
-        content.call(() -> {
-            call.run();
-            return this;
-        });
+        content.run(() -> content.sync(isDataOnly ? OpenMode.Sync.DATA : OpenMode.Sync.ALL));
     }
 
     /** Syncs as {@code fdatasync} does, but ignores writes to mapped pages outside the given range. */
     public void sync(long from, long to) throws IOException {
         DiskContent disk = (DiskContent) content;
-        run(() -> {
+        content.run(() -> {
             disk.file.sync(from, to);
             disk.synced();
         });

@@ -59,9 +59,6 @@ final class RealContent extends Content {
 
     @Override
     void close() throws IOException {
-        call(() -> {
-            channel.close();
-            return this;
-        });
+        run(channel::close);
     }
 }

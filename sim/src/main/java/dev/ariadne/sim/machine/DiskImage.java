@@ -80,7 +80,7 @@ public final class DiskImage {
             }
             return tree;
         });
-        machine.machines().files(machine.id()).syncAll();
+        machine.files().syncAll();
     }
 
     private static void create(FileTree tree, Entry entry) throws IOException {

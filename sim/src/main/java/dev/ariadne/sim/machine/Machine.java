@@ -340,7 +340,7 @@ public final class Machine {
 
     private void withStack(Consumer<NetworkStack> action) {
         ProcessControl.run(machines.world(), () -> {
-            MachineProcess last = machines.lastProcess(id);
+            MachineProcess last = lastProcess();
             if (last != null && process().booted() != null) {
                 action.accept(last.stack());
             }
@@ -384,7 +384,7 @@ public final class Machine {
 
     /** Returns the exit status of the last process, or 137 if it was killed. It is empty while the process runs, and before the first start. */
     public OptionalInt exitStatus() {
-        MachineProcess last = machines.lastProcess(id);
+        MachineProcess last = lastProcess();
         return last == null || isUp()
                 ? OptionalInt.empty()
                 : OptionalInt.of(last.exitStatus().orElse(KILLED));
@@ -394,7 +394,7 @@ public final class Machine {
 
     /** Writes a file durably, and creates its parent directories. */
     public void write(String path, String text) {
-        machines.files(id).write(path, text);
+        files().write(path, text);
     }
 
     /** Reads a UTF-8 file as the program would see it. */
@@ -415,12 +415,12 @@ public final class Machine {
     /** Records in the trace that the test has accessed a path. The failure report uses this to rank lost writes. */
     private TestFiles inspect(String path) {
         machines.world().trace().tell(machines.world().now(), "inspect", id, id, path);
-        return machines.files(id);
+        return files();
     }
 
     /** Durably deletes a file or a whole directory, if it exists. */
     public void delete(String path) {
-        machines.files(id).delete(path);
+        files().delete(path);
     }
 
     @Override
@@ -432,6 +432,26 @@ public final class Machine {
 
     SimProcess process() {
         return machines.supervisor().process(id);
+    }
+
+    /** Returns the latest process, whether or not it still runs. */
+    @Nullable
+    MachineProcess lastProcess() {
+        return machines.lastProcess(id);
+    }
+
+    TestFiles files() {
+        return new TestFiles(process().disk());
+    }
+
+    /** Runs an action after a delay, unless the machine has started again or the test has stopped it by then. */
+    void laterInThisIncarnation(long nanos, Runnable action) {
+        int scheduledIn = incarnation();
+        machines.world().schedule(machines.world().now() + nanos, () -> {
+            if (incarnation() == scheduledIn && !isHeldDown()) {
+                action.run();
+            }
+        });
     }
 
     int incarnation() {

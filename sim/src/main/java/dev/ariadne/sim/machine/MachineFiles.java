@@ -51,16 +51,12 @@ final class MachineFiles extends FileCalls {
     private final TreeMap<Integer, FileHandle> open = new TreeMap<>();
     private final List<File> deletedOnExit = new ArrayList<>();
 
-    /** @param standard the standard input, output and error streams */
-    MachineFiles(Machine machine, ThreadedHost host, List<FileHandle> standard, ActivityLog log) {
+    MachineFiles(Machine machine, ThreadedHost host, Output out, Output err, ActivityLog log) {
         String workingDirectory = machine.body().workingDirectory();
         this.workingDirectory = MachinePaths.of(workingDirectory);
         SimDisk disk = host.disk();
         temporaryDirectory = machine.properties().getOrDefault("java.io.tmpdir", SimFiles.TEMPORARY);
-        List<StandardStream> streams =
-                standard.stream().map(StandardStream.class::cast).toList();
-        SystemFiles system = LinuxFiles.of(
-                machine, host, streams.get(1).sink(), streams.get(2).sink(), this::descriptors);
+        SystemFiles system = LinuxFiles.of(machine, host, out, err, this::descriptors);
         files = new SimFiles(
                 disk,
                 new ThreadDiskAccess(host),
@@ -77,10 +73,9 @@ final class MachineFiles extends FileCalls {
         files.onChange((change, path) -> machine.stepped(change, path, host.worldNow()));
         io = new IoFiles(files);
         provider = new SimFileSystemProvider(files, FileSystems.getDefault().provider());
-        for (StandardStream stream : streams) {
-            stream.attach(files, open.isEmpty());
-            open.put(open.size(), stream);
-        }
+        open.put(0, new StandardStream(out, files.standardChannel(null)));
+        open.put(1, new StandardStream(out, files.standardChannel(out)));
+        open.put(2, new StandardStream(err, files.standardChannel(err)));
     }
 
     @Override

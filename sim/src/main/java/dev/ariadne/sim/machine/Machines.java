@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The machines of one run, and their shared state. */
@@ -129,22 +130,12 @@ public final class Machines {
      */
     public void testIsOver() {
         Agent.checkAllClassesRewritten();
-        for (MachineProgram program : programs.values()) {
-            MachineProcess last = program.last();
-            if (last != null) {
-                last.testIsOver();
-            }
-        }
+        lastProcesses().forEach(MachineProcess::testIsOver);
     }
 
     /** Ends the processes of all machines, and releases their threads. */
     public void close() {
-        for (MachineProgram program : programs.values()) {
-            MachineProcess last = program.last();
-            if (last != null) {
-                last.ended();
-            }
-        }
+        lastProcesses().forEach(MachineProcess::ended);
         relay.end();
     }
 
@@ -170,6 +161,10 @@ public final class Machines {
         return program == null ? null : program.last();
     }
 
+    private Stream<MachineProcess> lastProcesses() {
+        return programs.values().stream().map(MachineProgram::last).filter(Objects::nonNull);
+    }
+
     MachineProgram program(int id) {
         return Objects.requireNonNull(programs.get(id));
     }
@@ -179,10 +174,6 @@ public final class Machines {
             probe = new HttpProbe(world, supervisor, nextId());
         }
         return probe;
-    }
-
-    TestFiles files(int id) {
-        return new TestFiles(supervisor.process(id).disk());
     }
 
     World world() {

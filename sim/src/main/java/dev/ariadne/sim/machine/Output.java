@@ -1,6 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.hook.FileHandle;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.process.ThreadedHost;
@@ -28,11 +27,6 @@ final class Output extends OutputStream {
     /** Returns the stream for {@code System.out} or {@code System.err}. */
     PrintStream print() {
         return new PrintStream(this, true, StandardCharsets.UTF_8);
-    }
-
-    /** Returns the handle behind the file descriptor. It also serves as an empty standard input. */
-    FileHandle handle() {
-        return new StandardStream(this);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.disk.Crash;
-import dev.ariadne.sim.world.World;
 
 /** Stops a machine's process gracefully, and starts the next process when it has exited. */
 final class Restart {
@@ -32,23 +31,13 @@ final class Restart {
             replace();
         } else {
             machine.machines().supervisor().stop(machine.id());
-            replaceAfter(GRACE_NANOS);
+            machine.laterInThisIncarnation(GRACE_NANOS, this::replace);
         }
     }
 
     /** Must be called when the process exits during a pending restart. */
     void exited() {
-        replaceAfter(downNanos);
-    }
-
-    private void replaceAfter(long nanos) {
-        World world = machine.machines().world();
-        int replaced = incarnation;
-        world.schedule(world.now() + nanos, () -> {
-            if (machine.incarnation() == replaced && !machine.isHeldDown()) {
-                replace();
-            }
-        });
+        machine.laterInThisIncarnation(downNanos, this::replace);
     }
 
     private void replace() {

@@ -107,7 +107,7 @@ final class Server {
         }
         machine.machines()
                 .warn(machine.name() + " " + exit + " and was restarted. Call mustStayUp() to fail the run instead.");
-        startLater(RESTART_NANOS);
+        machine.laterInThisIncarnation(RESTART_NANOS, machine::start);
         return null;
     }
 
@@ -138,17 +138,8 @@ final class Server {
         }
         setup.remove();
         firstIncarnation = machine.incarnation() + 1;
-        machine.machines().files(machine.id()).syncAll();
-        startLater(0);
+        machine.files().syncAll();
+        machine.laterInThisIncarnation(0, machine::start);
         return null;
-    }
-
-    private void startLater(long nanos) {
-        int incarnation = machine.incarnation();
-        machine.machines().world().schedule(machine.machines().world().now() + nanos, () -> {
-            if (machine.incarnation() == incarnation && !machine.isHeldDown()) {
-                machine.start();
-            }
-        });
     }
 }

@@ -57,7 +57,7 @@ public final class Services {
     /** Returns whether a server's own program has exited without a request to stop. Call it before {@link #exited}. */
     public static boolean hasFailed(Machine machine) {
         Server server = machine.server();
-        MachineProcess process = machine.machines().lastProcess(machine.id());
+        MachineProcess process = machine.lastProcess();
         return server != null && server.setup.isEmpty() && process != null && !process.wasAskedToStop();
     }
 
@@ -87,8 +87,7 @@ public final class Services {
     public static void startThread(Machine machine, String name, Task task) {
         ProcessControl.run(
                 machine.machines().world(),
-                () -> Objects.requireNonNull(machine.machines().lastProcess(machine.id()))
-                        .startTask(name, task));
+                () -> Objects.requireNonNull(machine.lastProcess()).startTask(name, task));
     }
 
     /** Completes a machine's boot, and returns the means to run its threads in frozen time. The result is null if the machine is down. */
@@ -113,7 +112,7 @@ public final class Services {
 
     /** Makes all files of a machine durable. */
     public static void syncAll(Machine machine) {
-        machine.machines().files(machine.id()).syncAll();
+        machine.files().syncAll();
     }
 
     /** Makes an additional host name resolve to a machine from now on. */
@@ -128,7 +127,7 @@ public final class Services {
 
     /** Writes a binary file in the same way as {@link Machine#write}. */
     public static void write(Machine machine, String path, ByteBuffer content, boolean isExecutable) {
-        machine.machines().files(machine.id()).write(path, content.duplicate(), isExecutable ? 0755 : 0644);
+        machine.files().write(path, content.duplicate(), isExecutable ? 0755 : 0644);
     }
 
     /** Begins a graceful restart. Unlike {@link Machine#stop}, this is not reported as a fault. */
@@ -167,7 +166,7 @@ public final class Services {
             return null;
         }
         Server server = machine.server();
-        MachineProcess process = machine.machines().lastProcess(machine.id());
+        MachineProcess process = machine.lastProcess();
         return server == null || process == null ? null : server.exited(process, isAwaited, hasFaults);
     }
 

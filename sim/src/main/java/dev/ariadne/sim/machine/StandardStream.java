@@ -1,23 +1,11 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.file.SimFiles;
 import dev.ariadne.sim.hook.FileHandle;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.channels.FileChannel;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** A standard stream of a process. Reads reach the end at once, and writes go to the trace. */
-final class StandardStream implements FileHandle {
-    private final Output output;
-
-    private @Nullable FileChannel channel;
-
-    StandardStream(Output output) {
-        this.output = output;
-    }
-
+record StandardStream(Output output, FileChannel channel) implements FileHandle {
     @Override
     public int read() {
         return -1;
@@ -74,20 +62,6 @@ final class StandardStream implements FileHandle {
 
     @Override
     public void sync() {}
-
-    @Override
-    public FileChannel channel() {
-        return Objects.requireNonNull(channel);
-    }
-
-    /** Creates the channel of this stream. */
-    void attach(SimFiles files, boolean isInput) {
-        channel = files.standardChannel(isInput ? null : output);
-    }
-
-    OutputStream sink() {
-        return output;
-    }
 
     @Override
     public void close() {}

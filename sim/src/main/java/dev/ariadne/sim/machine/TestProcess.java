@@ -26,13 +26,13 @@ public record TestProcess(String testClass, Task task, ProjectFolder project, St
 
     /** Returns a number that grows whenever the latest process of a machine starts or runs a thread other than its main thread. */
     public static long backgroundActivity(Machine machine) {
-        MachineProcess process = machine.machines().lastProcess(machine.id());
+        MachineProcess process = machine.lastProcess();
         return process == null ? 0 : process.threads.backgroundActivity();
     }
 
     /** Returns a sentence about the source line that the main thread of a machine's latest process has reached, or an empty string. */
     public static String placeOfMainThread(Machine machine) {
-        MachineProcess process = machine.machines().lastProcess(machine.id());
+        MachineProcess process = machine.lastProcess();
         List<SimThread> threads = process == null ? List.of() : process.threads.alive();
         return threads.isEmpty()
                 ? ""
@@ -42,7 +42,7 @@ public record TestProcess(String testClass, Task task, ProjectFolder project, St
 
     /** Returns the stack of the main thread of a machine's latest process. It is empty if that process has ended. */
     public static List<StackTraceElement> stackOfMainThread(Machine machine) {
-        MachineProcess process = machine.machines().lastProcess(machine.id());
+        MachineProcess process = machine.lastProcess();
         List<SimThread> threads = process == null ? List.of() : process.threads.alive();
         return threads.isEmpty() ? List.of() : List.of(Stacks.of(threads.get(0).thread()));
     }
