@@ -2,6 +2,7 @@ package dev.ariadne.sim.disk;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import dev.ariadne.sim.disk.Attributes.Kind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,6 +146,15 @@ final class DirectoryTree {
                 addTo(files, prefix + name + "/", child, certain);
             }
         });
+    }
+
+    Attributes attributes(Node node) {
+        if (node instanceof SimFile file) {
+            return new Attributes(Kind.FILE, node.id, file.size(), links(file), node.stamps());
+        }
+        return node instanceof SymbolicLink link
+                ? new Attributes(Kind.SYMBOLIC_LINK, node.id, link.target.length(), 1, node.stamps())
+                : new Attributes(Kind.DIRECTORY, node.id, Folder.BYTES, 1, node.stamps());
     }
 
     /** Returns the number of names of a file. */

@@ -26,6 +26,7 @@ final class DiskCalls {
     final DirectoryTree names;
 
     final Watches watches = new Watches();
+    final Transfers transfers;
 
     private DiskRules rules = DiskRules.BARE;
 
@@ -70,6 +71,7 @@ final class DiskCalls {
         this.diskId = diskId;
         this.clock = clock;
         names = new DirectoryTree();
+        transfers = new Transfers(this);
     }
 
     /** Creates a copy of the state for a fork of the disk. */
@@ -78,6 +80,7 @@ final class DiskCalls {
         diskId = origin.diskId;
         clock = origin.clock.stopped(faults);
         names = origin.names.copy();
+        transfers = new Transfers(this);
         rules = origin.rules;
         use(origin.model);
         if (linux != null && origin.linux != null) {
@@ -157,6 +160,11 @@ final class DiskCalls {
             }
         }
         return start;
+    }
+
+    /** Makes a metadata call whose start time does not matter, and returns its end time. */
+    long metaCall(String what, String name) {
+        return clock.end(DiskCall.META, begin(what, name), 0);
     }
 
     /** Makes new corruption visible to the jobs that start from now on. */

@@ -54,20 +54,12 @@ final class DiskClock {
         latency = newLatency;
     }
 
-    void detach() {
-        cursor = null;
-    }
-
-    /** Detaches the job's clock temporarily. Calls take no simulated time until that clock is restored. */
+    /** Replaces the job's clock, and returns the previous one. Without a clock, calls take no simulated time. */
     @Nullable
-    Cursor takeCursor() {
-        Cursor taken = cursor;
-        cursor = null;
-        return taken;
-    }
-
-    void giveBack(@Nullable Cursor taken) {
-        cursor = taken;
+    Cursor swapCursor(@Nullable Cursor next) {
+        Cursor previous = cursor;
+        cursor = next;
+        return previous;
     }
 
     void crashedAt(long time) {
@@ -148,10 +140,7 @@ final class DiskClock {
 
     /** Returns the free space in bytes. The {@code used} supplier provides the number of bytes in use. */
     long room(long start, LongSupplier used) {
-        if (cursor == null || faults.isQuiet(start) || !faults.limitsRoom(start, cursor.begun())) {
-            return Long.MAX_VALUE;
-        }
-        return faults.room(start, cursor.begun(), used.getAsLong());
+        return cursor == null || faults.isQuiet(start) ? Long.MAX_VALUE : faults.room(start, cursor.begun(), used);
     }
 
     /** Records that a call found the disk full, and returns the exception to throw. */

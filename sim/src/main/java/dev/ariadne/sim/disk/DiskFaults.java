@@ -6,6 +6,7 @@ import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -178,25 +179,15 @@ public final class DiskFaults {
         return Math.max(start + nanos * factor, earliest);
     }
 
-    /** Returns the free space in bytes, if it is limited. The files currently occupy {@code used} bytes. */
-    long room(long start, long begun, long used) {
+    /** Returns the free space in bytes, if it is limited. The number of bytes in use is computed only in that case. */
+    long room(long start, long begun, LongSupplier used) {
         long room = Long.MAX_VALUE;
         for (FaultWindow window : windows) {
             if (window instanceof FaultWindow.Full full && full.covers(start, begun)) {
-                room = Math.min(room, full.room(start, used));
+                room = Math.min(room, full.room(start, used.getAsLong()));
             }
         }
         return room;
-    }
-
-    /** Returns whether free space may be limited for a call. If not, the caller need not compute the used space. */
-    boolean limitsRoom(long start, long begun) {
-        for (FaultWindow window : windows) {
-            if (window instanceof FaultWindow.Full full && full.covers(start, begun)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Counts a call that found the disk full. */

@@ -11,17 +11,15 @@ import org.jspecify.annotations.Nullable;
 /** An open file of a {@link SimDisk}, or a directory opened to be synced. Positions and sizes count bytes. */
 public final class DiskFile implements Closeable {
     private final DiskCalls calls;
-    private final Transfers transfers;
     private final Node node;
     private final String name;
     private final int incarnation;
     private final long bytesMax;
     private boolean closed;
 
-    DiskFile(DiskCalls calls, Transfers transfers, Node node, String name, long bytesMax) {
+    DiskFile(DiskCalls calls, Node node, String name, long bytesMax) {
         this.bytesMax = bytesMax;
         this.calls = calls;
-        this.transfers = transfers;
         this.node = node;
         this.name = name;
         incarnation = calls.incarnation();
@@ -39,15 +37,14 @@ public final class DiskFile implements Closeable {
     /** Returns the attributes, as {@code fstat} does. This takes no simulated time. */
     @Internal
     public Attributes attributes() {
-        return node instanceof SimFile file
-                ? new Attributes(Attributes.Kind.FILE, node.id, file.size(), calls.names.links(file), node.stamps())
-                : new Attributes(Attributes.Kind.DIRECTORY, node.id, Folder.BYTES, 1, node.stamps());
+        return calls.names.attributes(node);
     }
 
     /** Returns the length of the file, or the nominal size of a directory. */
     public long size() throws IOException {
         check();
-        return transfers.size(node, name);
+        calls.metaCall("size", name);
+        return node instanceof SimFile file ? file.size() : Folder.BYTES;
     }
 
     /**
@@ -55,7 +52,7 @@ public final class DiskFile implements Closeable {
      * unless the position is at or beyond the end of the file. Only a fault causes a short read.
      */
     public int read(long position, ByteBuffer into) throws IOException {
-        return transfers.read(file(), name, position, into);
+        return calls.transfers.read(file(), name, position, into);
     }
 
     /**
@@ -71,7 +68,7 @@ public final class DiskFile implements Closeable {
                 from.remaining(),
                 position,
                 name);
-        return transfers.write(file(), name, position, from);
+        return calls.transfers.write(file(), name, position, from);
     }
 
     /** Like {@link #write}, but writes at the current end of the file. Returns the new end. */
@@ -84,7 +81,7 @@ public final class DiskFile implements Closeable {
     /** Sets the length. Bytes beyond it are discarded, and added bytes are zero. */
     public void truncate(long size) throws IOException {
         checkArgument(size <= bytesMax, "length %s of %s", size, name);
-        transfers.truncate(file(), name, size);
+        calls.transfers.truncate(file(), name, size);
     }
 
     /**
@@ -136,12 +133,12 @@ public final class DiskFile implements Closeable {
     /** Returns the node of this file. The given absolute path is the one by which the file was opened. */
     @Internal
     public DiskNode node(String path) {
-        return new DiskNode(calls, transfers, node, path);
+        return new DiskNode(calls, node, path);
     }
 
     /** Opens the same file again. */
     public DiskFile duplicate() {
-        return new DiskFile(calls, transfers, node, name, bytesMax);
+        return new DiskFile(calls, node, name, bytesMax);
     }
 
     /** Like {@link #read}, but without a disk call. Returns the bytes that a memory mapping of the file shows. */

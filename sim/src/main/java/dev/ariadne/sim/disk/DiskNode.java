@@ -12,13 +12,11 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class DiskNode {
     private final DiskCalls calls;
-    private final Transfers transfers;
     private final Node node;
     private String lastPath;
 
-    DiskNode(DiskCalls calls, Transfers transfers, Node node, String path) {
+    DiskNode(DiskCalls calls, Node node, String path) {
         this.calls = calls;
-        this.transfers = transfers;
         this.node = node;
         lastPath = path;
     }
@@ -85,12 +83,12 @@ public final class DiskNode {
 
     /** Opens the node, even if it has no name. */
     public DiskFile open() {
-        return new DiskFile(calls, transfers, node, lastPath, FileTree.FILE_BYTES_MAX);
+        return new DiskFile(calls, node, lastPath, FileTree.FILE_BYTES_MAX);
     }
 
     /** Sets the times and permissions in one disk call. The change time becomes the current time. */
     public void setStamps(Stamps stamps) {
-        long end = calls.clock.end(DiskCall.META, calls.begin("set", lastPath), 0);
+        long end = calls.metaCall("set", lastPath);
         node.stamp(calls.world.now(), end, stamps);
         calls.markChanged(node, end);
         calls.attributesChanged(node, end);

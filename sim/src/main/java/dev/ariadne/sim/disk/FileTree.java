@@ -39,7 +39,6 @@ public final class FileTree {
     private static final String INVALID = "Invalid argument";
 
     private final DiskCalls calls;
-    private final Transfers transfers;
     private final DirectoryTree names;
     private final String workingDirectory;
     private boolean checksPermissions;
@@ -60,16 +59,15 @@ public final class FileTree {
         WRITE,
     }
 
-    FileTree(DiskCalls calls, Transfers transfers, String workingDirectory) {
+    FileTree(DiskCalls calls, String workingDirectory) {
         this.calls = calls;
-        this.transfers = transfers;
         this.workingDirectory = workingDirectory;
         names = calls.names;
     }
 
     /** Returns a view that acts as the owner of the files. The owner is an ordinary user, so each call checks permissions. */
     public FileTree asOwner() {
-        FileTree tree = new FileTree(calls, transfers, workingDirectory);
+        FileTree tree = new FileTree(calls, workingDirectory);
         tree.checksPermissions = true;
         return tree;
     }
@@ -95,7 +93,7 @@ public final class FileTree {
             SimFile file = new SimFile(calls.newNodeId(path, start));
             calls.created(file, end, permissions);
             add(start, end, place, file, true);
-            return new DiskFile(calls, transfers, file, path, FILE_BYTES_MAX);
+            return new DiskFile(calls, file, path, FILE_BYTES_MAX);
         } else if (node == null) {
             throw new NoSuchFileException(path);
         } else if (isNew) {
@@ -117,7 +115,7 @@ public final class FileTree {
         } else if (asked.contains(Opening.TRUNCATE) && node instanceof SimFile file) {
             calls.truncatedEmpty(file, start, end);
         }
-        return new DiskFile(calls, transfers, node, path, FILE_BYTES_MAX);
+        return new DiskFile(calls, node, path, FILE_BYTES_MAX);
     }
 
     /** Creates a hard link. */
@@ -148,7 +146,7 @@ public final class FileTree {
 
     /** Returns the target of a symbolic link. */
     public String readLink(String path) throws IOException {
-        calls.clock.end(DiskCall.META, calls.begin("readlink", path), 0);
+        calls.metaCall("readlink", path);
         if (existing(find(path, false), path) instanceof SymbolicLink link) {
             return link.target;
         }
@@ -168,7 +166,7 @@ public final class FileTree {
 
     /** The names in a directory, in ascending order. */
     public List<String> list(String path) throws IOException {
-        calls.clock.end(DiskCall.META, calls.begin("list", path), 0);
+        calls.metaCall("list", path);
         try {
             if (existing(find(path, true), path) instanceof Folder folder) {
                 require(folder, READABLE, path);
@@ -270,19 +268,12 @@ public final class FileTree {
 
     /** Returns the attributes of a file. If {@code follows} is set, a symbolic link is resolved first. */
     public Attributes attributes(String path, boolean follows) throws IOException {
-        calls.clock.end(DiskCall.META, calls.begin("stat", path), 0);
-        Node node = existing(find(path, follows), path);
-        if (node instanceof SimFile file) {
-            return new Attributes(Kind.FILE, node.id, file.size(), names.links(file), node.stamps());
-        }
-        return node instanceof SymbolicLink link
-                ? new Attributes(Kind.SYMBOLIC_LINK, node.id, link.target.length(), 1, node.stamps())
-                : new Attributes(Kind.DIRECTORY, node.id, Folder.BYTES, 1, node.stamps());
+        calls.metaCall("stat", path);
+        return names.attributes(existing(find(path, follows), path));
     }
 
     public void setStamps(String path, boolean follows, Stamps stamps) throws IOException {
-        long start = calls.begin("set", path);
-        long end = calls.clock.end(DiskCall.META, start, 0);
+        long end = calls.metaCall("set", path);
         Node node = existing(find(path, follows), path);
         node.stamp(calls.world.now(), end, stamps);
         calls.attributesChanged(node, end);
@@ -291,14 +282,14 @@ public final class FileTree {
 
     /** Returns the extended attributes, in order of their names. The caller must not change the values. */
     public Map<String, byte[]> userAttributes(String path, boolean follows) throws IOException {
-        calls.clock.end(DiskCall.META, calls.begin("getxattr", path), 0);
+        calls.metaCall("getxattr", path);
         return existing(find(path, follows), path).userAttributes;
     }
 
     /** Sets an extended attribute, or removes it if the value is null. */
     public void setUserAttribute(String path, boolean follows, String name, byte @Nullable [] value)
             throws IOException {
-        calls.clock.end(DiskCall.META, calls.begin("setxattr", path), 0);
+        calls.metaCall("setxattr", path);
         Node node = existing(find(path, follows), path);
         require(node, WRITABLE, path);
         TreeMap<String, byte[]> next = new TreeMap<>(node.userAttributes);
@@ -374,7 +365,7 @@ public final class FileTree {
     /** Returns the node at an absolute path without symbolic links, or null. This call takes no simulated time. */
     public @Nullable DiskNode node(String path) {
         Node node = DiskNode.find(names, path);
-        return node == null ? null : new DiskNode(calls, transfers, node, path);
+        return node == null ? null : new DiskNode(calls, node, path);
     }
 
     /** Syncs every file and directory that has unsynced changes, as {@code sync} does. Each of them takes one disk call. */
@@ -406,7 +397,7 @@ public final class FileTree {
 
     /** Returns the absolute path with all links resolved. */
     public String realPath(String path, boolean follows) throws IOException {
-        calls.clock.end(DiskCall.META, calls.begin("realpath", path), 0);
+        calls.metaCall("realpath", path);
         Place place = find(path, follows);
         existing(place, path);
         return place.path();

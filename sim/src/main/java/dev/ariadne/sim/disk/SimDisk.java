@@ -37,7 +37,6 @@ public final class SimDisk {
     private final DiskClock clock;
     private final DiskCalls calls;
     private final DirectoryTree names;
-    private final Transfers transfers;
 
     private long lostByPower;
     private int powerLosses;
@@ -53,7 +52,6 @@ public final class SimDisk {
         clock = new DiskClock(world, timing, faults, world.draws("disk.latency", id));
         calls = new DiskCalls(world, id, clock);
         names = calls.names;
-        transfers = new Transfers(calls);
     }
 
     /** Creates a fork of a disk. */
@@ -62,7 +60,6 @@ public final class SimDisk {
         calls = new DiskCalls(origin.calls, faults);
         clock = calls.clock;
         names = calls.names;
-        transfers = new Transfers(calls);
         wiped = origin.wiped;
     }
 
@@ -92,7 +89,7 @@ public final class SimDisk {
      * of such a file cannot be mistaken for a torn write.
      */
     public void completeFiles(Predicate<String> names) {
-        transfers.complete = names;
+        calls.transfers.complete = names;
     }
 
     /** Attaches the disk to a new incarnation of the process. Files that were opened earlier are no longer usable. */
@@ -107,7 +104,7 @@ public final class SimDisk {
      * time and never fail.
      */
     public void detach() {
-        clock.detach();
+        clock.swapCursor(null);
     }
 
     /** An operation on a disk. */
@@ -118,13 +115,13 @@ public final class SimDisk {
 
     /** Lets a test read or write even while the machine runs. The calls take no time, and faults do not affect them. */
     public <T> T aside(Access<T> access) {
-        Cursor attached = clock.takeCursor();
+        Cursor attached = clock.swapCursor(null);
         try {
             return access.run();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
-            clock.giveBack(attached);
+            clock.swapCursor(attached);
         }
     }
 
@@ -137,7 +134,7 @@ public final class SimDisk {
     /** Returns a view of all directories with the given working directory. */
     @Internal
     public FileTree tree(String workingDirectory) {
-        return new FileTree(calls, transfers, workingDirectory);
+        return new FileTree(calls, workingDirectory);
     }
 
     // The API for code under test that uses only the root directory.
@@ -151,14 +148,13 @@ public final class SimDisk {
         }
         SimFile file = new SimFile(calls.newNodeId(name, start));
         calls.link(start, end, names.root, name, file, true);
-        return new DiskFile(calls, transfers, file, name, FILE_BYTES_MAX);
+        return new DiskFile(calls, file, name, FILE_BYTES_MAX);
     }
 
     /** Opens an existing file for reading and writing. */
     public DiskFile open(String name) throws IOException {
-        long start = calls.begin("open", name);
-        clock.end(DiskCall.META, start, 0);
-        return new DiskFile(calls, transfers, existing(name), name, FILE_BYTES_MAX);
+        calls.metaCall("open", name);
+        return new DiskFile(calls, existing(name), name, FILE_BYTES_MAX);
     }
 
     /** Renames a file atomically, and replaces an existing target. */
@@ -176,8 +172,7 @@ public final class SimDisk {
 
     /** The names of all files, in ascending order. */
     public List<String> list() throws IOException {
-        long start = calls.begin("list", "");
-        clock.end(DiskCall.META, start, 0);
+        calls.metaCall("list", "");
         return new ArrayList<>(names.root.visible.keySet());
     }
 
@@ -240,7 +235,7 @@ public final class SimDisk {
     public void replace() {
         calls.erase();
         wiped = null;
-        clock.detach();
+        clock.swapCursor(null);
     }
 
     /**
@@ -294,7 +289,7 @@ public final class SimDisk {
     public int rot(int sectors, Draws draws) {
         calls.settle();
         calls.damaged();
-        return transfers.medium(calls.world.now()).rot(sectors, draws);
+        return calls.transfers.medium(calls.world.now()).rot(sectors, draws);
     }
 
     /**
@@ -305,7 +300,7 @@ public final class SimDisk {
     public boolean misplace(Draws draws) {
         calls.settle();
         calls.damaged();
-        return transfers.medium(calls.world.now()).misplace(draws);
+        return calls.transfers.medium(calls.world.now()).misplace(draws);
     }
 
     /** Empties the medium. The process must be down. Unlike {@link #replace}, a wipe counts as corruption. */

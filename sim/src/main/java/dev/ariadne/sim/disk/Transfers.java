@@ -27,11 +27,6 @@ final class Transfers {
         return new Medium(calls.names, complete, time);
     }
 
-    long size(Node node, String name) {
-        clock.end(DiskCall.META, calls.begin("size", name), 0);
-        return node instanceof SimFile file ? file.size() : Folder.BYTES;
-    }
-
     int read(SimFile file, String name, long position, ByteBuffer into) throws IOException {
         checkArgument(position >= 0, "position %s of %s is negative", position, name);
         int there = (int) Math.min(into.remaining(), Math.max(0, file.size() - position));
@@ -62,12 +57,7 @@ final class Transfers {
 
     int write(SimFile file, String name, long position, ByteBuffer from) throws IOException {
         int asked = from.remaining();
-        checkArgument(
-                position >= 0 && position <= FileTree.FILE_BYTES_MAX - asked,
-                "write of %s bytes at %s of %s",
-                asked,
-                position,
-                name);
+        checkArgument(position >= 0, "write of %s bytes at %s of %s", asked, position, name);
         byte[] bytes = new byte[asked];
         from.get(from.position(), bytes);
         long start = calls.begin("write", name);
@@ -109,7 +99,7 @@ final class Transfers {
     }
 
     void truncate(SimFile file, String name, long size) throws IOException {
-        checkArgument(size >= 0 && size <= FileTree.FILE_BYTES_MAX, "length %s of %s", size, name);
+        checkArgument(size >= 0, "length %s of %s", size, name);
         long start = calls.begin("truncate", name);
         calls.collect(file, size, Long.MAX_VALUE);
         long end = clock.end(DiskCall.WRITE, start, 0);

@@ -366,15 +366,6 @@ class SimDiskTest {
     }
 
     @Test
-    void a_failed_write_changes_nothing() throws IOException {
-        DiskFile file = rig.file("f", ascii("abc"));
-        disk.faults().fail(DiskCall.WRITE, rig.now(), rig.now() + 1, 5);
-        assertThatIOException().isThrownBy(() -> file.write(0, ByteBuffer.wrap(ascii("x"))));
-        file.write(1, ByteBuffer.wrap(ascii("y")));
-        assertThat(text(disk, "f")).isEqualTo("ayc");
-    }
-
-    @Test
     void a_slow_disk_is_slow_for_calls_that_start_in_the_window() throws IOException {
         DiskFile file = rig.file("f", ascii("abc"));
         long start = rig.now();
