@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.MalformedURLException;
 import java.net.URL;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.security.PermissionCollection;
 import java.security.Permissions;
 import java.util.ArrayList;
@@ -102,7 +100,7 @@ public final class CodeLocation {
         Permissions permissions = new Permissions();
         permissions.add(new RuntimePermission("exitVM"));
         if (url != null && url.getProtocol().equals("file")) {
-            String path = URLDecoder.decode(url.getPath().replace("+", "%2B"), StandardCharsets.UTF_8);
+            String path = Manifests.decode(url.getPath());
             permissions.add(new FilePermission(path.endsWith("/") ? path + "-" : path, "read"));
         }
         return permissions;

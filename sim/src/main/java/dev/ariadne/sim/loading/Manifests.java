@@ -61,6 +61,11 @@ final class Manifests {
 
     /** Converts the path of a file URL, in which a drive of Windows follows a slash. */
     static Path pathOf(String encoded) {
-        return MachinePaths.onHost(URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.UTF_8));
+        return MachinePaths.onHost(decode(encoded));
+    }
+
+    /** Decodes a part of a URL's path, in which a plus sign stands for itself. */
+    static String decode(String encoded) {
+        return URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 }

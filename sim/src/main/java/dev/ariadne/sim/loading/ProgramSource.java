@@ -53,14 +53,6 @@ public final class ProgramSource {
      *
      * @param parent finds the class files and resources
      * @param interleavesFields whether every field access is a scheduling point
-     */
-    public static ProgramSource of(ClassLoader parent, boolean interleavesFields) {
-        return of(parent, interleavesFields, false);
-    }
-
-    /**
-     * Like {@link #of(ClassLoader, boolean)}.
-     *
      * @param observesAccesses whether the classes report the objects that they access
      */
     public static synchronized ProgramSource of(

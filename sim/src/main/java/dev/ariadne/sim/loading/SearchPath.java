@@ -10,8 +10,6 @@ import dev.ariadne.sim.library.Quarkus;
 import dev.ariadne.sim.library.Spring;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -73,14 +71,10 @@ record SearchPath(List<Root> roots, @Nullable Set<String> parentFirstPackages) {
         for (Pattern pattern : URLS) {
             Matcher parts = pattern.matcher(url);
             if (parts.matches()) {
-                return new Root(url, Manifests.pathOf(parts.group(1)).normalize(), decode(parts.group(2)));
+                return new Root(url, Manifests.pathOf(parts.group(1)).normalize(), Manifests.decode(parts.group(2)));
             }
         }
         throw new IllegalArgumentException("Unknown kind of URL: " + url);
-    }
-
-    private static String decode(String text) {
-        return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
     /** The JDK searches the class path in a jar's manifest directly after that jar. */

@@ -1,15 +1,18 @@
 package dev.ariadne.sim.network;
 
 import java.util.Arrays;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The table of links, indexed by sender and then by receiver. Each link is created on first use. */
 final class Links {
-    private final Maker maker;
+    /** Creates a link, or throws if an endpoint is invalid. */
+    private final BiFunction<Integer, Integer, Link> maker;
+
     private @Nullable Link[][] rows = new @Nullable Link[0][];
 
-    Links(Maker maker) {
+    Links(BiFunction<Integer, Integer, Link> maker) {
         this.maker = maker;
     }
 
@@ -29,7 +32,7 @@ final class Links {
     }
 
     private Link make(int from, int to) {
-        Link link = maker.make(from, to);
+        Link link = maker.apply(from, to);
         if (from >= rows.length) {
             rows = Arrays.copyOf(rows, 2 * from + 1);
         }
@@ -53,11 +56,5 @@ final class Links {
                 }
             }
         }
-    }
-
-    /** Creates a link, or throws if an endpoint is invalid. */
-    @FunctionalInterface
-    interface Maker {
-        Link make(int from, int to);
     }
 }

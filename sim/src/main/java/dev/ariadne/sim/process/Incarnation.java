@@ -116,18 +116,14 @@ final class Incarnation implements ThreadedHost, Receiver {
 
     /** Schedules an event that runs only if this incarnation is still alive. The event runs even if the incarnation is paused. */
     void at(long time, Runnable event) {
-        supervisor.world.schedule(time, ifAlive(event));
+        supervisor.world.schedule(time, new Event(event, false));
     }
 
     /**
      * Like {@link #at}, for an event that a job produces. Its order among simultaneous events does not depend on when the job actually ran.
      */
     void atFromJob(long time, Runnable event) {
-        supervisor.world.schedule(time, 1 + id(), ifAlive(event));
-    }
-
-    private Runnable ifAlive(Runnable event) {
-        return new Event(event, false);
+        supervisor.world.schedule(time, 1 + id(), new Event(event, false));
     }
 
     private void atAnywhere(long time, Runnable event) {

@@ -26,16 +26,12 @@ final class Traffic {
     }
 
     void datagramSent(Endpoint to, byte[] data) {
-        datagram(Kind.REQUEST, to, data);
+        record(Kind.REQUEST, to, 0, 0, data, data.length);
         SimThread.simulate(onRequest);
     }
 
     void datagramReceived(Endpoint from, byte[] data) {
-        datagram(Kind.RECEIVE, from, data);
-    }
-
-    private void datagram(Kind kind, Endpoint remote, byte[] data) {
-        record(kind, remote, 0, 0, data, data.length);
+        record(Kind.RECEIVE, from, 0, 0, data, data.length);
     }
 
     private void record(Kind kind, Endpoint remote, long id, long position, byte[] data, int length) {

@@ -51,15 +51,17 @@ class SocketFaultsTest {
     })
     @Tag("sampled")
     void data_arrives_intact_and_in_order_under_faults(Class<?> server, Class<?> client, int count) {
-        Simulation programs = sim -> start(sim, server, client, count);
-        for (long seed = 1; seed <= 1 + Samples.count(3); seed++) {
+        assertCompletesUnderFaults(sim -> start(sim, server, client, count), count, 1 + Samples.count(3));
+    }
+
+    private static void assertCompletesUnderFaults(Simulation programs, int count, long seeds) {
+        for (long seed = 1; seed <= seeds; seed++) {
             Played played = underFaults(seed, programs, count);
             assertThat(played.violation()).isNull();
             assertThat(played.printed()).as("seed %s", seed).contains("2 all " + count);
-            if (seed == 1) {
-                continue; // the JDK's one-time initialization affects the order in the first run
+            if (seed > 1) { // the JDK's one-time initialization affects the order in the first run
+                assertThat(underFaults(seed, programs, count)).isEqualTo(played);
             }
-            assertThat(underFaults(seed, programs, count)).isEqualTo(played);
         }
     }
 
@@ -82,14 +84,7 @@ class SocketFaultsTest {
             sim.server("web", WebServer.class, "80");
             Played.once(sim, "client", client, "http://web", "30");
         };
-        for (long seed = 1; seed <= 4; seed++) {
-            Played played = underFaults(seed, programs, 30);
-            assertThat(played.violation()).isNull();
-            assertThat(played.printed()).as("seed %s", seed).contains("2 all 30");
-            if (seed > 1) {
-                assertThat(underFaults(seed, programs, 30)).isEqualTo(played);
-            }
-        }
+        assertCompletesUnderFaults(programs, 30, 4);
     }
 
     @Test
