@@ -2,6 +2,7 @@ package dev.ariadne.raft.storage;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.collect.AbstractIterator;
 import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.CodecException;
@@ -17,7 +18,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot file that is open for reading, either as pieces for a state machine or as raw bytes for a follower. */
@@ -198,34 +198,21 @@ public final class SnapshotFile implements Closeable {
     }
 
     /** Iterates over the pieces of the file. */
-    private final class Pieces implements Iterator<Bytes> {
+    private final class Pieces extends AbstractIterator<Bytes> {
         /** The offset of the next frame; {@link #size} after the trailer has been read. */
         private long offset = dataStart;
 
         private long pieces;
         private long bytes;
-        private @Nullable Bytes next;
 
         @Override
-        public boolean hasNext() {
-            if (next == null && offset < size) {
-                try {
-                    next = read();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e.getMessage(), e);
-                }
+        protected @Nullable Bytes computeNext() {
+            try {
+                Bytes piece = read();
+                return piece == null ? endOfData() : piece;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e.getMessage(), e);
             }
-            return next != null;
-        }
-
-        @Override
-        public Bytes next() {
-            if (!hasNext() || next == null) {
-                throw new NoSuchElementException();
-            }
-            Bytes piece = next;
-            next = null;
-            return piece;
         }
 
         /** Returns the next piece, or null after verifying the trailer. */

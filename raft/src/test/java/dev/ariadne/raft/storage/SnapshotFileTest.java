@@ -99,6 +99,8 @@ class SnapshotFileTest {
         try (SnapshotFile file = SnapshotFile.open(disk, CLUSTER, META.last())) {
             assertThatThrownBy(file::verify)
                     .hasMessage(NAME + ": the frame at byte " + (contents.length - 29) + " is damaged");
+            assertThatThrownBy(() -> file.pieces().forEachRemaining(piece -> {}))
+                    .hasCauseInstanceOf(CorruptException.class);
         }
     }
 
