@@ -331,32 +331,34 @@ public final class KvCodec {
             case 8 -> new Result.MembersChanged();
             case 9 -> new Result.TransferBegun();
             case 10 -> new Result.RevisionDiffers(in.natural("revision"));
-            case 11 -> readPage(in);
-            case 12 -> readChanges(in);
+            case 11 ->
+                new Result.Page(
+                        readList(in, "pairs", PAIR_BYTES_MIN, KvCodec::readPair),
+                        in.bool("more"),
+                        in.natural("revision"));
+            case 12 ->
+                new Result.Changes(
+                        readList(in, "changes", CHANGE_BYTES_MIN, KvCodec::readChange), in.natural("revision"));
             case 13 -> new Result.Forgotten(in.natural("revision"));
             case 14 -> new Result.NotCaughtUp(in.natural("match"), in.natural("commit"));
-            case 15 -> readNoMajority(in);
+            case 15 -> new Result.NoMajority(readList(in, "nodes", Long.BYTES, RecordCodec::readNodeId));
             case 16 -> new Result.Quota(in.int64("quota"));
             default -> throw new CodecException("no result has tag " + tag);
         };
     }
 
-    private static Result.NoMajority readNoMajority(ByteReader in) throws CodecException {
-        int count = in.count("nodes", Long.BYTES);
-        List<NodeId> missing = new ArrayList<>(count);
+    private static <T> List<T> readList(ByteReader in, String what, int bytesEachMin, Sealed.Body<T> element)
+            throws CodecException {
+        int count = in.count(what, bytesEachMin);
+        List<T> elements = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            missing.add(RecordCodec.readNodeId(in));
+            elements.add(element.read(in));
         }
-        return new Result.NoMajority(missing);
+        return elements;
     }
 
-    private static Result.Page readPage(ByteReader in) throws CodecException {
-        int count = in.count("pairs", PAIR_BYTES_MIN);
-        List<Result.Pair> pairs = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            pairs.add(new Result.Pair(in.bytes("key"), in.bytes("value"), in.natural("revision")));
-        }
-        return new Result.Page(pairs, in.bool("more"), in.natural("revision"));
+    private static Result.Pair readPair(ByteReader in) throws CodecException {
+        return new Result.Pair(in.bytes("key"), in.bytes("value"), in.natural("revision"));
     }
 
     private static void write(ByteWriter out, Result.Change change) {
@@ -365,13 +367,8 @@ public final class KvCodec {
         out.int64(change.revision());
     }
 
-    private static Result.Changes readChanges(ByteReader in) throws CodecException {
-        int count = in.count("changes", CHANGE_BYTES_MIN);
-        List<Result.Change> changes = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            changes.add(new Result.Change(in.bytes("key"), readOptional(in), in.natural("revision")));
-        }
-        return new Result.Changes(changes, in.natural("revision"));
+    private static Result.Change readChange(ByteReader in) throws CodecException {
+        return new Result.Change(in.bytes("key"), readOptional(in), in.natural("revision"));
     }
 
     private static void write(ByteWriter out, RequestId id) {

@@ -14,7 +14,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.zip.CRC32C;
 
 /**
  * A file next to the log in which the host periodically records the commit index. A log that lost its last records
@@ -69,9 +68,7 @@ public final class CommittedMark implements Closeable {
 
     private static String line(String incarnation, String index) {
         String numbers = incarnation + " " + index;
-        CRC32C crc = new CRC32C();
-        crc.update(numbers.getBytes(ISO_8859_1));
-        return numbers + " " + HexFormat.of().toHexDigits((int) crc.getValue()) + "\n";
+        return numbers + " " + HexFormat.of().toHexDigits(Checksums.of(numbers)) + "\n";
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.codec.RecordCodec;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
-import java.util.zip.CRC32C;
 
 /**
  * The handshake with which a node identifies itself. It has a fixed size and contains: magic and version, cluster ID,
@@ -39,7 +38,7 @@ record Handshake(Identity from, NodeId to, int peerPort, int clientPort, boolean
                 .int32(peerPort)
                 .int32(clientPort)
                 .int32((leads ? LEADS : 0) | (acceptsPings ? ACCEPTS_PINGS : 0));
-        return out.int32(crc(out.array())).toByteArray();
+        return out.int32(Checksums.of(out.array(), 0, CRC_AT)).toByteArray();
     }
 
     static Handshake decode(byte[] bytes) throws CodecException {
@@ -58,7 +57,7 @@ record Handshake(Identity from, NodeId to, int peerPort, int clientPort, boolean
         int peerPort = port(in, "peer port");
         int clientPort = port(in, "client port");
         int flags = in.int32("flags");
-        if (in.int32("checksum") != crc(bytes)) {
+        if (in.int32("checksum") != Checksums.of(bytes, 0, CRC_AT)) {
             throw new CodecException("the handshake does not match its checksum");
         }
         in.end();
@@ -91,11 +90,5 @@ record Handshake(Identity from, NodeId to, int peerPort, int clientPort, boolean
             throw new CodecException("the handshake has an invalid " + name + " " + port);
         }
         return port;
-    }
-
-    private static int crc(byte[] bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, CRC_AT);
-        return (int) crc.getValue();
     }
 }

@@ -17,7 +17,6 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,9 +69,7 @@ public final class KnownPeers {
 
     /** Returns the checksum line for the preceding lines. */
     private static String checksum(String lines) {
-        CRC32C crc = new CRC32C();
-        crc.update(lines.getBytes(ISO_8859_1));
-        return CHECKSUM + HexFormat.of().toHexDigits((int) crc.getValue()) + '\n';
+        return CHECKSUM + HexFormat.of().toHexDigits(Checksums.of(lines)) + '\n';
     }
 
     /** Whether no peer is on record. */

@@ -13,7 +13,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.zip.CRC32C;
 
 /**
  * A file next to the log in which the host periodically saves the {@link Promised} state of the peers, so that it
@@ -86,8 +85,6 @@ public final class PromiseNote {
     }
 
     private static String checksum(String lines) {
-        CRC32C crc = new CRC32C();
-        crc.update(lines.getBytes(ISO_8859_1));
-        return crc.getValue() + "\n";
+        return Integer.toUnsignedString(Checksums.of(lines)) + "\n";
     }
 }

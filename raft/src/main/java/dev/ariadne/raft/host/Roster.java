@@ -14,8 +14,6 @@ import dev.ariadne.raft.storage.Identity;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
-import java.util.Arrays;
-import java.util.zip.CRC32C;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -123,7 +121,7 @@ public record Roster(Identity from, int clientPort, Snapshot membership) {
         RecordCodec.write(out, from.nodeId());
         out.int64(from.incarnation()).int32(clientPort);
         RecordCodec.write(out, membership);
-        out.int32(crc(Arrays.copyOfRange(out.array(), start, out.length())));
+        out.int32(Checksums.of(out.array(), start, out.length()));
         out.setInt32(Byte.BYTES, out.length() - start);
         return out.toByteArray();
     }
@@ -131,7 +129,7 @@ public record Roster(Identity from, int clientPort, Snapshot membership) {
     /** Decodes the part of a response that follows the length. */
     static Roster decode(byte[] bytes) throws CodecException {
         int end = bytes.length - Integer.BYTES;
-        if (end < 0 || new ByteReader(bytes, end, bytes.length).int32("checksum") != crc(Arrays.copyOf(bytes, end))) {
+        if (end < 0 || new ByteReader(bytes, end, bytes.length).int32("checksum") != Checksums.of(bytes, 0, end)) {
             throw new CodecException("a roster does not match its checksum");
         }
         ByteReader in = new ByteReader(bytes, 0, end);
@@ -144,11 +142,5 @@ public record Roster(Identity from, int clientPort, Snapshot membership) {
         Roster roster = new Roster(from, clientPort, RecordCodec.readSnapshot(in));
         in.end();
         return roster;
-    }
-
-    private static int crc(byte[] bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes);
-        return (int) crc.getValue();
     }
 }

@@ -7,7 +7,6 @@ import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.TreeMap;
 
 /**
@@ -32,15 +30,14 @@ public record Discovery(Map<Address, Roster> answers, List<String> silences) {
         Map<Address, Roster> answers = new LinkedHashMap<>();
         List<String> silences = new ArrayList<>();
         List<Address> known = new ArrayList<>(addresses);
-        Queue<Address> left = new ArrayDeque<>(addresses);
-        for (Address next = left.poll(); next != null; next = left.poll()) {
+        for (int i = 0; i < known.size(); i++) {
+            Address next = known.get(i);
             try {
                 Roster roster = Roster.ask(next, wire, MILLIS_MAX);
                 answers.put(next, roster);
                 for (Address named : addresses(roster.membership().addresses())) {
                     if (!known.contains(named)) {
                         known.add(named);
-                        left.add(named);
                     }
                 }
             } catch (IOException e) {

@@ -17,6 +17,7 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -130,12 +131,7 @@ public final class NodeMetrics {
                 .name("ariadne_raft_dropped_messages")
                 .help("Messages between nodes that this node has dropped, by reason.")
                 .labelNames("kind")
-                .callback(out -> {
-                    NodeSample node = sample;
-                    if (node != null) {
-                        node.dropped().forEach((kind, count) -> out.call(count, kind));
-                    }
-                })
+                .callback(out -> ifSampled(node -> node.dropped().forEach((kind, count) -> out.call(count, kind))))
                 .register(registry);
     }
 
@@ -147,12 +143,7 @@ public final class NodeMetrics {
         CounterWithCallback.builder()
                 .name("ariadne_store_rejected_writes")
                 .help("Writes that this node has rejected as leader because the store was full.")
-                .callback(out -> {
-                    NodeSample node = sample;
-                    if (node != null) {
-                        out.call((double) node.rejectedWrites());
-                    }
-                })
+                .callback(out -> ifSampled(node -> out.call((double) node.rejectedWrites())))
                 .register(registry);
         gauge("ariadne_keys", "Keys in the store.", NodeSample::keys);
         gauge("ariadne_sessions", "Open client sessions.", NodeSample::sessions);
@@ -195,12 +186,7 @@ public final class NodeMetrics {
         GaugeWithCallback.builder()
                 .name(name)
                 .help(help)
-                .callback(out -> {
-                    NodeSample node = sample;
-                    if (node != null) {
-                        out.call(value.applyAsDouble(node));
-                    }
-                })
+                .callback(out -> ifSampled(node -> out.call(value.applyAsDouble(node))))
                 .register(registry);
     }
 
@@ -210,13 +196,15 @@ public final class NodeMetrics {
                 .name(name)
                 .help(help)
                 .labelNames(label)
-                .callback(out -> {
-                    NodeSample node = sample;
-                    if (node != null) {
-                        values.accept(node, (labelled, value) -> out.call(value, labelled));
-                    }
-                })
+                .callback(out -> ifSampled(node -> values.accept(node, (labelled, value) -> out.call(value, labelled))))
                 .register(registry);
+    }
+
+    private void ifSampled(Consumer<NodeSample> report) {
+        NodeSample node = sample;
+        if (node != null) {
+            report.accept(node);
+        }
     }
 
     private void always(String name, String help, DoubleSupplier value) {
