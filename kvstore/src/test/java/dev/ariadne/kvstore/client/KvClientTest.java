@@ -37,7 +37,7 @@ class KvClientTest {
 
     private final ClientConfig readsAnywhere = new ClientConfig(NODES, 1000, 100, 10, 40, true);
 
-    private final KvClient client = new KvClient(config, 7, new SplittableRandom(1));
+    private KvClient client = new KvClient(config, 7, new SplittableRandom(1));
     private long now = 5000;
 
     @Test
@@ -142,9 +142,7 @@ class KvClientTest {
     @Test
     void busy_leader_is_retried_after_a_backoff() {
         Send first = sent(client.start(now, GET));
-        assertThat(client.onReply(
-                        now, first.to(), new KvReply.Refused(first.request().id(), KvReply.Reason.BUSY, first.to())))
-                .isEmpty();
+        assertThat(refused(first, KvReply.Reason.BUSY, first.to())).isEmpty();
         assertThat(sentAfterPause().to()).isEqualTo(first.to());
     }
 
@@ -153,9 +151,7 @@ class KvClientTest {
         Send first = sent(client.start(now, GET));
         Send last = first;
         for (int i = 0; i < 9 && last.to().equals(first.to()); i++) {
-            assertThat(client.onReply(
-                            now, first.to(), new KvReply.Refused(last.request().id(), KvReply.Reason.BUSY, first.to())))
-                    .isEmpty();
+            assertThat(refused(last, KvReply.Reason.BUSY, first.to())).isEmpty();
             last = sentAfterPause();
         }
         assertThat(last.to()).isNotEqualTo(first.to());
@@ -286,8 +282,7 @@ class KvClientTest {
     }
 
     private Outcome storeFull(Send send) {
-        return outcome(client.onReply(
-                now, send.to(), new KvReply.Refused(send.request().id(), KvReply.Reason.STORE_FULL, send.to())));
+        return outcome(refused(send, KvReply.Reason.STORE_FULL, send.to()));
     }
 
     @Test
@@ -400,38 +395,33 @@ class KvClientTest {
 
     @Test
     void reads_anywhere_spreads_reads_but_still_sends_updates_to_the_leader() {
-        KvClient anywhere = new KvClient(readsAnywhere, 7, new SplittableRandom(1));
-        Send open = sent(anywhere.start(now, PUT));
+        client = new KvClient(readsAnywhere, 7, new SplittableRandom(1));
+        Send open = sent(client.start(now, PUT));
         NodeId leader = other(open.to());
-        Send redirected = sent(anywhere.onReply(
-                now, open.to(), new KvReply.Refused(open.request().id(), KvReply.Reason.NOT_LEADER, leader)));
-        anywhere.onReply(now, leader, new KvReply.Done(redirected.request().id(), new Result.SessionOpened(42)));
-        anywhere.onReply(now, leader, new KvReply.Done(new RequestId(7, 3), WRITTEN));
+        Send redirected = sent(refused(open, leader));
+        done(sent(done(redirected, new Result.SessionOpened(42))), WRITTEN);
         TreeSet<NodeId> asked = new TreeSet<>();
         for (int i = 0; i < 20; i++) {
-            Send get = sent(anywhere.start(now, GET));
+            Send get = sent(client.start(now, GET));
             asked.add(get.to());
-            anywhere.onReply(now, get.to(), new KvReply.Done(get.request().id(), new Result.Value(null, 0)));
-            Send put = sent(anywhere.start(now, PUT));
+            done(get, new Result.Value(null, 0));
+            Send put = sent(client.start(now, PUT));
             assertThat(put.to()).isEqualTo(leader);
-            anywhere.onReply(now, put.to(), new KvReply.Done(put.request().id(), WRITTEN));
+            done(put, WRITTEN);
         }
         assertThat(asked).containsExactlyElementsOf(NODES);
     }
 
     @Test
     void refused_read_anywhere_follows_the_hint_and_then_tries_other_nodes() {
-        KvClient anywhere = new KvClient(readsAnywhere, 7, new SplittableRandom(1));
-        Send first = sent(anywhere.start(now, GET));
+        client = new KvClient(readsAnywhere, 7, new SplittableRandom(1));
+        Send first = sent(client.start(now, GET));
         NodeId leader = other(first.to());
-        Send second = sent(anywhere.onReply(
-                now, first.to(), new KvReply.Refused(first.request().id(), KvReply.Reason.NOT_LEADER, leader)));
+        Send second = sent(refused(first, leader));
         assertThat(second.to()).isEqualTo(leader);
-        assertThat(anywhere.onReply(
-                        now, leader, new KvReply.Refused(second.request().id(), KvReply.Reason.NOT_LEADER, null)))
-                .isEmpty();
-        now = anywhere.nextWake();
-        assertThat(sent(anywhere.wake(now)).to()).isNotEqualTo(leader);
+        assertThat(refused(second, null)).isEmpty();
+        now = client.nextWake();
+        assertThat(sent(client.wake(now)).to()).isNotEqualTo(leader);
     }
 
     @Test
@@ -549,13 +539,16 @@ class KvClientTest {
     }
 
     private Optional<Action> refused(Send request, @Nullable NodeId leader) {
-        KvReply reply = new KvReply.Refused(request.request().id(), KvReply.Reason.NOT_LEADER, leader);
-        return client.onReply(now, request.to(), reply);
+        return refused(request, KvReply.Reason.NOT_LEADER, leader);
+    }
+
+    private Optional<Action> refused(Send request, KvReply.Reason reason, @Nullable NodeId leader) {
+        return client.onReply(
+                now, request.to(), new KvReply.Refused(request.request().id(), reason, leader));
     }
 
     private Optional<Action> changeRefused(Send request) {
-        KvReply reply = new KvReply.Refused(request.request().id(), KvReply.Reason.CHANGE_REFUSED, request.to());
-        return client.onReply(now, request.to(), reply);
+        return refused(request, KvReply.Reason.CHANGE_REFUSED, request.to());
     }
 
     /** Advances time past the timeout of the attempt in flight, if any, and past the following backoff. */

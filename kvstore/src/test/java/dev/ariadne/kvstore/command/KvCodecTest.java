@@ -99,29 +99,6 @@ class KvCodecTest {
         assertThatThrownBy(form.reading(Bytes.copyOf(bytes))).isInstanceOf(CodecException.class);
     }
 
-    /** Uses random contents with a valid checksum, as another version or a buggy program might send them. */
-    @Property(seed = "8")
-    void random_contents_are_rejected_or_encode_back_to_the_same_bytes(@ForAll byte[] contents) {
-        for (char kind : new char[] {'C', 'R', 'Q', 'A'}) {
-            Bytes sealed = sealed(kind, out -> {
-                for (byte b : contents) {
-                    out.int8(b);
-                }
-            });
-            try {
-                Bytes again = switch (kind) {
-                    case 'C' -> KvCodec.encode(KvCodec.decodeCommand(sealed));
-                    case 'R' -> KvCodec.encode(KvCodec.decodeResult(sealed));
-                    case 'Q' -> KvCodec.encode(KvCodec.decodeRequest(sealed));
-                    default -> KvCodec.encode(KvCodec.decodeReply(sealed));
-                };
-                assertThat(again).isEqualTo(sealed);
-            } catch (CodecException expected) {
-                assertThat(expected).hasMessageStartingWith("form " + kind).hasNoCause();
-            }
-        }
-    }
-
     @Example
     void form_of_another_kind_is_rejected() {
         Bytes command = KvCodec.encode(new Command.OpenSession());

@@ -15,15 +15,12 @@ import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvReply.Reason;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.command.Result;
-import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.sim.junit.OnMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -47,10 +44,7 @@ class AsyncKvClientTest extends KvNodeFixture {
     @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
     void concurrent_operations_each_take_effect_once() throws Exception {
         startThree();
-        Map<NodeId, Address> servers = new TreeMap<>();
-        nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
-        ClientConfig config = BlockingKvClient.patient(List.copyOf(servers.keySet()));
-        try (AsyncKvClient client = new AsyncKvClient(config, HttpCalls.to(servers))) {
+        try (AsyncKvClient client = new AsyncKvClient(patient(), HttpCalls.to(servers()))) {
             List<CompletableFuture<Outcome>> puts = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
                 puts.add(client.execute(new IfRevision(0, new Put(Bytes.utf8("key" + i), Bytes.utf8("v" + i)))));

@@ -36,9 +36,7 @@ class EarlierClusterTest {
 
     @Test
     void node_of_the_earlier_cluster_refuses_to_start() throws IOException {
-        List<Address> cluster = FreePorts.choose(2).stream()
-                .map(port -> new Address("127.0.0.1", port))
-                .toList();
+        List<Address> cluster = FreePorts.addresses(2);
         KvNodeConfig config = new KvNodeConfig(
                 2,
                 cluster.get(1),

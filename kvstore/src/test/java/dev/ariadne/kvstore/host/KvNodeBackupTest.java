@@ -53,7 +53,7 @@ class KvNodeBackupTest extends KvNodeFixture {
     void nodes_restored_with_different_names_reject_each_other() throws Exception {
         Path file = smallBackup();
         choose_ports();
-        deleteAll(data(1));
+        wipe(1);
         Backup.read(file).restore(1, cluster, "one", data(1));
         Backup.read(file).restore(2, cluster, "another", data(2));
         start(1);
@@ -139,16 +139,8 @@ class KvNodeBackupTest extends KvNodeFixture {
 
     private void restore(Path file, String name) throws IOException {
         for (int id = 1; id <= 3; id++) {
-            deleteAll(data(id));
+            wipe(id);
             Backup.read(file).restore(id, cluster, name, data(id));
-        }
-    }
-
-    private static void deleteAll(Path directory) throws IOException {
-        try (var files = Files.list(directory)) {
-            for (Path file : files.toList()) {
-                Files.delete(file);
-            }
         }
     }
 

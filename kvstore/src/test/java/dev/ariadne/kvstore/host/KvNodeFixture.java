@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.ariadne.kvstore.client.ClientConfig;
 import dev.ariadne.raft.core.ReadOption;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.FreePorts;
+import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.storage.WalOptions;
 import java.io.IOException;
@@ -38,6 +40,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 public abstract class KvNodeFixture {
     /** A 200 ms election timeout and frequent snapshots. */
     static final RaftNodeConfig RAFT = electingAfter(20);
+
+    static final Address ANY_PORT = new Address("127.0.0.1", 0);
 
     RaftNodeConfig raft = RAFT;
 
@@ -74,9 +78,7 @@ public abstract class KvNodeFixture {
 
     @BeforeEach
     void choose_ports() {
-        cluster = FreePorts.choose(3).stream()
-                .map(port -> new Address("127.0.0.1", port))
-                .toList();
+        cluster = FreePorts.addresses(3);
     }
 
     @AfterEach
@@ -117,6 +119,10 @@ public abstract class KvNodeFixture {
     /** Stops a node and deletes its directory. */
     void stopAndWipe(int id) throws IOException {
         nodes.remove(id).close();
+        wipe(id);
+    }
+
+    void wipe(int id) throws IOException {
         MoreFiles.deleteRecursively(data(id), RecursiveDeleteOption.ALLOW_INSECURE);
     }
 
@@ -131,12 +137,55 @@ public abstract class KvNodeFixture {
     }
 
     KvNodeConfig config(int id, List<Address> addresses) {
-        return config(id, addresses, new Address("127.0.0.1", 0));
+        return config(id, addresses, ANY_PORT);
     }
 
     KvNodeConfig config(int id, List<Address> addresses, Address clients) {
         return new KvNodeConfig(
                 id, addresses.get(id - 1), addresses, false, clients, data(id), raft, KvNodeConfig.SERVER);
+    }
+
+    KvNodeConfig joining(int id, Address listen, List<Address> addresses) {
+        return new KvNodeConfig(id, listen, addresses, true, ANY_PORT, data(id), raft, KvNodeConfig.SERVER);
+    }
+
+    /** Returns the configuration of node 1 with the given HTTP limits. */
+    KvNodeConfig limited(int bodyBytesMax, int operationsMax, int watchesMax) {
+        HttpLimits usual = HttpLimits.DEFAULT;
+        KvNodeConfig plain = config(1, cluster);
+        return new KvNodeConfig(
+                1,
+                plain.listen(),
+                cluster,
+                false,
+                plain.clients(),
+                plain.data(),
+                RAFT,
+                KvNodeConfig.SERVER,
+                Security.NONE,
+                new HttpLimits(
+                        usual.connectionsMax(),
+                        usual.lineBytesMax(),
+                        usual.headersBytesMax(),
+                        bodyBytesMax,
+                        bodyBytesMax,
+                        usual.pipelinedMax(),
+                        operationsMax,
+                        watchesMax,
+                        usual.requestNanos(),
+                        usual.answerNanos(),
+                        usual.idleNanos()));
+    }
+
+    /** Returns the client addresses of the running nodes. */
+    Map<NodeId, Address> servers() {
+        Map<NodeId, Address> servers = new TreeMap<>();
+        nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
+        return servers;
+    }
+
+    ClientConfig patient() {
+        return BlockingKvClient.patient(List.copyOf(servers().keySet()));
     }
 
     Path data(int id) {

@@ -18,12 +18,7 @@ class KvNodeMembersTest extends KvNodeFixture {
     @BeforeEach
     void choose_a_fourth() {
         four = new ArrayList<>(cluster);
-        while (four.size() < 4) {
-            Address next = new Address("127.0.0.1", FreePorts.choose(1).get(0));
-            if (!four.contains(next)) {
-                four.add(next);
-            }
-        }
+        four.addAll(FreePorts.addresses(1));
     }
 
     @Test
@@ -69,7 +64,7 @@ class KvNodeMembersTest extends KvNodeFixture {
         stopAndWipe(3);
         String beginning = data(3) + " is empty, but node 3 has been part of the cluster. The votes and entries";
         refuses(config(3, cluster), beginning);
-        refuses(joining(3, cluster), "node 3 previously joined with a different disk than " + data(3));
+        refuses(joining(3, cluster.get(2), cluster), "node 3 previously joined with a different disk than " + data(3));
     }
 
     @Test
@@ -140,12 +135,9 @@ class KvNodeMembersTest extends KvNodeFixture {
     @Test
     void join_fails_without_a_reachable_member_or_with_the_wrong_address() throws Exception {
         startThree();
-        refuses(joining(4, four.subList(3, 4)), "node 4 cannot join: no member responded; ");
-        Address there = new Address("127.0.0.1", 0);
+        refuses(joining(4, four.get(3), four.subList(3, 4)), "node 4 cannot join: no member responded; ");
         assertThat(ask(1, "POST", "/4", "127.0.0.1:9")).isEqualTo("204 ");
-        refuses(
-                new KvNodeConfig(4, there, cluster, true, there, data(4), RAFT, KvNodeConfig.SERVER),
-                "node 4 was added with the address 127.0.0.1:9, not 127.0.0.1:0");
+        refuses(joining(4, ANY_PORT, cluster), "node 4 was added with the address 127.0.0.1:9, not 127.0.0.1:0");
         assertThat(data(4).toFile().list()).as("nothing was formatted").doesNotContain("wal-0000000000000001");
     }
 
@@ -155,8 +147,7 @@ class KvNodeMembersTest extends KvNodeFixture {
         eventually("all incarnations are registered", this::allAreKnown);
         nodes.remove(3).close();
         assertThat(ask(1, "POST", "/3", four.get(3).toString())).isEqualTo("204 ");
-        Address anywhere = new Address("127.0.0.1", 0);
-        start(new KvNodeConfig(3, four.get(3), cluster, false, anywhere, data(3), RAFT, KvNodeConfig.SERVER));
+        start(new KvNodeConfig(3, four.get(3), cluster, false, ANY_PORT, data(3), RAFT, KvNodeConfig.SERVER));
         nodes.remove(2).close();
         assertThat(ask(3, "PUT", "/key", "v")).isEqualTo("204 ");
     }
@@ -166,11 +157,6 @@ class KvNodeMembersTest extends KvNodeFixture {
     }
 
     private KvNodeConfig joiner() {
-        return joining(4, four);
-    }
-
-    private KvNodeConfig joining(int id, List<Address> addresses) {
-        Address anywhere = new Address("127.0.0.1", 0);
-        return new KvNodeConfig(id, four.get(id - 1), addresses, true, anywhere, data(id), RAFT, KvNodeConfig.SERVER);
+        return joining(4, four.get(3), four);
     }
 }

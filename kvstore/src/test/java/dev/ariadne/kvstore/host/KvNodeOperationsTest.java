@@ -180,33 +180,6 @@ class KvNodeOperationsTest extends KvNodeFixture {
         return List.of(both.get(0).get(20, TimeUnit.SECONDS), both.get(1).get(20, TimeUnit.SECONDS));
     }
 
-    private KvNodeConfig limited(int bodyBytesMax, int operationsMax, int watchesMax) {
-        HttpLimits usual = HttpLimits.DEFAULT;
-        KvNodeConfig plain = config(1, cluster);
-        return new KvNodeConfig(
-                1,
-                plain.listen(),
-                cluster,
-                false,
-                plain.clients(),
-                plain.data(),
-                RAFT,
-                KvNodeConfig.SERVER,
-                Security.NONE,
-                new HttpLimits(
-                        usual.connectionsMax(),
-                        usual.lineBytesMax(),
-                        usual.headersBytesMax(),
-                        bodyBytesMax,
-                        bodyBytesMax,
-                        usual.pipelinedMax(),
-                        operationsMax,
-                        watchesMax,
-                        usual.requestNanos(),
-                        usual.answerNanos(),
-                        usual.idleNanos()));
-    }
-
     @Test
     void single_node_shuts_down_immediately() throws Exception {
         cluster = cluster.subList(0, 1);

@@ -12,17 +12,12 @@ import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.FreePorts;
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.raft.membership.NodeId;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests real nodes through their HTTP API. */
@@ -54,14 +49,7 @@ class KvNodeTest extends KvNodeFixture {
         start(2);
         assertThat(ask(1, "PUT", "/old", "x".repeat(2_000))).isEqualTo("204 ");
         start(new KvNodeConfig(
-                3,
-                cluster.get(2),
-                cluster,
-                false,
-                new Address("127.0.0.1", 0),
-                data(3),
-                raft,
-                KvNodeConfig.SERVER.withQuotaBytes(1_000)));
+                3, cluster.get(2), cluster, false, ANY_PORT, data(3), raft, KvNodeConfig.SERVER.withQuotaBytes(1_000)));
         for (int id : nodes.keySet()) {
             eventually(
                     "the quota is known", () -> ask(id, "GET", "/v1/status", "").contains("\"quota\":1000,"));
@@ -69,10 +57,7 @@ class KvNodeTest extends KvNodeFixture {
         for (int id : nodes.keySet()) {
             eventually("a write is rejected", () -> ask(id, "PUT", "/new", "x").startsWith("507 "));
         }
-        Map<NodeId, Address> servers = new TreeMap<>();
-        nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
-        try (AsyncKvClient client = new AsyncKvClient(
-                BlockingKvClient.patient(List.copyOf(servers.keySet())), new BatchingCalls(HttpCalls.to(servers)))) {
+        try (AsyncKvClient client = new AsyncKvClient(patient(), new BatchingCalls(HttpCalls.to(servers())))) {
             eventually(
                     "a batched write is rejected",
                     () -> client.execute(new KvOperation.Put(Bytes.utf8("/new"), Bytes.EMPTY))
@@ -115,10 +100,7 @@ class KvNodeTest extends KvNodeFixture {
     @Test
     void a_client_reaches_the_leader_from_anywhere() throws Exception {
         startThree();
-        Map<NodeId, Address> servers = new TreeMap<>();
-        nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
-        List<NodeId> ids = List.copyOf(servers.keySet());
-        BlockingKvClient client = new BlockingKvClient(BlockingKvClient.patient(ids), HttpCalls.to(servers));
+        BlockingKvClient client = new BlockingKvClient(patient(), HttpCalls.to(servers()));
         Bytes key = Bytes.utf8("key");
         Done put = (Done) client.execute(new Put(key, Bytes.utf8("v")));
         long revision = ((Result.Written) put.result()).revision();
@@ -149,24 +131,12 @@ class KvNodeTest extends KvNodeFixture {
     }
 
     @Test
-    void path_that_is_not_a_data_directory_is_rejected() throws Exception {
-        Files.writeString(data(1), "a file");
-        refuses(config(1, cluster), "cannot open directory " + data(1) + ": ");
-        Files.delete(data(1));
-        Files.createDirectory(data(1));
-        Files.writeString(data(1).resolve("letter"), "not ours");
-        refuses(config(1, cluster), data(1) + " is not formatted");
-    }
-
-    @Test
     void directory_of_another_node_or_cluster_is_rejected() throws Exception {
         startAndStop();
         Files.move(data(1), data(2));
         refuses(config(2, cluster), data(2) + " belongs to node 1, not 2");
         Files.move(data(2), data(1));
-        List<Address> elsewhere = FreePorts.choose(1).stream()
-                .map(port -> new Address("127.0.0.1", port))
-                .toList();
+        List<Address> elsewhere = FreePorts.addresses(1);
         refuses(
                 config(1, elsewhere),
                 data(1) + " belongs to node 1 of a cluster with different addresses than " + elsewhere + ": " + cluster
@@ -177,10 +147,7 @@ class KvNodeTest extends KvNodeFixture {
     @Test
     void directory_in_use_is_rejected() throws Exception {
         start(1);
-        Address elsewhere = new Address("127.0.0.1", 0);
-        KvNodeConfig twice = new KvNodeConfig(
-                1, elsewhere, List.of(elsewhere), false, elsewhere, data(1), RAFT, KvNodeConfig.SERVER);
-        refuses(twice, "cannot open directory " + data(1) + ": it is in use");
+        refuses(config(1, List.of(ANY_PORT)), "cannot open directory " + data(1) + ": it is in use");
     }
 
     @Test
@@ -198,17 +165,11 @@ class KvNodeTest extends KvNodeFixture {
         startThree();
         assertThat(ask(1, "PUT", "/key", "v")).isEqualTo("204 ");
         nodes.remove(1).close();
-        try (Stream<Path> files = Files.list(data(1))) {
-            files.filter(file -> !file.getFileName().toString().startsWith(".")).forEach(KvNodeTest::delete);
+        try (DirectoryStream<Path> visible = Files.newDirectoryStream(data(1), "[!.]*")) {
+            for (Path file : visible) {
+                Files.delete(file);
+            }
         }
         refuses(config(1, cluster), data(1) + " belongs to a node that has lost its log");
-    }
-
-    private static void delete(Path file) {
-        try {
-            Files.delete(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -55,11 +55,10 @@ class LaterClusterTest extends KvNodeFixture {
     @Test
     void leader_with_an_id_unknown_to_the_earlier_cluster_also_survives_its_node() throws Exception {
         beginAgainWithoutThree();
-        Address four = new Address("127.0.0.1", FreePorts.choose(1).get(0));
+        Address four = FreePorts.addresses(1).get(0);
         List<Address> all = List.of(cluster.get(0), cluster.get(1), cluster.get(2), four);
         assertThat(ask(1, "POST", "/4", four.toString())).isEqualTo("204 ");
-        Address anywhere = new Address("127.0.0.1", 0);
-        start(new KvNodeConfig(4, four, cluster, true, anywhere, data(4), raft, KvNodeConfig.SERVER));
+        start(joining(4, four, cluster));
         eventually("node 4 votes", () -> ask(1, "GET", "/v1/members", "").contains("\"id\":4,\"role\":\"voter\""));
         for (int id : List.of(1, 2, 4)) {
             nodes.remove(id).close();

@@ -32,7 +32,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
@@ -125,11 +124,9 @@ class SecureNodesTest extends KvNodeFixture {
         everything_works();
         assertThat(ask(token(ADMIN), 2, "POST", "/v1/members/1/lead", "")).isEqualTo("204 ");
         everything_works();
-        Map<NodeId, Address> servers = new TreeMap<>();
-        nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
-        List<NodeId> ids = List.copyOf(servers.keySet());
+        List<NodeId> ids = List.copyOf(servers().keySet());
         Bytes key = Bytes.utf8("key");
-        BlockingKvClient client = new BlockingKvClient(impatient(ids), HttpCalls.to(servers, token(USER)));
+        BlockingKvClient client = new BlockingKvClient(impatient(ids), HttpCalls.to(servers(), token(USER)));
         assertThat(client.execute(new Put(key, Bytes.utf8("v")))).isInstanceOf(Done.class);
         assertThat(((Result.Value) ((Done) client.execute(new Get(key))).result()).value())
                 .isEqualTo(Bytes.utf8("v"));
@@ -144,14 +141,12 @@ class SecureNodesTest extends KvNodeFixture {
     @Test
     void client_with_invalid_credentials_fails_immediately_with_the_reason() throws Exception {
         startAll();
-        Map<NodeId, Address> servers = new TreeMap<>();
-        nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
-        ClientConfig config = BlockingKvClient.patient(List.copyOf(servers.keySet()));
-        HttpCalls wrong = HttpCalls.to(servers, token("0123456789abcdef-nobody"));
+        ClientConfig config = patient();
+        HttpCalls wrong = HttpCalls.to(servers(), token("0123456789abcdef-nobody"));
         Put put = new Put(Bytes.utf8("key"), Bytes.utf8("v"));
         long start = System.nanoTime();
         denied("401: .*invalid bearer token.*", () -> new BlockingKvClient(config, wrong).execute(put));
-        BlockingKvClient empty = new BlockingKvClient(config, HttpCalls.to(servers, token(null)));
+        BlockingKvClient empty = new BlockingKvClient(config, HttpCalls.to(servers(), token(null)));
         denied("401: .*a token is required: Authorization: Bearer TOKEN.*", () -> empty.execute(put));
         try (AsyncKvClient client = new AsyncKvClient(config, wrong)) {
             for (int i = 0; i < 2; i++) {
@@ -166,15 +161,14 @@ class SecureNodesTest extends KvNodeFixture {
     @Test
     void batches_find_the_leader_despite_a_stopped_node_and_require_the_token() throws Exception {
         startAll();
-        Map<NodeId, Address> servers = new TreeMap<>();
-        nodes.forEach((id, node) -> servers.put(NodeId.of(id), node.clients()));
         everything_works();
         nodes.remove(3).close();
-        ClientConfig config = BlockingKvClient.patient(List.copyOf(servers.keySet()));
+        ClientConfig config = patient();
         Duration patience = Duration.ofSeconds(25);
         List<Bytes> keys =
                 IntStream.range(0, 50).mapToObj(i -> Bytes.utf8("key-" + i)).toList();
-        try (AsyncKvClient client = new AsyncKvClient(config, new BatchingCalls(HttpCalls.to(servers, token(USER))))) {
+        try (AsyncKvClient client =
+                new AsyncKvClient(config, new BatchingCalls(HttpCalls.to(servers(), token(USER))))) {
             var reads = keys.stream()
                     .map(key -> client.execute(new Put(key, key), patience)
                             .thenCompose(put -> client.execute(new Get(key), patience)))
@@ -183,7 +177,7 @@ class SecureNodesTest extends KvNodeFixture {
                     .map(read -> ((Result.Value) ((Done) read.join()).result()).value())
                     .isEqualTo(keys);
         }
-        BlockingKvClient empty = new BlockingKvClient(config, new BatchingCalls(HttpCalls.to(servers, token(null))));
+        BlockingKvClient empty = new BlockingKvClient(config, new BatchingCalls(HttpCalls.to(servers(), token(null))));
         denied("401: .*a token is required.*", () -> empty.execute(new Put(keys.get(0), Bytes.EMPTY)));
     }
 
@@ -199,14 +193,12 @@ class SecureNodesTest extends KvNodeFixture {
         for (int id = 1; id <= 3; id++) {
             start(secured(config(id, cluster), withToken));
         }
-        Address four = new Address("127.0.0.1", FreePorts.choose(1).get(0));
+        Address four = FreePorts.addresses(1).get(0);
         assertThat(ask(new Access(null, USER), 1, "POST", "/4", four.toString()))
                 .isEqualTo("204 ");
         Path other = Files.writeString(temporary.resolve("other-tokens"), "0123456789abcdef-other\n");
-        KvNodeConfig plain = new KvNodeConfig(
-                4, four, cluster, true, new Address("127.0.0.1", 0), data(4), RAFT, KvNodeConfig.SERVER);
         refuses(
-                secured(plain, Security.of(files(null, null, null, other, false))),
+                secured(joining(4, four, cluster), Security.of(files(null, null, null, other, false))),
                 "node 4 cannot join: the server at 127.0.0.1:");
     }
 
@@ -215,13 +207,11 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     private void addFour() throws Exception {
-        Address four = new Address("127.0.0.1", FreePorts.choose(1).get(0));
+        Address four = FreePorts.addresses(1).get(0);
         assertThat(ask(token(USER), 2, "POST", "/4", four.toString()))
                 .isEqualTo("403 this request requires an administrator's token or certificate\n");
         assertThat(ask(token(ADMIN), 2, "POST", "/4", four.toString())).isEqualTo("204 ");
-        KvNodeConfig plain = new KvNodeConfig(
-                4, four, cluster, true, new Address("127.0.0.1", 0), data(4), RAFT, KvNodeConfig.SERVER);
-        start(secured(plain, security(ours.sign("node-4"))));
+        start(secured(joining(4, four, cluster), security(ours.sign("node-4"))));
     }
 
     @Test
@@ -287,13 +277,10 @@ class SecureNodesTest extends KvNodeFixture {
                     "it is refused",
                     () -> events.get(1).refusals.stream().anyMatch(line -> line.contains("certificate"))
                             && !events.get(3).refusals.isEmpty());
-            nodes.remove(3).close();
+            stopAndWipe(3);
             everything_works();
-            stop_all();
-            nodes.clear();
-            for (int id = 1; id <= 3; id++) {
-                wipe(id);
-            }
+            stopAndWipe(1);
+            stopAndWipe(2);
         }
     }
 
@@ -361,14 +348,6 @@ class SecureNodesTest extends KvNodeFixture {
         }
     }
 
-    private void wipe(int id) throws IOException {
-        try (var files = Files.list(data(id))) {
-            for (Path file : files.toList()) {
-                Files.delete(file);
-            }
-        }
-    }
-
     @Test
     void slow_connections_and_oversized_headers_do_not_block_other_clients() throws Exception {
         startAll();
@@ -413,8 +392,7 @@ class SecureNodesTest extends KvNodeFixture {
                 listening(here, everywhere, files(own.certificate(), own.key(), ca, null, false)),
                 "listening at 0.0.0.0:0 would let any host read and write: set --token-file, or --tls-cert, --tls-key and --client-ca");
         start(listening(everywhere, everywhere, files(own.certificate(), own.key(), ca, tokens, false)));
-        nodes.remove(1).close();
-        wipe(1);
+        stopAndWipe(1);
         start(listening(everywhere, everywhere, files(null, null, null, null, true)));
     }
 
@@ -423,9 +401,7 @@ class SecureNodesTest extends KvNodeFixture {
     }
 
     private KvNodeConfig listening(Address others, Address clients, Security.Files files) throws IOException {
-        KvNodeConfig plain =
-                new KvNodeConfig(1, others, List.of(others), false, clients, data(1), RAFT, KvNodeConfig.SERVER);
-        return secured(plain, Security.of(files));
+        return secured(config(1, List.of(others), clients), Security.of(files));
     }
 
     @Test

@@ -4,64 +4,26 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.host.Address;
-import dev.ariadne.raft.host.FreePorts;
 import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Watches over HTTP that time out or lose their client. */
-@Tag("live")
-class WatchOverHttpTest {
+@Timeout(300) // in real seconds; a busy computer needs more than the simulated time
+@Execution(ExecutionMode.SAME_THREAD) // a simulated machine keeps a processor busy
+class WatchOverHttpTest extends KvNodeFixture {
     private static final int PROXY_MILLIS = 60_000;
 
-    private KvNode node;
-
-    @TempDir
-    Path temporary;
-
-    /** Starts a node that allows one watch at a time. */
     @BeforeEach
-    void start() throws IOException {
-        HttpLimits usual = HttpLimits.DEFAULT;
-        HttpLimits limits = new HttpLimits(
-                usual.connectionsMax(),
-                usual.lineBytesMax(),
-                usual.headersBytesMax(),
-                usual.bodyBytesMax(),
-                usual.bodiesBytesMax(),
-                usual.pipelinedMax(),
-                usual.operationsMax(),
-                1,
-                usual.requestNanos(),
-                usual.answerNanos(),
-                usual.idleNanos());
-        Address own = new Address("127.0.0.1", FreePorts.choose(1).get(0));
-        node = KvNode.start(
-                new KvNodeConfig(
-                        1,
-                        own,
-                        List.of(own),
-                        false,
-                        new Address("127.0.0.1", 0),
-                        temporary.resolve("node-1"),
-                        KvNodeFixture.RAFT,
-                        KvNodeConfig.SERVER,
-                        Security.NONE,
-                        limits),
-                new Events());
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        node.close();
+    void start_a_node_that_allows_one_watch() throws IOException {
+        cluster = cluster.subList(0, 1);
+        start(limited(1_000, 10, 1));
     }
 
     @Test
@@ -92,7 +54,8 @@ class WatchOverHttpTest {
     }
 
     private Socket watch(String seconds) throws IOException {
-        Socket socket = new Socket(node.clients().host(), node.clients().port());
+        Address server = nodes.get(1).clients();
+        Socket socket = new Socket(server.host(), server.port());
         socket.setSoTimeout(PROXY_MILLIS);
         socket.getOutputStream()
                 .write(("GET /v1/watch?wait=" + seconds + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n")

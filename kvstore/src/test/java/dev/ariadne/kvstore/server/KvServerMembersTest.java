@@ -31,9 +31,10 @@ class KvServerMembersTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final Contact NEW = new Contact("member-4", 0);
 
+    private Cluster cluster = Cluster.of(3);
+
     @Test
     void membership_change_completes_when_it_is_applied() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         cluster.lost = message -> message.to().equals(leader.id);
         List<KvReply> replies = cluster.ask(leader, change("l4"));
@@ -49,7 +50,6 @@ class KvServerMembersTest {
 
     @Test
     void leadership_transfer_to_a_non_voter_is_refused() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         assertThat(cluster.done(leader, change("l4"))).isEqualTo(CHANGED);
         for (long id = 4; id <= 5; id++) {
@@ -59,7 +59,7 @@ class KvServerMembersTest {
 
     @Test
     void follower_that_forwards_a_command_replies_unknown() {
-        Cluster cluster = Cluster.forwarding(3);
+        cluster = Cluster.forwarding(3);
         Member leader = cluster.settledLeader();
         long applied = leader.node.applied();
         Member follower = cluster.member(leader.id.value() % 3 + 1);
@@ -70,7 +70,6 @@ class KvServerMembersTest {
 
     @Test
     void a_second_change_while_the_first_is_pending_is_refused_by_the_leader() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         List<KvReply> first = cluster.ask(leader, change("l4"));
         List<KvReply> second = cluster.ask(leader, change("l5"));
@@ -83,29 +82,27 @@ class KvServerMembersTest {
 
     @Test
     void membership_change_is_refused_during_a_joint_configuration() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         assertThat(cluster.done(leader, change(Transition.JOINT_EXPLICIT, "l4")))
                 .isEqualTo(CHANGED);
         assertThat(configuration(leader).isJoint()).isTrue();
-        assertRefused(settled(cluster, leader, change("l5")), Reason.CHANGE_REFUSED, leader.id);
+        assertRefused(settled(leader, change("l5")), Reason.CHANGE_REFUSED, leader.id);
         assertThat(cluster.done(leader, change(""))).isEqualTo(CHANGED);
         assertThat(configuration(leader).isJoint()).isFalse();
-        assertRefused(settled(cluster, leader, change("")), Reason.CHANGE_REFUSED, leader.id);
+        assertRefused(settled(leader, change("")), Reason.CHANGE_REFUSED, leader.id);
     }
 
     @Test
     void the_last_voter_cannot_be_removed() {
-        Cluster cluster = Cluster.of(1);
+        cluster = Cluster.of(1);
         Member server = cluster.settledLeader();
-        assertRefused(settled(cluster, server, change("r1")), Reason.CHANGE_REFUSED, server.id);
+        assertRefused(settled(server, change("r1")), Reason.CHANGE_REFUSED, server.id);
         assertThat(configuration(server).voters()).containsExactly(server.id);
         assertThat(cluster.done(server, OPEN)).isInstanceOf(Result.SessionOpened.class);
     }
 
     @Test
     void membership_changes_are_idempotent() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         for (String change : List.of("l4", "l4", "r4", "r4")) {
             assertThat(cluster.done(leader, change(change))).isEqualTo(CHANGED);
@@ -116,7 +113,6 @@ class KvServerMembersTest {
 
     @Test
     void membership_change_ends_unknown_if_a_new_leader_overwrites_its_entry() {
-        Cluster cluster = Cluster.of(3);
         Member old = cluster.settledLeader();
         old.isolated = true;
         List<KvReply> change = cluster.ask(old, change("l4"));
@@ -128,7 +124,6 @@ class KvServerMembersTest {
 
     @Test
     void follower_refuses_administrative_requests_and_names_the_leader() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         Member follower = cluster.otherThan(leader);
         assertRefused(cluster.ask(follower, change("l4")), Reason.NOT_LEADER, leader.id);
@@ -137,16 +132,15 @@ class KvServerMembersTest {
 
     @Test
     void new_node_joins_as_a_learner_becomes_a_voter_and_serves_reads() throws IOException {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
-        putMany(cluster, leader);
+        putMany(leader);
         Member joiner = cluster.join(4);
         cluster.run(30);
         assertRefused(cluster.ask(joiner, new KvOperation.Get(KEY)), Reason.NOT_LEADER, null);
 
         assertThat(cluster.done(leader, change("l4"))).isEqualTo(CHANGED);
         cluster.run(30);
-        assertReadsLastValue(cluster, joiner);
+        assertReadsLastValue(joiner);
         assertThat(configuration(joiner)).isEqualTo(configuration(leader));
         assertThat(joiner.node.addresses()).isEqualTo(leader.node.addresses());
         assertThat(joiner.node.addresses().get(joiner.id)).isEqualTo(NEW);
@@ -154,14 +148,13 @@ class KvServerMembersTest {
         assertThat(cluster.done(leader, change("v4"))).isEqualTo(CHANGED);
         cluster.run(3);
         assertThat(configuration(joiner)).isEqualTo(Configuration.of(1, 2, 3, 4));
-        assertReadsLastValue(cluster, joiner);
+        assertReadsLastValue(joiner);
     }
 
     @Test
     void learner_can_be_promoted_once_it_has_caught_up() throws IOException {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
-        putMany(cluster, leader);
+        putMany(leader);
         Member joiner = cluster.join(4);
         joiner.isolated = true;
         assertThat(cluster.done(leader, change("l4"))).isEqualTo(CHANGED);
@@ -178,11 +171,11 @@ class KvServerMembersTest {
 
     @Test
     void node_that_replaces_the_only_voter_becomes_the_leader() throws IOException {
-        Cluster cluster = Cluster.of(1);
+        cluster = Cluster.of(1);
         Member old = cluster.settledLeader();
-        putMany(cluster, old);
+        putMany(old);
         Member joiner = cluster.join(4);
-        assertThat(Replies.result(settled(cluster, old, change("l4")))).isEqualTo(CHANGED);
+        assertThat(Replies.result(settled(old, change("l4")))).isEqualTo(CHANGED);
         cluster.run(30);
         assertThat(cluster.done(old, change("v4"))).isEqualTo(CHANGED);
         cluster.run(1);
@@ -190,13 +183,12 @@ class KvServerMembersTest {
         assertThat(old.node.isLeader()).as("the old leader was removed").isFalse();
         assertThat(cluster.leader()).isSameAs(joiner);
         cluster.run(1);
-        assertReadsLastValue(cluster, joiner);
+        assertReadsLastValue(joiner);
         assertThat(cluster.done(joiner, OPEN)).isInstanceOf(Result.SessionOpened.class);
     }
 
     @Test
     void a_transfer_moves_leadership_and_later_requests_go_there() {
-        Cluster cluster = Cluster.of(3);
         Member old = cluster.settledLeader();
         Member next = cluster.otherThan(old);
         assertThat(cluster.done(old, new TransferLeadership(next.id))).isEqualTo(new Result.TransferBegun());
@@ -210,7 +202,6 @@ class KvServerMembersTest {
 
     @Test
     void updates_are_redirected_to_the_target_during_a_leadership_transfer() {
-        Cluster cluster = Cluster.of(3);
         Member old = cluster.settledLeader();
         Member next = cluster.otherThan(old);
         next.isolated = true;
@@ -219,7 +210,7 @@ class KvServerMembersTest {
     }
 
     /** Writes enough entries to trigger a snapshot and compact the log. */
-    private static void putMany(Cluster cluster, Member leader) {
+    private void putMany(Member leader) {
         long session = cluster.session(leader);
         for (int i = 1; i <= 50; i++) {
             KvOperation.Put put = new KvOperation.Put(KEY, Bytes.utf8("v" + i));
@@ -228,12 +219,12 @@ class KvServerMembersTest {
         assertThat(leader.node.status().firstIndex()).isGreaterThan(1);
     }
 
-    private static void assertReadsLastValue(Cluster cluster, Member member) {
+    private void assertReadsLastValue(Member member) {
         assertThat(Replies.value(cluster.done(member, new KvOperation.Get(KEY))))
                 .isEqualTo(Bytes.utf8("v50"));
     }
 
-    private static List<KvReply> settled(Cluster cluster, Member member, ChangeMembers change) {
+    private List<KvReply> settled(Member member, ChangeMembers change) {
         List<KvReply> replies = cluster.ask(member, change);
         cluster.run(1);
         return replies;

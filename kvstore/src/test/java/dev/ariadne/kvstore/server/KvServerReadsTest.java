@@ -24,11 +24,12 @@ class KvServerReadsTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final KvOperation.Get GET = new KvOperation.Get(KEY);
 
+    private Cluster cluster = Cluster.of(3);
+
     @Test
     void leader_serves_a_read_only_after_a_quorum_confirms_its_leadership() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
-        put(cluster, leader, "v");
+        put(leader, "v");
         cluster.lost = message -> message.to().equals(leader.id);
         List<KvReply> read = cluster.ask(leader, GET);
         cluster.run(5);
@@ -42,7 +43,6 @@ class KvServerReadsTest {
 
     @Test
     void heartbeat_response_from_before_the_read_does_not_confirm_it() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         List<Message> delayed = new ArrayList<>();
         cluster.lost = message -> message.to().equals(leader.id) && delayed.add(message);
@@ -57,9 +57,8 @@ class KvServerReadsTest {
 
     @Test
     void follower_serves_a_read_only_after_it_gets_the_read_index() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
-        put(cluster, leader, "v");
+        put(leader, "v");
         cluster.run(3);
         Member follower = cluster.otherThan(leader);
         cluster.lost = message -> message instanceof Message.ReadIndexResponse;
@@ -72,14 +71,13 @@ class KvServerReadsTest {
 
     @Test
     void follower_serves_a_read_only_after_it_has_applied_the_read_index() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
-        put(cluster, leader, "old");
+        put(leader, "old");
         cluster.run(3);
         Member follower = cluster.otherThan(leader);
         cluster.lost = message ->
                 message instanceof Message.AppendEntries && message.to().equals(follower.id);
-        put(cluster, leader, "new");
+        put(leader, "new");
         List<KvReply> read = cluster.ask(follower, GET);
         cluster.run(5);
         assertThat(cluster.sent).hasAtLeastOneElementOfType(Message.ReadIndexResponse.class);
@@ -91,14 +89,13 @@ class KvServerReadsTest {
 
     @Test
     void new_leader_serves_no_read_before_it_knows_the_commit_index() {
-        Cluster cluster = Cluster.of(3);
         Member old = cluster.settledLeader();
-        put(cluster, old, "old");
+        put(old, "old");
         cluster.run(3);
         // The last update reaches the followers, but only the old leader learns that it is committed.
         cluster.lost = message -> message instanceof Message.Heartbeat
                 || (message instanceof Message.AppendEntries m && m.entries().isEmpty());
-        put(cluster, old, "new");
+        put(old, "new");
         cluster.lost = message -> message instanceof Message.AppendEntriesResponse;
         Member leader = cluster.leaderAfter(old);
         List<KvReply> read = cluster.ask(leader, GET);
@@ -112,9 +109,9 @@ class KvServerReadsTest {
 
     @Test
     void restarted_single_server_serves_no_read_before_it_knows_the_commit_index() throws IOException {
-        Cluster cluster = Cluster.of(1);
+        cluster = Cluster.of(1);
         Member server = cluster.settledLeader();
-        put(cluster, server, "old");
+        put(server, "old");
         server.stuck = true;
         List<KvReply> update = cluster.ask(server, new Command.InSession(session, ++sequence, putOf("new")));
         cluster.settle();
@@ -143,9 +140,9 @@ class KvServerReadsTest {
     @EnumSource
     void isolated_leader_never_serves_a_stale_read(ReadOption option) {
         KvOperation.Read asked = option == ReadOption.LEASE_IF_ASKED ? new KvOperation.Leased(GET) : GET;
-        Cluster cluster = Cluster.of(3, option);
+        cluster = Cluster.of(3, option);
         Member old = cluster.settledLeader();
-        put(cluster, old, "old");
+        put(old, "old");
         cluster.run(3);
         old.isolated = true;
         List<List<KvReply>> reads = new ArrayList<>();
@@ -154,7 +151,7 @@ class KvServerReadsTest {
             cluster.run(1);
         }
         reads.removeIf(replies -> !replies.isEmpty()); // these completed before the update started
-        put(cluster, cluster.leader(), "new");
+        put(cluster.leader(), "new");
         for (int i = 0; i < 2 * Cluster.READ_NANOS_MAX; i++) {
             if (i == Cluster.READ_NANOS_MAX) {
                 old.isolated = false;
@@ -176,7 +173,6 @@ class KvServerReadsTest {
 
     @Test
     void deposed_leader_refuses_pending_reads_when_it_learns_of_the_new_leader() {
-        Cluster cluster = Cluster.of(3);
         Member old = cluster.settledLeader();
         Member leader = cluster.leaderAfter(old);
         List<KvReply> read = cluster.ask(old, GET);
@@ -189,7 +185,6 @@ class KvServerReadsTest {
 
     @Test
     void read_in_the_same_batch_as_a_leader_change_waits_for_the_new_leader() {
-        Cluster cluster = Cluster.of(3);
         Member old = cluster.settledLeader();
         cluster.leaderAfter(old);
         List<Message> news = new ArrayList<>();
@@ -204,7 +199,6 @@ class KvServerReadsTest {
 
     @Test
     void follower_refuses_pending_reads_when_it_loses_its_leader() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         Member follower = cluster.otherThan(leader);
         leader.isolated = true;
@@ -220,7 +214,6 @@ class KvServerReadsTest {
 
     @Test
     void read_expires_without_a_leader_hint_if_its_read_index_request_is_lost() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         cluster.run(3);
         cluster.lost = message -> message instanceof Message.ReadIndex;
@@ -233,7 +226,6 @@ class KvServerReadsTest {
 
     @Test
     void server_is_busy_when_too_many_reads_are_pending() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         cluster.lost = message -> message.to().equals(leader.id);
         List<KvReply> oldest = cluster.ask(leader, GET);
@@ -252,7 +244,6 @@ class KvServerReadsTest {
 
     @Test
     void stopping_refuses_pending_reads() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         leader.isolated = true;
         List<KvReply> read = cluster.ask(leader, GET);
@@ -262,7 +253,6 @@ class KvServerReadsTest {
 
     @Test
     void disk_failure_refuses_pending_reads() {
-        Cluster cluster = Cluster.of(3);
         Member leader = cluster.settledLeader();
         leader.isolated = true;
         List<KvReply> read = cluster.ask(leader, GET);
@@ -274,9 +264,9 @@ class KvServerReadsTest {
 
     @Test
     void leader_with_a_lease_serves_a_read_without_messages() {
-        Cluster cluster = Cluster.of(3, ReadOption.LEASE);
+        cluster = Cluster.of(3, ReadOption.LEASE);
         Member leader = cluster.settledLeader();
-        put(cluster, leader, "v");
+        put(leader, "v");
         cluster.run(3);
         cluster.sent.clear();
         List<KvReply> read = cluster.ask(leader, GET);
@@ -287,9 +277,9 @@ class KvServerReadsTest {
 
     @Test
     void optional_lease_is_used_only_for_reads_that_request_it() {
-        Cluster cluster = Cluster.of(3, ReadOption.LEASE_IF_ASKED);
+        cluster = Cluster.of(3, ReadOption.LEASE_IF_ASKED);
         Member leader = cluster.settledLeader();
-        put(cluster, leader, "v");
+        put(leader, "v");
         cluster.run(3);
         cluster.sent.clear();
         List<KvReply> leased = cluster.ask(leader, new KvOperation.Leased(GET));
@@ -305,9 +295,9 @@ class KvServerReadsTest {
 
     @Test
     void follower_serves_a_lease_read_through_the_leader() {
-        Cluster cluster = Cluster.of(3, ReadOption.LEASE_IF_ASKED);
+        cluster = Cluster.of(3, ReadOption.LEASE_IF_ASKED);
         Member leader = cluster.settledLeader();
-        put(cluster, leader, "v");
+        put(leader, "v");
         cluster.run(3);
         List<KvReply> read = cluster.ask(cluster.otherThan(leader), new KvOperation.Leased(GET));
         cluster.settle();
@@ -317,7 +307,7 @@ class KvServerReadsTest {
     private long session;
     private long sequence;
 
-    private void put(Cluster cluster, Member leader, String value) {
+    private void put(Member leader, String value) {
         if (session == 0) {
             session = cluster.session(leader);
         }

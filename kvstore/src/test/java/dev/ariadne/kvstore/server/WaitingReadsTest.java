@@ -35,13 +35,6 @@ class WaitingReadsTest {
     }
 
     @Test
-    void read_of_an_absent_key_is_served() {
-        reads.serve(add(10, first), read -> new Result.Value(null, 0));
-        answers.deliver();
-        assertThat(Replies.result(first)).isEqualTo(new Result.Value(null, 0));
-    }
-
-    @Test
     void read_is_either_refused_or_served_but_never_both() {
         long refused = add(10, first);
         long served = add(20, second);

@@ -1,5 +1,7 @@
 package dev.ariadne.raft.conformance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ariadne.raft.conformance.Directive.Argument;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +51,7 @@ final class DataDriven {
     /**
      * Runs a directive and compares its output with the expected output.
      *
-     * @throws AssertionError if the output differs or the handler fails; the message has the position and a diff
+     * @throws AssertionError if the output differs or the handler fails; the message has the position and the lines that differ
      */
     static void check(Directive directive, Handler handler) {
         String actual;
@@ -61,11 +63,9 @@ final class DataDriven {
         if (!actual.isEmpty() && !actual.endsWith("\n")) {
             actual += "\n";
         }
-        if (!actual.equals(directive.expected())) {
-            throw new AssertionError(directive.position() + ": " + directive.command()
-                    + " produced different output (- expected, + actual)\n"
-                    + LineDiff.of(directive.expected(), actual));
-        }
+        assertThat(actual.split("\n", -1))
+                .as("%s: the output of %s", directive.position(), directive.command())
+                .containsExactly(directive.expected().split("\n", -1));
     }
 
     private boolean skipToDirective() {

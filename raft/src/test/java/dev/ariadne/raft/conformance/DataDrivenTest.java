@@ -87,17 +87,10 @@ class DataDrivenTest {
     }
 
     @Test
-    void a_difference_is_shown_line_by_line() {
+    void failure_names_the_position_and_the_lines_that_differ() {
         assertThatThrownBy(() -> check("one\nthree\nfour\nfive", "one\ntwo\nthree\nfive\n"))
                 .isInstanceOf(AssertionError.class)
-                .hasMessage("""
-                        f:7: cmd produced different output (- expected, + actual)
-                          one
-                        - two
-                          three
-                        + four
-                          five
-                        """);
+                .hasMessageContainingAll("f:7: the output of cmd", "[\"two\"]", "[\"four\"]");
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.ariadne.raft.core.RaftConfig;
 import dev.ariadne.raft.core.RawNode;
 import dev.ariadne.raft.core.Ready;
 import dev.ariadne.raft.log.Entry;
-import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.ConfChange;
 import dev.ariadne.raft.membership.Configuration;
@@ -108,9 +107,5 @@ final class ScriptedNode {
             raw.applied(message.entries());
         }
         return "";
-    }
-
-    EntryId last() {
-        return raw.status().last();
     }
 }

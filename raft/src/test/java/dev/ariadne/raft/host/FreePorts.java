@@ -22,15 +22,15 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    public static List<Integer> choose(int count) {
-        List<Integer> ports = new ArrayList<>();
-        while (ports.size() < count) {
+    public static List<Address> addresses(int count) {
+        List<Address> addresses = new ArrayList<>();
+        while (addresses.size() < count) {
             int port = FIRST + NEXT.getAndIncrement() % COUNT;
             if (isFree(port)) {
-                ports.add(port);
+                addresses.add(new Address("127.0.0.1", port));
             }
         }
-        return ports;
+        return addresses;
     }
 
     private static boolean isFree(int port) {

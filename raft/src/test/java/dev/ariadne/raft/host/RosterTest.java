@@ -4,61 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.raft.codec.CodecException;
-import dev.ariadne.raft.core.Message;
-import dev.ariadne.raft.log.EntryId;
-import dev.ariadne.raft.log.Snapshot;
-import dev.ariadne.raft.membership.AddressBook;
-import dev.ariadne.raft.membership.Configuration;
-import dev.ariadne.raft.membership.Contact;
-import dev.ariadne.raft.membership.NodeId;
-import dev.ariadne.raft.storage.Identity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
-class RosterTest {
-    private static final Identity SELF = new Identity(77, NodeId.of(1), 11);
-    private static final Snapshot MEMBERSHIP = new Snapshot(
-            new EntryId(3, 14), Configuration.of(1), AddressBook.of(NodeId.of(1), new Contact("127.0.0.1:9021", 11)));
+class RosterTest extends TransportFixture {
     private static final Roster ROSTER = new Roster(SELF, 8080, MEMBERSHIP);
 
     /** The offset after the welcome byte and the length. */
     private static final int START = Byte.BYTES + Integer.BYTES;
 
-    @TempDir
-    Path directory;
-
-    private @Nullable Snapshot membership = MEMBERSHIP;
-    private TcpTransport transport;
-
     @BeforeEach
     void start() throws IOException {
+        membership = MEMBERSHIP;
         transport =
-                new TcpTransport(new Address("127.0.0.1", 0), Wire.PLAIN, Map.of(), line -> {}, (reason, bug) -> {});
-        transport.start(SELF, 8080, KnownPeers.open(directory), new Receiver() {
-            @Override
-            public void receive(Identity from, Message message) {}
-
-            @Override
-            public @Nullable Snapshot membership() {
-                return membership;
-            }
-        });
-    }
-
-    @AfterEach
-    void stop() {
-        transport.close();
+                new TcpTransport(new Address("127.0.0.1", 0), Wire.PLAIN, Map.of(), refusals::add, (reason, bug) -> {});
+        open.push(transport);
+        startTransport();
     }
 
     @Test

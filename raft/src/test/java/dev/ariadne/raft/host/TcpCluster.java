@@ -2,6 +2,8 @@ package dev.ariadne.raft.host;
 
 import static dev.ariadne.raft.host.Eventually.eventually;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.raft.core.ProposeResult.Accepted;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.ConfChange.Single;
@@ -11,14 +13,11 @@ import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /** Three initial members, and two more nodes that can join. */
 final class TcpCluster implements AutoCloseable {
@@ -32,9 +31,8 @@ final class TcpCluster implements AutoCloseable {
 
     TcpCluster(Path directory) throws IOException {
         this.directory = directory;
-        List<Integer> ports = FreePorts.choose(5);
-        for (int id = 1; id <= 5; id++) {
-            addresses.put(NodeId.of(id), new Address("127.0.0.1", ports.get(id - 1)));
+        for (Address address : FreePorts.addresses(5)) {
+            addresses.put(NodeId.of(addresses.size() + 1), address);
         }
         for (int id = 1; id <= 3; id++) {
             start(id);
@@ -84,17 +82,7 @@ final class TcpCluster implements AutoCloseable {
     /** Stops a node and deletes its files. */
     void wipe(int id) throws IOException {
         stop(id);
-        try (Stream<Path> files = Files.list(directory.resolve("node-" + id))) {
-            files.forEach(TcpCluster::delete);
-        }
-    }
-
-    private static void delete(Path file) {
-        try {
-            Files.delete(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        MoreFiles.deleteRecursively(directory.resolve("node-" + id), RecursiveDeleteOption.ALLOW_INSECURE);
     }
 
     AddressBook contact(int id, long incarnation) {

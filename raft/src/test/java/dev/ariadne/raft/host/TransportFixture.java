@@ -6,6 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.codec.MessageCodec;
 import dev.ariadne.raft.core.Message;
+import dev.ariadne.raft.log.EntryId;
+import dev.ariadne.raft.log.Snapshot;
+import dev.ariadne.raft.membership.AddressBook;
+import dev.ariadne.raft.membership.Configuration;
+import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
 import java.io.Closeable;
@@ -20,6 +25,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -32,6 +38,8 @@ abstract class TransportFixture {
     static final NodeId TWO = NodeId.of(2);
     static final Identity SELF = new Identity(77, ONE, 11);
     static final Identity PEER = new Identity(77, TWO, 22);
+    static final Snapshot MEMBERSHIP = new Snapshot(
+            new EntryId(3, 14), Configuration.of(1), AddressBook.of(ONE, new Contact("127.0.0.1:9021", 11)));
 
     @TempDir
     Path directory;
@@ -43,6 +51,9 @@ abstract class TransportFixture {
     final List<String> refusals = new CopyOnWriteArrayList<>();
     ServerSocket two;
     TcpTransport transport;
+
+    /** The membership that the transport reports in its roster. */
+    volatile @Nullable Snapshot membership;
 
     @BeforeEach
     void listenAsNodeTwo() throws IOException {
@@ -65,7 +76,17 @@ abstract class TransportFixture {
     }
 
     void startTransport() throws IOException {
-        transport.start(SELF, 8080, KnownPeers.open(directory), (from, message) -> received.add(message));
+        transport.start(SELF, 8080, KnownPeers.open(directory), new Receiver() {
+            @Override
+            public void receive(Identity from, Message message) {
+                received.add(message);
+            }
+
+            @Override
+            public @Nullable Snapshot membership() {
+                return membership;
+            }
+        });
     }
 
     ServerSocket listen() throws IOException {

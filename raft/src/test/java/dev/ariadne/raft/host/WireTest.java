@@ -11,11 +11,6 @@ import dev.ariadne.raft.core.Message.Heartbeat;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
-import dev.ariadne.raft.log.Snapshot;
-import dev.ariadne.raft.membership.AddressBook;
-import dev.ariadne.raft.membership.Configuration;
-import dev.ariadne.raft.membership.Contact;
-import dev.ariadne.raft.storage.Identity;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -39,18 +34,8 @@ class WireTest extends TransportFixture {
     void start() throws IOException {
         ours = new TestAuthority(directory, "ours");
         createTransport(wire(ours.sign("node-1")));
-        transport.start(SELF, 8080, KnownPeers.open(directory), new Receiver() {
-            @Override
-            public void receive(Identity from, Message message) {
-                received.add(message);
-            }
-
-            @Override
-            public Snapshot membership() {
-                AddressBook book = AddressBook.of(ONE, new Contact("127.0.0.1:9021", 11));
-                return new Snapshot(new EntryId(3, 14), Configuration.of(1), book);
-            }
-        });
+        membership = MEMBERSHIP;
+        startTransport();
     }
 
     @Test
@@ -164,8 +149,7 @@ class WireTest extends TransportFixture {
     /** Responds to one roster request while claiming to be node 1. */
     private Address impostor() throws IOException {
         ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        AddressBook book = AddressBook.of(ONE, new Contact("127.0.0.1:9021", 11));
-        byte[] answer = new Roster(SELF, 8080, new Snapshot(new EntryId(3, 14), Configuration.of(1), book)).encode();
+        byte[] answer = new Roster(SELF, 8080, MEMBERSHIP).encode();
         Wire wire = wire(ours.sign("node-3"));
         Thread thread = new Thread(() -> {
             try (server;

@@ -1,8 +1,9 @@
 package dev.ariadne.raft.membership;
 
+import static dev.ariadne.raft.membership.NaiveQuorum.combinations;
+import static dev.ariadne.raft.membership.NaiveQuorum.votes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,9 @@ class MajorityTest {
     void vote_is_decided_exactly_when_the_missing_responses_cannot_change_it() {
         for (int n = 1; n <= VOTERS_MAX; n++) {
             for (List<Boolean> answers : combinations(n, Arrays.asList(true, false, null))) {
-                assertThat(of(n).vote(votes(answers))).as("%s", answers).isEqualTo(naiveVote(answers));
+                assertThat(of(n).vote(votes(answers)))
+                        .as("%s", answers)
+                        .isEqualTo(NaiveQuorum.vote(of(n).voters(), List.of(), answers));
             }
         }
     }
@@ -44,7 +47,7 @@ class MajorityTest {
             for (List<Long> acknowledged : combinations(n, List.of(0L, 1L, 2L, 5L, 7L))) {
                 assertThat(of(n).committedIndex(voter -> acknowledged.get((int) voter.value() - 1)))
                         .as("%s", acknowledged)
-                        .isEqualTo(naiveCommitted(acknowledged));
+                        .isEqualTo(NaiveQuorum.committed(of(n).voters(), List.of(), acknowledged));
             }
         }
     }
@@ -63,72 +66,5 @@ class MajorityTest {
 
     private static Majority of(int n) {
         return new Majority(LongStream.rangeClosed(1, n).mapToObj(NodeId::of).toList());
-    }
-
-    private static Map<NodeId, Boolean> votes(List<Boolean> answers) {
-        Map<NodeId, Boolean> votes = new TreeMap<>();
-        for (int i = 0; i < answers.size(); i++) {
-            if (answers.get(i) != null) {
-                votes.put(NodeId.of(i + 1), answers.get(i));
-            }
-        }
-        return votes;
-    }
-
-    /** Tries every combination of the missing votes. */
-    private static VoteResult naiveVote(List<Boolean> answers) {
-        List<Integer> silent = new ArrayList<>();
-        for (int i = 0; i < answers.size(); i++) {
-            if (answers.get(i) == null) {
-                silent.add(i);
-            }
-        }
-        int won = 0;
-        int lost = 0;
-        for (List<Boolean> late : combinations(silent.size(), List.of(true, false))) {
-            List<Boolean> all = new ArrayList<>(answers);
-            for (int i = 0; i < late.size(); i++) {
-                all.set(silent.get(i), late.get(i));
-            }
-            long yes = all.stream().filter(answer -> answer).count();
-            if (yes > all.size() - yes) {
-                won++;
-            } else {
-                lost++;
-            }
-        }
-        if (won > 0 && lost > 0) {
-            return VoteResult.PENDING;
-        }
-        return won > 0 ? VoteResult.WON : VoteResult.LOST;
-    }
-
-    /** Counts down from the highest acknowledged index. */
-    private static long naiveCommitted(List<Long> acknowledged) {
-        for (long index = 7; index > 0; index--) {
-            long candidate = index;
-            long have = acknowledged.stream().filter(a -> a >= candidate).count();
-            if (have > acknowledged.size() - have) {
-                return index;
-            }
-        }
-        return 0;
-    }
-
-    static <T> List<List<T>> combinations(int n, List<T> values) {
-        List<List<T>> all = new ArrayList<>();
-        all.add(List.of());
-        for (int i = 0; i < n; i++) {
-            List<List<T>> longer = new ArrayList<>();
-            for (List<T> prefix : all) {
-                for (T value : values) {
-                    List<T> next = new ArrayList<>(prefix);
-                    next.add(value);
-                    longer.add(next);
-                }
-            }
-            all = longer;
-        }
-        return all;
     }
 }

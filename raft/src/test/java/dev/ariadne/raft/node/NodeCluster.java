@@ -39,21 +39,26 @@ final class NodeCluster {
      * An election timeout of 10 to 19 ticks, a snapshot every 10 entries, 2 catch-up entries, 64-byte chunks and 1 KiB
      * segments.
      */
-    static final RaftNodeConfig CONFIG = new RaftNodeConfig(
-            TICK,
-            10,
-            1,
-            false,
-            false,
-            ReadOption.SAFE,
-            0,
-            false,
-            new Limits(1 << 20, 16, Long.MAX_VALUE, 1 << 20, Long.MAX_VALUE),
-            10,
-            Long.MAX_VALUE,
-            2,
-            64,
-            new WalOptions(1 << 10));
+    static final RaftNodeConfig CONFIG = config(false, false, ReadOption.SAFE);
+
+    /** Returns {@link #CONFIG} with the given options. */
+    static RaftNodeConfig config(boolean preVote, boolean checkQuorum, ReadOption reads) {
+        return new RaftNodeConfig(
+                TICK,
+                10,
+                1,
+                preVote,
+                checkQuorum,
+                reads,
+                0,
+                false,
+                new Limits(1 << 20, 16, Long.MAX_VALUE, 1 << 20, Long.MAX_VALUE),
+                10,
+                Long.MAX_VALUE,
+                2,
+                64,
+                new WalOptions(1 << 10));
+    }
 
     /** Returns a configuration in which the size of the log triggers snapshots, with up to 1,000 catch-up entries. */
     static RaftNodeConfig withSnapshotEveryBytes(long bytes) {
@@ -151,6 +156,12 @@ final class NodeCluster {
             while (!answers.isEmpty()) {
                 hear(answers.poll());
             }
+        }
+
+        /** Runs the queued storage jobs, and delivers their results to the node. */
+        void finishJobs() {
+            work();
+            hear();
         }
 
         void hear(StorageResult answer) {

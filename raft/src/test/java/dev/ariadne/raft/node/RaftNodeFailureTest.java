@@ -37,8 +37,7 @@ class RaftNodeFailureTest {
         one.propose("x");
         cluster.take();
         one.disk.failingAt(2);
-        one.work();
-        one.hear();
+        one.finishJobs();
         assertThat(one.node.failure()).isEqualTo("storage of memory: input/output error");
         assertThatStopped();
     }
@@ -63,8 +62,7 @@ class RaftNodeFailureTest {
         List<Entry> entries =
                 IntStream.rangeClosed(4, 15).mapToObj(i -> entry(1, i, "x" + i)).toList();
         one.receive(new AppendEntries(TWO, ONE, 1, FORMATTED, entries, 15));
-        one.work();
-        one.hear();
+        one.finishJobs();
         assertThat(one.node.failure())
                 .isEqualTo("snapshot 1/10 cannot be taken: java.lang.IllegalStateException: snapshot failed");
         assertThat(one.node.failureCause()).hasStackTraceContaining("ListMachine.snapshot");
@@ -127,13 +125,11 @@ class RaftNodeFailureTest {
     @Test
     void promises_waiting_for_the_disk_are_not_sent_after_a_failure() {
         one.receive(new AppendEntries(TWO, ONE, 1, FORMATTED, List.of(entry(1, 4, ListMachine.POISON)), 0));
-        one.work();
-        one.hear();
+        one.finishJobs();
         one.receive(new AppendEntries(TWO, ONE, 1, new EntryId(1, 4), List.of(entry(1, 5, "x")), 4));
         assertThat(one.node.failure()).isNotNull();
         cluster.take();
-        one.work();
-        one.hear();
+        one.finishJobs();
         assertThat(cluster.wire).isEmpty();
     }
 
@@ -176,8 +172,7 @@ class RaftNodeFailureTest {
         one.receive(new RequestVote(TWO, ONE, 90, new EntryId(89, 99), Campaign.ELECTION));
         one.receive(new Heartbeat(TWO, ONE, 91, 0, 0, 0));
         one.tick(40);
-        one.work();
-        one.hear();
+        one.finishJobs();
         assertThat(cluster.wire).isEmpty();
         assertThat(one.node.isLeader()).isFalse();
         assertThat(one.term()).isEqualTo(term);

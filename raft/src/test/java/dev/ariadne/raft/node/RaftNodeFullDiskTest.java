@@ -157,11 +157,10 @@ class RaftNodeFullDiskTest {
     }
 
     @Test
-    void snapshot_that_fails_on_a_full_disk_is_retried_after_a_pause() {
+    void snapshot_that_fails_on_a_full_disk_is_retried_after_a_pause() throws IOException {
         one.diskPaused = true;
         for (int i = 1; one.jobs.stream().noneMatch(SaveSnapshot.class::isInstance); i++) {
-            one.work();
-            one.hear();
+            one.finishJobs();
             one.propose("x" + i);
             cluster.settle();
         }
@@ -179,13 +178,9 @@ class RaftNodeFullDiskTest {
         assertThat(snapshots(one)).isEqualTo(1);
     }
 
-    private static long snapshots(Replica replica) {
-        try {
-            return replica.disk.list().stream()
-                    .filter(name -> name.startsWith("snapshot"))
-                    .count();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+    private static long snapshots(Replica replica) throws IOException {
+        return replica.disk.list().stream()
+                .filter(name -> name.startsWith("snapshot"))
+                .count();
     }
 }

@@ -25,22 +25,8 @@ class RaftNodeHungDiskTest {
     /** The ticks until a hang is declared: one to see the call, and then the timeout. */
     private static final int DETECTION_TICKS = 51;
 
-    private static final RaftNodeConfig CONFIG = new RaftNodeConfig(
-            TICK,
-            10,
-            1,
-            true,
-            true,
-            ReadOption.SAFE,
-            0,
-            false,
-            NodeCluster.CONFIG.limits(),
-            10,
-            Long.MAX_VALUE,
-            2,
-            64,
-            NodeCluster.CONFIG.wal(),
-            Duration.ofNanos(50 * TICK));
+    private static final RaftNodeConfig CONFIG =
+            NodeCluster.config(true, true, ReadOption.SAFE).withDiskTimeout(Duration.ofNanos(50 * TICK));
 
     private NodeCluster cluster;
     private Replica one;

@@ -285,8 +285,7 @@ class RaftNodeMembershipTest {
         Entry behind = Entry.normal(2, 6, Bytes.utf8("behind"));
         cluster.tick(1);
         three.receive(new AppendEntries(one.id, THREE, 2, new EntryId(2, 4), List.of(entry, behind), 6));
-        three.work();
-        three.hear();
+        three.finishJobs();
     }
 
     private void change(Transition transition, String changes, AddressBook contacts) {

@@ -204,24 +204,7 @@ class RaftNodeReadTest {
 
     /** Returns a cluster with lease reads, in which all nodes have just acknowledged the leader's heartbeat. */
     private static NodeCluster leased() throws IOException {
-        RaftNodeConfig safe = NodeCluster.CONFIG;
-        NodeCluster leased = new NodeCluster(
-                3,
-                new RaftNodeConfig(
-                        safe.tickNanos(),
-                        safe.electionTicks(),
-                        safe.heartbeatTicks(),
-                        false,
-                        true,
-                        ReadOption.LEASE,
-                        0,
-                        false,
-                        safe.limits(),
-                        safe.snapshotEveryEntries(),
-                        safe.snapshotEveryBytes(),
-                        safe.catchUpEntries(),
-                        safe.chunkBytes(),
-                        safe.wal()));
+        NodeCluster leased = new NodeCluster(3, NodeCluster.config(false, true, ReadOption.LEASE));
         for (int i = 0; i < 40 && leased.replicas.values().stream().noneMatch(r -> r.node.isLeader()); i++) {
             leased.tick(1);
         }

@@ -60,8 +60,7 @@ class RaftNodeTest {
         List<Entry> entries = List.of(entry(3, 4, "a"), entry(3, 5, "b"));
         one.receive(new AppendEntries(TWO, ONE, 3, FORMATTED, entries, 0));
         assertThat(cluster.wire).isEmpty();
-        one.work();
-        one.hear();
+        one.finishJobs();
         assertThat(cluster.wire).containsExactly(acknowledged(3, 5));
         assertThat(added(durable(one))).isEqualTo(entries);
     }
@@ -71,8 +70,7 @@ class RaftNodeTest {
         one.tick(19);
         assertThat(one.term()).isEqualTo(2);
         assertThat(cluster.wire).isEmpty();
-        one.work();
-        one.hear();
+        one.finishJobs();
         assertThat(cluster.wire).hasOnlyElementsOfType(RequestVote.class).isNotEmpty();
     }
 
@@ -85,8 +83,7 @@ class RaftNodeTest {
         assertThat(durable(one).last().index()).isEqualTo(4);
         one.receive(new AppendEntriesResponse(TWO, ONE, one.term(), true, 5, EntryId.ZERO));
         assertThat(one.machine.data).isEmpty();
-        one.work();
-        one.hear();
+        one.finishJobs();
         assertThat(one.machine.data).containsExactly("x");
     }
 
@@ -117,8 +114,7 @@ class RaftNodeTest {
                 TWO, ONE, 2, FORMATTED, List.of(entry(2, 4, "a"), entry(2, 5, "b"), entry(2, 6, "c")), 0));
         one.receive(new AppendEntries(THREE, ONE, 3, new EntryId(2, 4), List.of(entry(3, 5, "B")), 0));
         one.receive(new AppendEntries(THREE, ONE, 3, new EntryId(3, 5), List.of(entry(3, 6, "C")), 6));
-        one.work();
-        one.hear();
+        one.finishJobs();
         Image image = durable(one);
         assertThat(added(image)).extracting(e -> e.data().toUtf8()).containsExactly("a", "B", "C");
         assertThat(image.hardState().term()).isEqualTo(3);
@@ -131,8 +127,7 @@ class RaftNodeTest {
     @Test
     void second_snapshot_does_not_start_before_the_first_is_done() throws IOException {
         NodeCluster.Replica alone = aloneWith(40);
-        alone.work();
-        alone.hear();
+        alone.finishJobs();
         assertThat(alone.machine.data).hasSize(40);
         assertThat(alone.jobs.stream().filter(StorageJob.SaveSnapshot.class::isInstance))
                 .hasSize(1);
@@ -141,26 +136,21 @@ class RaftNodeTest {
     @Test
     void log_writes_continue_between_the_slices_of_a_snapshot() throws IOException {
         NodeCluster.Replica alone = aloneWith(20);
-        alone.work();
-        alone.hear();
-        alone.work();
-        alone.hear();
+        alone.finishJobs();
+        alone.finishJobs();
         StorageJob slice = new StorageJob.ContinueSnapshot();
         for (int i = 0; i < 5 && !alone.jobs.contains(slice); i++) {
             alone.propose("more");
-            alone.work();
-            alone.hear();
+            alone.finishJobs();
         }
         assertThat(alone.jobs.remove(slice)).isTrue();
         long first = alone.node.status().firstIndex();
         alone.propose("meanwhile");
-        alone.work();
-        alone.hear();
+        alone.finishJobs();
         assertThat(alone.machine.data).endsWith("meanwhile");
         assertThat(alone.node.status().firstIndex()).isEqualTo(first);
         alone.jobs.add(slice);
-        alone.work();
-        alone.hear();
+        alone.finishJobs();
         assertThat(alone.node.status().firstIndex()).as("compacted").isGreaterThan(first);
     }
 

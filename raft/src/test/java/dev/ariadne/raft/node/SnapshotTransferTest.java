@@ -50,8 +50,7 @@ class SnapshotTransferTest {
     void file_is_sent_chunk_by_chunk_and_replication_then_resumes() {
         List<Long> offsets = new ArrayList<>();
         cluster.lost = message -> message instanceof SnapshotChunk chunk && !offsets.add(chunk.offset());
-        cluster.wire.add(first);
-        cluster.settle();
+        transfer();
         for (int i = 0; i < offsets.size(); i++) {
             assertThat(offsets.get(i)).isEqualTo(64L * i);
         }
@@ -80,8 +79,7 @@ class SnapshotTransferTest {
     void follower_catches_up_if_its_final_acknowledgement_is_lost() {
         cluster.lost = message ->
                 message instanceof AppendEntriesResponse && message.from().equals(THREE);
-        cluster.wire.add(first);
-        cluster.settle();
+        transfer();
         cluster.heal();
         cluster.propose(1, 31, 33);
         cluster.tick(2);
@@ -91,8 +89,7 @@ class SnapshotTransferTest {
     @Test
     void lost_chunk_is_resent_after_a_timeout() {
         cluster.lost = message -> message instanceof SnapshotChunk chunk && chunk.offset() == 128;
-        cluster.wire.add(first);
-        cluster.settle();
+        transfer();
         cluster.tick(5);
         cluster.heal();
         assertThat(three.machine.data).isEmpty();
@@ -103,8 +100,7 @@ class SnapshotTransferTest {
     @Test
     void chunk_lost_with_its_connection_is_resent_on_the_next_tick() {
         cluster.lost = message -> message instanceof SnapshotChunk chunk && chunk.offset() == 128;
-        cluster.wire.add(first);
-        cluster.settle();
+        transfer();
         cluster.tick(1);
         cluster.heal();
         one.node.disconnected(one.now, THREE);
@@ -114,8 +110,7 @@ class SnapshotTransferTest {
 
     @Test
     void disconnected_follower_is_probed_before_replication_resumes() {
-        cluster.wire.add(first);
-        cluster.settle();
+        transfer();
         assertThat(state(THREE)).isEqualTo(ProgressState.REPLICATE);
         one.node.disconnected(one.now, THREE);
         assertThat(state(THREE)).isEqualTo(ProgressState.PROBE);
@@ -132,8 +127,7 @@ class SnapshotTransferTest {
     void lost_response_causes_only_one_chunk_to_be_resent() {
         List<Long> offsets = new ArrayList<>();
         cluster.lost = message -> message instanceof SnapshotChunkResponse response && response.received() == 128;
-        cluster.wire.add(first);
-        cluster.settle();
+        transfer();
         cluster.lost = message -> message instanceof SnapshotChunk chunk && !offsets.add(chunk.offset());
         cluster.tick(10);
         assertThat(offsets).startsWith(64L, 128L, 192L);
@@ -168,8 +162,7 @@ class SnapshotTransferTest {
     @Test
     void transfer_starts_over_if_the_receiver_restarts() throws IOException {
         cluster.lost = message -> message instanceof SnapshotChunk chunk && chunk.offset() == 256;
-        cluster.wire.add(first);
-        cluster.settle();
+        transfer();
         three.restartAfterPowerFailure();
         List<Long> offsets = new ArrayList<>();
         cluster.lost = message -> message instanceof SnapshotChunk chunk && !offsets.add(chunk.offset());
@@ -225,13 +218,11 @@ class SnapshotTransferTest {
 
     @Test
     void follower_that_already_has_the_state_completes_the_transfer_at_the_first_chunk() {
-        cluster.wire.add(first);
-        cluster.settle();
+        transfer();
         assertThatThreeHas(30);
         cluster.take();
         three.receive(first);
-        three.work();
-        three.hear();
+        three.finishJobs();
         assertThat(cluster.take())
                 .containsExactly(
                         new SnapshotChunkResponse(
@@ -242,8 +233,7 @@ class SnapshotTransferTest {
     @Test
     void new_leader_starts_its_own_transfer() {
         cluster.lost = message -> message instanceof SnapshotChunk chunk && chunk.offset() == 128;
-        cluster.wire.add(first);
-        cluster.settle();
+        transfer();
         cluster.heal();
         cluster.isolate(1);
         cluster.elect(2);
@@ -260,11 +250,9 @@ class SnapshotTransferTest {
     void a_leader_deposed_while_its_disk_reads_a_chunk_does_not_send_it() {
         cluster.wire.add(first);
         for (int i = 0; i < 100 && !isReadingTheLastChunk(); i++) {
-            one.work();
-            one.hear();
+            one.finishJobs();
             cluster.take().forEach(message -> cluster.replicas.get(message.to()).receive(message));
-            three.work();
-            three.hear();
+            three.finishJobs();
             cluster.take().forEach(message -> cluster.replicas.get(message.to()).receive(message));
         }
         assertThat(isReadingTheLastChunk()).isTrue();
@@ -308,8 +296,7 @@ class SnapshotTransferTest {
     @Test
     void a_chunk_of_an_older_term_is_ignored() {
         three.receive(new Heartbeat(TWO, THREE, first.term() + 1, 0, 0, 0));
-        three.work();
-        three.hear();
+        three.finishJobs();
         cluster.take();
         three.receive(first);
         assertThat(three.jobs).isEmpty();
@@ -317,21 +304,18 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void a_snapshot_completed_in_a_newer_term_is_dropped() {
+    void a_snapshot_completed_in_a_newer_term_is_dropped() throws IOException {
         cluster.lost = message -> message instanceof SnapshotChunk chunk && chunk.offset() + 64 >= chunk.size();
         List<Message> last = new ArrayList<>();
         cluster.lost = cluster.lost.and(last::add);
-        cluster.wire.add(first);
-        cluster.settle();
+        transfer();
         cluster.heal();
         three.receive(last.get(0));
         three.receive(new Heartbeat(TWO, THREE, first.term() + 1, 0, 0, 0));
-        three.work();
-        three.hear();
+        three.finishJobs();
         assertThat(three.node.status().last()).isEqualTo(NodeCluster.FORMATTED);
-        three.work();
-        three.hear();
-        assertThat(diskOf(three)).noneMatch(name -> name.contains("snapshot"));
+        three.finishJobs();
+        assertThat(three.disk.list()).noneMatch(name -> name.contains("snapshot"));
         cluster.take();
         cluster.elect(2);
         cluster.tick(1);
@@ -343,10 +327,8 @@ class SnapshotTransferTest {
         cluster.wire.add(first);
         for (int i = 0; i < 100 && three.node.status().last().index() < 30; i++) {
             cluster.take().forEach(message -> cluster.replicas.get(message.to()).receive(message));
-            one.work();
-            one.hear();
-            three.work();
-            three.hear();
+            one.finishJobs();
+            three.finishJobs();
         }
         three.receive(
                 new AppendEntries(ONE, THREE, first.term(), first.snapshot().last(), one.node.entries(31, 35), 34));
@@ -354,17 +336,14 @@ class SnapshotTransferTest {
         int jobs = three.jobs.size();
         three.receive(first);
         assertThat(three.jobs).as("no further chunk is stored").hasSize(jobs);
-        three.work();
-        three.hear();
+        three.finishJobs();
         assertThat(three.machine.data).hasSize(30);
     }
 
-    private static List<String> diskOf(NodeCluster.Replica replica) {
-        try {
-            return replica.disk.list();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+    /** Delivers the first chunk, and runs the cluster until no message is in flight. */
+    private void transfer() {
+        cluster.wire.add(first);
+        cluster.settle();
     }
 
     private void assertThatThreeHas(int entries) {

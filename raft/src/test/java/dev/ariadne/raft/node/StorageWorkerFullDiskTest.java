@@ -1,10 +1,12 @@
 package dev.ariadne.raft.node;
 
+import static dev.ariadne.raft.node.StorageWorkerTest.pieces;
+import static dev.ariadne.raft.node.StorageWorkerTest.snapshotFile;
+import static dev.ariadne.raft.node.StorageWorkerTest.ticket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.core.HardState;
 import dev.ariadne.raft.core.Message.SnapshotChunk;
-import dev.ariadne.raft.core.Ready;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
@@ -36,7 +38,6 @@ import dev.ariadne.raft.storage.Recovered;
 import dev.ariadne.raft.storage.WalOptions;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -174,7 +175,7 @@ class StorageWorkerFullDiskTest {
 
     @Test
     void write_reclaims_the_space_of_a_partly_received_snapshot() throws IOException {
-        Bytes file = snapshotFile(15);
+        Bytes file = snapshotFile(installed(), 15);
         work(new KeepChunk(chunk(file, 0, 400)));
         fill();
         work(write(4, 4));
@@ -186,7 +187,7 @@ class StorageWorkerFullDiskTest {
 
     @Test
     void chunk_on_a_full_disk_discards_the_partial_file() throws IOException {
-        Bytes file = snapshotFile(15);
+        Bytes file = snapshotFile(installed(), 15);
         work(new KeepChunk(chunk(file, 0, 400)));
         makeRoom(10);
         work(new KeepChunk(chunk(file, 400, 40)), write(4, 4));
@@ -207,7 +208,7 @@ class StorageWorkerFullDiskTest {
     }
 
     private void install(int room) throws IOException {
-        Bytes file = snapshotFile(3);
+        Bytes file = snapshotFile(installed(), 3);
         work(new KeepChunk(chunk(file, 0, file.length())));
         Write install = new Write(
                 new HardState(2, TWO, 10),
@@ -246,21 +247,8 @@ class StorageWorkerFullDiskTest {
         return Recovered.inspect(disk.afterPowerFailure(Outcome.NOTHING));
     }
 
-    private static Bytes snapshotFile(int pieces) throws IOException {
-        MemoryDisk other = new MemoryDisk();
-        Bootstrap.format(other, new Identity(1, TWO, 0), AddressBook.EMPTY);
-        StorageWorker worker = new StorageWorker(
-                other, 1, 1 << 20, Recovered.recover(other, OPTIONS).wal(), Buggify.OFF);
-        List<StorageResult> answers = new ArrayList<>();
-        worker.work(
-                List.of(new SaveSnapshot(installed(), pieces(pieces)), new ReadChunk(ONE, installed(), 0)),
-                answers::add);
-        return ((ChunkRead) answers.get(1)).data();
-    }
-
     private static SnapshotChunk chunk(Bytes file, int offset, int length) {
-        Bytes data = Bytes.copyOf(file.buffer().slice(offset, length));
-        return new SnapshotChunk(TWO, ONE, 2, installed(), offset, file.length(), data);
+        return StorageWorkerTest.chunk(installed(), file, offset, length);
     }
 
     /** Returns a write of entries. The first write also includes the term. */
@@ -277,15 +265,7 @@ class StorageWorkerFullDiskTest {
         return entries;
     }
 
-    private static Ready.Ticket ticket() {
-        return new Ready.Ticket(1, null, null);
-    }
-
     private static Snapshot snapshot(long index) {
         return new Snapshot(new EntryId(1, index), Configuration.of(1, 2));
-    }
-
-    private static List<Bytes> pieces(int count) {
-        return Collections.nCopies(count, Bytes.utf8("0123456789"));
     }
 }

@@ -352,13 +352,13 @@ class StorageWorkerTest {
         }
     }
 
-    private static SnapshotChunk chunk(Snapshot snapshot, Bytes file, int offset, int length) {
+    static SnapshotChunk chunk(Snapshot snapshot, Bytes file, int offset, int length) {
         Bytes data = Bytes.copyOf(file.buffer().slice(offset, length));
         return new SnapshotChunk(TWO, ONE, 2, snapshot, offset, file.length(), data);
     }
 
     /** Returns the file of a snapshot as another node would have written it. */
-    private static Bytes snapshotFile(Snapshot snapshot, int pieces) throws IOException {
+    static Bytes snapshotFile(Snapshot snapshot, int pieces) throws IOException {
         MemoryDisk other = new MemoryDisk();
         Bootstrap.format(other, new Identity(1, TWO, 0), AddressBook.EMPTY);
         StorageWorker worker = new StorageWorker(
@@ -376,7 +376,7 @@ class StorageWorkerTest {
         return new Write(hardState, entries, null, List.of(), ticket());
     }
 
-    private static Ready.Ticket ticket() {
+    static Ready.Ticket ticket() {
         return new Ready.Ticket(1, null, null);
     }
 
@@ -384,7 +384,7 @@ class StorageWorkerTest {
         return new Snapshot(new EntryId(term, index), CONFIGURATION);
     }
 
-    private static List<Bytes> pieces(int count) {
+    static List<Bytes> pieces(int count) {
         return Collections.nCopies(count, Bytes.utf8("0123456789"));
     }
 

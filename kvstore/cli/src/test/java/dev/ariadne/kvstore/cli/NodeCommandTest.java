@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Checks the one-line messages of a node that cannot run. */
+/** Checks a node's settings, and the one-line messages of a node that cannot run. */
 class NodeCommandTest {
     private static final int CANNOT_RUN = 1;
     private static final int USAGE = 2;
@@ -86,6 +86,29 @@ class NodeCommandTest {
                 .contains("port = 2003", "waiting = 99", "sessions = 10000", "# listen =")
                 .noneMatch(line -> line.contains("config"));
         assertThat(printed(Map.of())).contains("port = 9121", "join = false", "id = 1");
+    }
+
+    @Test
+    void flags_may_have_one_dash() {
+        String cluster = "127.0.0.1:9021,127.0.0.1:9022";
+        assertThat(printed(Map.of(), "-id", "2", "-cluster", cluster, "-port", "9131", "-join"))
+                .contains("id = 2", "cluster = " + cluster, "port = 9131", "join = true");
+        assertThat(printed(Map.of(), "-id=2", "-cluster=" + cluster)).contains("id = 2", "join = false");
+    }
+
+    @Test
+    void a_service_that_is_named_ariadne_sets_no_port() {
+        Map<String, String> pod = Map.of(
+                "ARIADNE_PORT", "tcp://10.96.0.17:9121",
+                "ARIADNE_SERVICE_HOST", "10.96.0.17",
+                "ARIADNE_SERVICE_PORT", "9121",
+                "ARIADNE_WAITING", "77");
+        assertThat(printed(pod)).contains("port = 9121", "waiting = 77");
+    }
+
+    @Test
+    void wildcard_listen_address_is_a_valid_setting() {
+        assertThat(printed(Map.of(), "--listen", "0.0.0.0:9021", "--insecure")).contains("listen = 0.0.0.0:9021");
     }
 
     @Test

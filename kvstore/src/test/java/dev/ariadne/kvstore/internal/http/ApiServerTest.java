@@ -51,6 +51,7 @@ class ApiServerTest implements EmptyBackend {
 
     private final BlockingQueue<Asked> asked = new LinkedBlockingQueue<>();
     private final List<Closeable> open = new ArrayList<>();
+    private final HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN.access(), LIMITS);
     private ApiServer front;
 
     /** Whether the fake store responds automatically. */
@@ -343,32 +344,30 @@ class ApiServerTest implements EmptyBackend {
     @Test
     void body_of_a_disconnected_client_counts_until_its_operation_ends() {
         prompt = false;
-        HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN.access(), LIMITS);
         String partial = "PUT /a HTTP/1.1\r\nHost: a\r\nContent-Length: 1000\r\n\r\n" + "x".repeat(999);
         for (int i = 0; i < 4; i++) {
-            receive(shared, partial).finishAndReleaseAll();
-            receive(shared, partial + "x").finishAndReleaseAll();
+            receive(partial).finishAndReleaseAll();
+            receive(partial + "x").finishAndReleaseAll();
         }
         assertThat(asked).hasSize(3);
         asked.element().outcome().complete(new Outcome.Unknown());
-        receive(shared, partial + "x").finishAndReleaseAll();
+        receive(partial + "x").finishAndReleaseAll();
         assertThat(asked).hasSize(4);
     }
 
     @Test
     void rejected_body_does_not_block_other_requests() {
         prompt = false;
-        HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN.access(), LIMITS);
         String put = "PUT /a HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n";
         String large = put + ("c8\r\n" + "x".repeat(200) + "\r\n").repeat(4) + "0\r\n\r\n";
         for (int i = 0; i < 3; i++) {
-            receive(shared, large).finishAndReleaseAll();
+            receive(large).finishAndReleaseAll();
         }
-        EmbeddedChannel rejected = receive(shared, "");
+        EmbeddedChannel rejected = receive("");
         rejected.pipeline().addFirst(new UnreadOutput());
         rejected.writeInbound(Unpooled.copiedBuffer(large, ISO_8859_1));
         assertThat(asked).hasSize(3);
-        receive(shared, put + "1\r\nx\r\n0\r\n\r\n").finishAndReleaseAll();
+        receive(put + "1\r\nx\r\n0\r\n\r\n").finishAndReleaseAll();
         assertThat(asked).hasSize(4);
         rejected.finishAndReleaseAll();
     }
@@ -376,14 +375,13 @@ class ApiServerTest implements EmptyBackend {
     @Test
     void total_size_of_unread_responses_is_limited() {
         value = Bytes.utf8("x".repeat(20_000));
-        HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN.access(), LIMITS);
         String get = "GET /a HTTP/1.1\r\nHost: a\r\n\r\n";
-        EmbeddedChannel slow = receive(shared, "");
+        EmbeddedChannel slow = receive("");
         slow.pipeline().addFirst(new UnreadOutput());
         slow.writeInbound(Unpooled.copiedBuffer(get, ISO_8859_1));
-        assertThat(response(receive(shared, get))).startsWith("HTTP/1.1 503 ").contains("unread responses");
+        assertThat(response(receive(get))).startsWith("HTTP/1.1 503 ").contains("unread responses");
         slow.finishAndReleaseAll();
-        assertThat(response(receive(shared, get))).startsWith("HTTP/1.1 200 ");
+        assertThat(response(receive(get))).startsWith("HTTP/1.1 200 ");
     }
 
     /** Keeps writes pending, like a client that does not read. */
@@ -392,7 +390,7 @@ class ApiServerTest implements EmptyBackend {
         public void flush(ChannelHandlerContext context) {}
     }
 
-    private static EmbeddedChannel receive(HttpConnection.Shared shared, String input) {
+    private EmbeddedChannel receive(String input) {
         EmbeddedChannel channel = ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
         channel.writeInbound(Unpooled.copiedBuffer(input, ISO_8859_1));
         return channel;
@@ -431,11 +429,8 @@ class ApiServerTest implements EmptyBackend {
     @Test
     void last_response_before_a_stop_closes_the_connection_and_drops_pipelined_requests() throws Exception {
         prompt = false;
-        HttpConnection.Shared shared = new HttpConnection.Shared(new HttpApi(this), OPEN.access(), LIMITS);
         for (boolean stops : new boolean[] {false, true}) {
-            EmbeddedChannel channel = ApiServer.pipeline(new EmbeddedChannel(), new HttpConnection(shared, null));
-            channel.writeInbound(Unpooled.copiedBuffer(
-                    "GET /a HTTP/1.1\r\nHost: a\r\n\r\nGET /b HTTP/1.1\r\nHost: a\r\n\r\n", ISO_8859_1));
+            EmbeddedChannel channel = receive("GET /a HTTP/1.1\r\nHost: a\r\n\r\nGET /b HTTP/1.1\r\nHost: a\r\n\r\n");
             Asked first = asked.take();
             if (stops) {
                 channel.pipeline().fireUserEventTriggered(HttpConnection.LAST_ANSWER);

@@ -3,9 +3,6 @@ package dev.ariadne.kvstore.internal.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.kvstore.client.Outcome;
-import dev.ariadne.kvstore.command.KvReply;
-import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.kvstore.host.Access;
 import dev.ariadne.kvstore.host.HttpLimits;
 import dev.ariadne.kvstore.host.Security;
@@ -22,7 +19,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.AfterEach;
@@ -56,11 +52,6 @@ class ApiServerTlsTest implements EmptyBackend {
     @AfterEach
     void stop() {
         front.close();
-    }
-
-    @Override
-    public CompletableFuture<Outcome> execute(Operation operation) {
-        return CompletableFuture.completedFuture(new Outcome.Refused(KvReply.Reason.BUSY));
     }
 
     @Test

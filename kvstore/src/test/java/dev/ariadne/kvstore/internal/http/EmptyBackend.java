@@ -5,6 +5,7 @@ import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation.Read;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
+import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.kvstore.host.Security;
 import dev.ariadne.kvstore.internal.metrics.NodeSample;
 import dev.ariadne.raft.host.Address;
@@ -12,10 +13,15 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A stub backend for HTTP tests. It serves local reads through {@code execute} and reports no status. */
+/** A stub backend for HTTP tests. By default, it is too busy for any operation, and has an empty status and no members. */
 interface EmptyBackend extends HttpApi.Backend {
     /** The settings of a server without TLS and authentication. */
     ServerSecurity OPEN = Security.NONE.forServerAt(new Address("127.0.0.1", 0));
+
+    @Override
+    default CompletableFuture<Outcome> execute(Operation operation) {
+        return CompletableFuture.completedFuture(new Outcome.Refused(KvReply.Reason.BUSY));
+    }
 
     @Override
     default CompletableFuture<Outcome> readHere(Read read) {
@@ -39,7 +45,7 @@ interface EmptyBackend extends HttpApi.Backend {
 
     @Override
     default CompletableFuture<Optional<JsonObject>> status() {
-        return CompletableFuture.completedFuture(Optional.empty());
+        return CompletableFuture.completedFuture(Optional.of(new JsonObject()));
     }
 
     @Override

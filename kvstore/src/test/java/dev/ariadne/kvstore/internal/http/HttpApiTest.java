@@ -2,7 +2,6 @@ package dev.ariadne.kvstore.internal.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonObject;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.client.Outcome.Done;
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
@@ -78,11 +77,6 @@ class HttpApiTest implements EmptyBackend {
     @Override
     public CompletableFuture<Optional<NodeSample>> sample() {
         return CompletableFuture.completedFuture(Optional.ofNullable(sample));
-    }
-
-    @Override
-    public CompletableFuture<Optional<JsonObject>> status() {
-        return CompletableFuture.completedFuture(Optional.of(new JsonObject()));
     }
 
     @Override

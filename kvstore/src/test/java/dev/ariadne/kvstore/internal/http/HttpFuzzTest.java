@@ -3,14 +3,9 @@ package dev.ariadne.kvstore.internal.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonObject;
-import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvCodec;
 import dev.ariadne.kvstore.command.KvOperation.Get;
-import dev.ariadne.kvstore.command.KvOperation.Read;
-import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
-import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.kvstore.host.HttpLimits;
 import dev.ariadne.raft.codec.CodecException;
@@ -31,22 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** Sends corrupted HTTP requests to a server whose store is always busy. */
 class HttpFuzzTest implements EmptyBackend {
-    private static final Outcome BUSY = new Outcome.Refused(KvReply.Reason.BUSY);
-
-    @Override
-    public CompletableFuture<Outcome> execute(Operation operation) {
-        return CompletableFuture.completedFuture(BUSY);
-    }
-
-    @Override
-    public CompletableFuture<Outcome> readHere(Read read) {
-        return CompletableFuture.completedFuture(BUSY);
-    }
-
-    @Override
-    public CompletableFuture<Optional<JsonObject>> status() {
-        return CompletableFuture.completedFuture(Optional.of(new JsonObject()));
-    }
 
     @Override
     public CompletableFuture<Optional<Membership>> membership() {
