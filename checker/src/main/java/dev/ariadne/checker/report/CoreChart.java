@@ -1,5 +1,7 @@
 package dev.ariadne.checker.report;
 
+import static dev.ariadne.checker.report.EventColumns.hasEnd;
+
 import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
@@ -10,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Renders a few operations as SVG, with one row per process and events from left to right. The core is highlighted. */
@@ -41,10 +42,10 @@ final class CoreChart {
     private final List<Operation> shown = new ArrayList<>();
     private final List<Operation> core;
     private final @Nullable Operation failing;
-    private final Map<Integer, Integer> columns = new TreeMap<>();
+    private final EventColumns columns;
     private final Map<Row, Integer> rows = new TreeMap<>();
     private final StringBuilder out = new StringBuilder();
-    private int width;
+    private final int width;
 
     private CoreChart(List<Operation> core, List<Operation> others, @Nullable Operation failing) {
         this.core = core;
@@ -53,70 +54,33 @@ final class CoreChart {
         shown.addAll(core);
         shown.sort(Comparator.comparingInt(operation -> operation.invoked().event()));
         shown.subList(0, Math.max(0, shown.size() - OPERATIONS_MAX)).clear();
+        shown.stream()
+                .map(operation -> Row.of(operation, shown))
+                .sorted()
+                .forEach(row -> rows.putIfAbsent(row, rows.size()));
+        columns = layOut(shown);
+        width = columns.extent + TAIL;
     }
 
     /** Returns the chart. A standalone chart includes its own style sheet. */
     static String of(List<Operation> core, List<Operation> others, @Nullable Operation failing, boolean standalone) {
         CoreChart chart = new CoreChart(core, others, failing);
-        int gap = EVENT_GAP;
-        chart.layOut(gap);
-        while (chart.width < WIDTH_MIN && gap < EVENT_GAP_MAX) {
-            gap += EVENT_GAP_STEP;
-            chart.layOut(gap);
-        }
         chart.draw(standalone);
         return chart.out.toString();
     }
 
-    private void layOut(int gap) {
-        TreeSet<Integer> events = new TreeSet<>();
-        for (Operation operation : shown) {
-            rows.put(Row.of(operation, shown), 0);
-            events.add(operation.invoked().event());
-            if (hasEnd(operation)) {
-                events.add(endEvent(operation));
+    /** Widens the gap between events until the chart fills the page. */
+    private static EventColumns layOut(List<Operation> shown) {
+        for (int gap = EVENT_GAP; ; gap += EVENT_GAP_STEP) {
+            EventColumns columns = new EventColumns(shown, LEFT + 8, gap, CoreChart::labelWidth);
+            if (columns.extent + TAIL >= WIDTH_MIN || gap >= EVENT_GAP_MAX) {
+                return columns;
             }
         }
-        int row = 0;
-        for (Map.Entry<Row, Integer> each : rows.entrySet()) {
-            each.setValue(row++);
-        }
-        int x = LEFT - gap + 8;
-        for (int event : events) {
-            x += gap;
-            for (Operation operation : shown) {
-                if (hasEnd(operation) && endEvent(operation) == event) {
-                    x = Math.max(x, start(operation) + labelWidth(operation));
-                }
-            }
-            columns.put(event, x);
-        }
-        width = x + TAIL;
-        for (Operation operation : shown) {
-            if (!hasEnd(operation)) {
-                width = Math.max(width, start(operation) + labelWidth(operation) + TAIL);
-            }
-        }
-    }
-
-    private static boolean hasEnd(Operation operation) {
-        return operation.outcome() != Outcome.UNKNOWN;
-    }
-
-    private static int endEvent(Operation operation) {
-        return Objects.requireNonNull(operation.completed()).event();
-    }
-
-    private int start(Operation operation) {
-        return column(operation.invoked().event());
-    }
-
-    private int column(int event) {
-        return Objects.requireNonNull(columns.get(event));
     }
 
     private int end(Operation operation) {
-        return hasEnd(operation) ? column(endEvent(operation)) : width - 14;
+        return columns.end(operation, width - 14);
     }
 
     private int middle(Operation operation) {
@@ -151,11 +115,11 @@ final class CoreChart {
                     y + ROW / 2 + 4, Markup.escape(Labels.clean(name.client())));
         });
         add("<line class=\"c-row\" x1=\"0\" x2=\"%d\" y1=\"%d\" y2=\"%d\"/>", width, bottom, bottom);
-        columns.forEach((event, x) ->
+        columns.positions.forEach((event, x) ->
                 add("<line class=\"c-event\" x1=\"%d\" x2=\"%d\" y1=\"%d\" y2=\"%d\"/>", x, x, TOP, bottom));
         add("<text class=\"c-axis\" x=\"2\" y=\"%d\">event</text>", bottom + 20);
         int free = 0;
-        for (Map.Entry<Integer, Integer> event : columns.entrySet()) {
+        for (Map.Entry<Integer, Integer> event : columns.positions.entrySet()) {
             int x = event.getValue();
             if (x >= free) {
                 add("<text class=\"c-axis c-mid\" x=\"%d\" y=\"%d\">%d</text>", x, bottom + 20, event.getKey());
@@ -178,7 +142,7 @@ final class CoreChart {
     }
 
     private void bar(Operation operation) {
-        int x = start(operation);
+        int x = columns.start(operation);
         int y = middle(operation) - BAR / 2;
         int length = Math.max(end(operation) - x, 6);
         String kind = core.contains(operation) ? "c-core" : "c-other";
@@ -227,7 +191,7 @@ final class CoreChart {
     private void arrow(Operation before, Operation after) {
         int fromX = end(before);
         int fromY = middle(before);
-        int toX = start(after);
+        int toX = columns.start(after);
         int toY = middle(after);
         if (fromY == toY) {
             add("<path class=\"c-arrow\" d=\"M%d %dH%d\"/>", fromX + 2, fromY, toX - 8);

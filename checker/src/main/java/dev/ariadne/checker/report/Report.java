@@ -2,6 +2,7 @@ package dev.ariadne.checker.report;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Suppliers;
 import com.google.common.base.Verify;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
@@ -14,6 +15,7 @@ import dev.ariadne.checker.search.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,50 +35,26 @@ public final class Report {
     /** The maximum number of objects to explain. The others get only a verdict. */
     private static final int FINDINGS_MAX = 12;
 
-    /** The report on one object. */
-    static final class Part {
-        private final String name;
-        private final Partition partition;
-        private final ObjectVerdict verdict;
-        private final boolean isExplained;
-        private @Nullable Finding finding;
-
-        Part(String name, Partition partition, ObjectVerdict verdict, boolean isExplained) {
-            this.name = name;
-            this.partition = partition;
-            this.verdict = verdict;
-            this.isExplained = isExplained;
-        }
-
-        /** Returns the object's key, or an empty string if it has none. */
-        String name() {
-            return name;
-        }
-
+    /**
+     * The report on one object.
+     *
+     * @param name the object's key, or an empty string if it has none
+     * @param explanation computes the finding on first use; null if the object is not explained
+     */
+    record Part(
+            String name,
+            Partition partition,
+            ObjectVerdict verdict,
+            @Nullable Supplier<Finding> explanation) {
         /** Returns all operations on the object, including failed ones. */
         List<Operation> operations() {
             return partition.operations();
         }
 
-        Model<?> model() {
-            return partition.model();
-        }
-
-        ObjectVerdict verdict() {
-            return verdict;
-        }
-
-        /**
-         * Returns the lazily computed explanation, or null if the object has no violation or is not among the first
-         * {@link #FINDINGS_MAX} objects with a violation.
-         */
+        /** Returns null if the object has no violation or is not among the first {@link #FINDINGS_MAX} objects with a violation. */
         @Nullable
         Finding finding() {
-            if (finding == null && isExplained) {
-                long stepBudget = STEPS_MIN + (long) STEPS_EACH * operations().size();
-                finding = Finding.of(model(), operations(), verdict.event().orElseThrow(), stepBudget);
-            }
-            return finding;
+            return explanation == null ? null : explanation.get();
         }
     }
 
@@ -124,7 +102,10 @@ public final class Report {
         boolean isExplained = verdict.answer() == Answer.NOT_LINEARIZABLE && parts.size() < FINDINGS_MAX;
         Object key = partition.key();
         String name = key == null ? "" : Labels.value(key);
-        parts.add(new Part(name, partition, verdict, isExplained));
+        long stepBudget = STEPS_MIN + (long) STEPS_EACH * partition.operations().size();
+        Supplier<Finding> explanation = Suppliers.memoize(() -> Finding.of(
+                partition.model(), partition.operations(), verdict.event().orElseThrow(), stepBudget));
+        parts.add(new Part(name, partition, verdict, isExplained ? explanation : null));
     }
 
     /**

@@ -161,6 +161,7 @@ final class ReportData {
                         shown,
                         operation -> report.parts
                                 .get(partOf.getOrDefault(operation.invoked().event(), 0))
+                                .partition()
                                 .model()
                                 .readOnly(operation))
                 .columns();
