@@ -228,6 +228,13 @@ public final class TransactionHistory {
         return false;
     }
 
+    /** Identifies a step's transaction for messages, by its process and its invocation. */
+    @Internal
+    public String placeText(int step) {
+        int transaction = transactionOf(step);
+        return "process " + EdnWriter.excerpt(processName(transaction)) + " at event " + invoked(transaction);
+    }
+
     /** Returns a step's key as messages show it. */
     @Internal
     public String keyText(int step) {

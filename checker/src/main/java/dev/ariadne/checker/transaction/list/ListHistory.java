@@ -71,10 +71,10 @@ public final class ListHistory implements Inference {
             case READ_COMMITTED -> dependencies.readCommitted(Time.NONE);
             case READ_ATOMIC ->
                 dependencies.readCommitted(Time.NONE)
-                        && new Visibility(history, versions).atomic(dependencies.components(Time.NONE));
+                        && new Visibility(history, versions, false).holds(dependencies.components(Time.NONE));
             case CAUSAL ->
                 dependencies.readCommitted(Time.PROCESS)
-                        && new Visibility(history, versions).causal(dependencies.components(Time.PROCESS));
+                        && new Visibility(history, versions, true).holds(dependencies.components(Time.PROCESS));
             case PREFIX -> dependencies.prefix(Time.NONE);
             case SERIALIZABLE -> dependencies.acyclic(Time.NONE);
             case STRONG_SESSION_SERIALIZABLE -> dependencies.acyclic(Time.PROCESS);

@@ -2,6 +2,7 @@ package dev.ariadne.checker.transaction.list;
 
 import dev.ariadne.checker.transaction.history.Ints;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
+import dev.ariadne.checker.transaction.history.WriteIndex;
 import java.util.Arrays;
 
 /**
@@ -17,7 +18,7 @@ final class Versions {
     private static final int NO_READ = -1;
 
     private final TransactionHistory history;
-    private final AppendIndex appends;
+    private final WriteIndex appends;
 
     /** The longest read of each key, as a list handle of the history, or -1 if all reads of the key are empty. */
     private final int[] longest;
@@ -61,7 +62,7 @@ final class Versions {
 
     Versions(TransactionHistory history) {
         this.history = history;
-        this.appends = new AppendIndex(history);
+        this.appends = new WriteIndex(history, this::rejectDuplicate);
         int keys = history.keyCount();
         this.longestReads = new int[keys];
         this.longest = new int[keys];
@@ -87,6 +88,12 @@ final class Versions {
         for (int step = 0; step < steps; step++) {
             placeRead(step);
         }
+    }
+
+    private void rejectDuplicate(int first, int second) {
+        throw new IllegalArgumentException(history.placeText(first) + " and " + history.placeText(second)
+                + " both append " + history.valueText(first) + " to " + history.keyText(first)
+                + ", so reads are ambiguous; append each element to a key only once, even when retrying");
     }
 
     private void compareWithLongest(int step) {
@@ -247,7 +254,7 @@ final class Versions {
         return longestReads[key];
     }
 
-    AppendIndex appends() {
+    WriteIndex appends() {
         return appends;
     }
 

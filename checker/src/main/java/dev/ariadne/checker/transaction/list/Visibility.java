@@ -12,6 +12,9 @@ final class Visibility {
     private final TransactionHistory history;
     private final Versions versions;
 
+    /** Whether to check causal consistency instead of read atomic. */
+    private final boolean isCausal;
+
     /** For each committed transaction, the previous committed one of its process, or -1. */
     private final int[] previous;
 
@@ -20,9 +23,10 @@ final class Visibility {
 
     private final Ints past = new Ints(0);
 
-    Visibility(TransactionHistory history, Versions versions) {
+    Visibility(TransactionHistory history, Versions versions, boolean isCausal) {
         this.history = history;
         this.versions = versions;
+        this.isCausal = isCausal;
         this.previous = new int[history.size()];
         this.seen = new int[history.size()];
         int[] last = new int[history.processCount()];
@@ -35,28 +39,8 @@ final class Visibility {
         }
     }
 
-    /** Returns true if none of the given transactions sees only some of the writes of another transaction. */
-    boolean atomic(Iterable<int[]> transactions) {
-        for (int[] some : transactions) {
-            for (int transaction : some) {
-                if (history.ok(transaction)) {
-                    past.truncate(0);
-                    seen[transaction] = transaction + 1;
-                    addWriters(transaction, transaction);
-                    for (int i = 0; i < past.size(); i++) {
-                        if (misses(transaction, past.get(i))) {
-                            return false;
-                        }
-                    }
-                }
-            }
-        }
-        return true;
-    }
-
-    /** Returns whether each of the transactions sees its whole causal past. */
-    boolean causal(Iterable<int[]> transactions) {
-        java.util.Arrays.fill(seen, 0);
+    /** Returns true if none of the given transactions sees only some of the writes of a transaction in its past. */
+    boolean holds(Iterable<int[]> transactions) {
         for (int[] some : transactions) {
             for (int transaction : some) {
                 if (history.ok(transaction) && !seesPast(transaction)) {
@@ -75,19 +59,14 @@ final class Visibility {
             if (misses(transaction, past.get(i))) {
                 return false;
             }
-            addPast(transaction, past.get(i));
+            if (isCausal) {
+                addPast(transaction, past.get(i));
+            }
         }
         return true;
     }
 
     private void addPast(int of, int transaction) {
-        addWriters(of, transaction);
-        if (previous[transaction] >= 0) {
-            add(of, previous[transaction]);
-        }
-    }
-
-    private void addWriters(int of, int transaction) {
         for (int step = history.firstStep(transaction); step < history.stepsEnd(transaction); step++) {
             if (history.isRead(step) && history.value(step) >= 0) {
                 int writer = versions.source(step);
@@ -95,6 +74,9 @@ final class Visibility {
                     add(of, history.transactionOf(writer));
                 }
             }
+        }
+        if (isCausal && previous[transaction] >= 0) {
+            add(of, previous[transaction]);
         }
     }
 

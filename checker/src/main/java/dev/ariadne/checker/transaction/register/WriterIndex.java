@@ -1,7 +1,7 @@
 package dev.ariadne.checker.transaction.register;
 
-import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
+import dev.ariadne.checker.transaction.history.WriteIndex;
 import java.util.Arrays;
 
 /** Maps each read to the write that it returned. */
@@ -17,15 +17,7 @@ final class WriterIndex {
 
     private final TransactionHistory history;
 
-    /** The start of each key's region of the hash table. */
-    private final int[] start;
-
-    /** Each slot holds a write plus 1, or 0 if it is free. */
-    private final int[] slots;
-
-    /**
-     * For each slot, 1 plus a second write of the same value. Such a duplicate is an error only if the value is read.
-     */
+    /** For each write, 1 plus a later write of the same value. Such a duplicate is an error only if the value is read. */
     private final int[] again;
 
     /** The write that each read returned. */
@@ -33,71 +25,28 @@ final class WriterIndex {
 
     WriterIndex(TransactionHistory history) {
         this.history = history;
-        int keys = history.keyCount();
-        int[] counts = new int[keys];
-        for (int step = 0; step < history.steps(); step++) {
-            counts[history.key(step)] += history.isRead(step) ? 0 : 1;
-        }
-        start = new int[keys + 1];
-        for (int key = 0; key < keys; key++) {
-            int room = counts[key] == 0 ? 0 : Integer.highestOneBit(counts[key]) << 1;
-            start[key + 1] = Math.addExact(start[key], room);
-        }
-        slots = new int[start[keys]];
-        again = new int[start[keys]];
-        for (int step = 0; step < history.steps(); step++) {
-            if (!history.isRead(step)) {
-                add(step);
-            }
-        }
+        again = new int[history.steps()];
+        WriteIndex index = new WriteIndex(history, (first, second) -> again[first] = second + 1);
         writes = new int[history.steps()];
         Arrays.fill(writes, UNKNOWN);
         for (int step = 0; step < history.steps(); step++) {
             if (history.isRead(step) && history.value(step) != TransactionHistory.UNKNOWN) {
-                writes[step] = find(step);
+                writes[step] = find(step, index);
             }
         }
     }
 
-    private void add(int step) {
-        int slot = slot(history.key(step), history.value(step));
-        if (slots[slot] != 0) {
-            again[slot] = step + 1;
-        } else {
-            slots[slot] = step + 1;
-        }
-    }
-
-    private int find(int read) {
-        int key = history.key(read);
-        int slot = start[key] == start[key + 1] ? -1 : slot(key, history.value(read));
-        if (slot < 0 || slots[slot] == 0) {
+    private int find(int read, WriteIndex index) {
+        int write = index.find(history.key(read), history.value(read));
+        if (write < 0) {
             return history.value(read) == TransactionHistory.NIL ? INITIAL : UNWRITTEN;
         }
-        if (again[slot] != 0 && history.ok(history.transactionOf(read))) {
-            throw new IllegalArgumentException(place(slots[slot] - 1) + " and " + place(again[slot] - 1)
-                    + " both write "
-                    + history.valueText(read) + " to " + EdnWriter.excerpt(history.keyName(key))
-                    + ", and "
-                    + place(read) + " read it, which is ambiguous; write each value to a key only once");
+        if (again[write] != 0 && history.ok(history.transactionOf(read))) {
+            throw new IllegalArgumentException(history.placeText(write) + " and " + history.placeText(again[write] - 1)
+                    + " both write " + history.valueText(read) + " to " + history.keyText(read) + ", and "
+                    + history.placeText(read) + " read it, which is ambiguous; write each value to a key only once");
         }
-        return slots[slot] - 1;
-    }
-
-    private String place(int step) {
-        int transaction = history.transactionOf(step);
-        return "process " + EdnWriter.excerpt(history.processName(transaction)) + " at event "
-                + history.invoked(transaction);
-    }
-
-    private int slot(int key, int value) {
-        int first = start[key];
-        int mask = start[key + 1] - first - 1;
-        int place = value & mask;
-        while (slots[first + place] != 0 && history.value(slots[first + place] - 1) != value) {
-            place = place + 1 & mask;
-        }
-        return first + place;
+        return write;
     }
 
     /** Returns the write that a read returned, {@link #INITIAL}, {@link #UNWRITTEN} or {@link #UNKNOWN}. */

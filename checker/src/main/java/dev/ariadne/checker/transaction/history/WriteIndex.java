@@ -1,10 +1,11 @@
-package dev.ariadne.checker.transaction.list;
+package dev.ariadne.checker.transaction.history;
 
-import dev.ariadne.checker.edn.EdnWriter;
-import dev.ariadne.checker.transaction.history.TransactionHistory;
+import dev.ariadne.checker.Internal;
+import java.util.function.BiConsumer;
 
-/** A hash index of append steps by key and element. Each key has its own region of one table, for memory locality. */
-final class AppendIndex {
+/** A hash index of writes and appends by key and value. Each key has its own region of one table, for memory locality. */
+@Internal
+public final class WriteIndex {
     private static final int NONE = -1;
 
     private final TransactionHistory history;
@@ -15,7 +16,8 @@ final class AppendIndex {
     /** Each slot holds a step plus 1, or 0 if it is free. */
     private final int[] slots;
 
-    AppendIndex(TransactionHistory history) {
+    /** @param duplicates receives the first step that wrote a value to a key, and each later step that wrote it again */
+    public WriteIndex(TransactionHistory history, BiConsumer<Integer, Integer> duplicates) {
         this.history = history;
         int keys = history.keyCount();
         int[] counts = new int[keys];
@@ -30,7 +32,7 @@ final class AppendIndex {
         }
         slots = new int[start[keys]];
         for (int step = 0; step < steps; step++) {
-            add(step);
+            add(step, duplicates);
         }
     }
 
@@ -40,45 +42,33 @@ final class AppendIndex {
         }
     }
 
-    private void add(int step) {
+    private void add(int step, BiConsumer<Integer, Integer> duplicates) {
         if (history.isRead(step)) {
             return;
         }
         int key = history.key(step);
         int slot = slot(key, history.value(step));
         if (slots[slot] != 0) {
-            throw duplicate(slots[slot] - 1, step);
+            duplicates.accept(slots[slot] - 1, step);
+        } else {
+            slots[slot] = step + 1;
         }
-        slots[slot] = step + 1;
     }
 
-    private IllegalArgumentException duplicate(int first, int second) {
-        return new IllegalArgumentException(place(first) + " and " + place(second) + " both append "
-                + history.valueText(first) + " to "
-                + history.keyText(first)
-                + ", so reads are ambiguous; append each element to a key only once, even when retrying");
-    }
-
-    private String place(int step) {
-        int transaction = history.transactionOf(step);
-        return "process " + EdnWriter.excerpt(history.processName(transaction)) + " at event "
-                + history.invoked(transaction);
-    }
-
-    /** Returns the step that appended an element to a key, or -1. */
-    int find(int key, int element) {
+    /** Returns the first step that wrote or appended a value to a key, or -1. */
+    public int find(int key, int value) {
         if (start[key] == start[key + 1]) {
             return NONE;
         }
-        return slots[slot(key, element)] - 1;
+        return slots[slot(key, value)] - 1;
     }
 
-    /** Returns the slot of an element, or the free slot where it belongs. */
-    private int slot(int key, int element) {
+    /** Returns the slot of a value, or the free slot where it belongs. */
+    private int slot(int key, int value) {
         int first = start[key];
         int mask = start[key + 1] - first - 1;
-        int place = element & mask;
-        while (slots[first + place] != 0 && history.value(slots[first + place] - 1) != element) {
+        int place = value & mask;
+        while (slots[first + place] != 0 && history.value(slots[first + place] - 1) != value) {
             place = place + 1 & mask;
         }
         return first + place;
