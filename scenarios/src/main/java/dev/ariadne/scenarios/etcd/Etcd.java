@@ -58,7 +58,7 @@ public record Etcd(boolean serializableReads) implements PlanSource {
 
     @Override
     public List<Count> counts() {
-        return EtcdRun.COUNTS;
+        return Count.ofMachines(Count.OPERATIONS_REFUSED);
     }
 
     @Override

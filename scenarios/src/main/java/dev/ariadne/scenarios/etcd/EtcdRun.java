@@ -31,25 +31,6 @@ import java.util.stream.IntStream;
  * converge on the same keys, and the clients must be able to write and to read every key.
  */
 public final class EtcdRun {
-    /** The counters of a run. */
-    static final List<Count> COUNTS = List.of(
-            Count.OPERATIONS_DONE,
-            Count.DONE_UNDER_FAULTS,
-            Count.OPERATIONS_REFUSED,
-            Count.OPERATIONS_UNKNOWN,
-            Count.TERMS_WITH_LEADER,
-            Count.FAULTS,
-            Count.STARTS,
-            Count.WRITES_LOST_BY_POWER,
-            Count.MESSAGES_DELIVERED,
-            Count.MESSAGES_LOST,
-            Count.MESSAGES_CUT_OFF,
-            Count.DISK_COMPLETIONS,
-            Count.EVENTS,
-            Count.SIMULATED_MILLIS,
-            Count.CHECKER_STEPS,
-            Count.UNDECIDED);
-
     /** The time that each step of the recovery may take. It allows for TCP's growing pauses between retransmissions. */
     private static final Duration RECOVERY = Duration.ofMinutes(1);
 

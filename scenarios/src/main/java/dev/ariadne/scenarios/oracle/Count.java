@@ -1,6 +1,9 @@
 package dev.ariadne.scenarios.oracle;
 
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** The counters of a run. They show whether the run did any useful work. */
 public enum Count {
@@ -82,6 +85,28 @@ public enum Count {
     /** The CPU time of the run. This is the only counter that is not deterministic. */
     CPU_MICROS,
     UNDECIDED;
+
+    /** Returns the counters that every scenario on machines reports, together with the given ones, in order of declaration. */
+    public static List<Count> ofMachines(Count... further) {
+        Set<Count> all = EnumSet.of(
+                OPERATIONS_DONE,
+                DONE_UNDER_FAULTS,
+                OPERATIONS_UNKNOWN,
+                TERMS_WITH_LEADER,
+                FAULTS,
+                STARTS,
+                WRITES_LOST_BY_POWER,
+                MESSAGES_DELIVERED,
+                MESSAGES_LOST,
+                MESSAGES_CUT_OFF,
+                DISK_COMPLETIONS,
+                EVENTS,
+                SIMULATED_MILLIS,
+                CHECKER_STEPS,
+                UNDECIDED);
+        all.addAll(List.of(further));
+        return List.copyOf(all);
+    }
 
     /** Returns the name used in tables. */
     public String text() {

@@ -78,7 +78,7 @@ final class DurableImages {
 
     private @Nullable Image present(int node) throws IOException {
         Known present = disks(node).computeIfAbsent(cluster.incarnation(node), i -> new Known());
-        SimDisk disk = cluster.supervisor().process(node).disk();
+        SimDisk disk = cluster.disk(node);
         long version = disk.durableVersion(cluster.world().now());
         if (present.version != version) {
             present.image = present.inspector.inspect(
@@ -123,9 +123,7 @@ final class DurableImages {
      * @throws IOException if recovery rejects the disk
      */
     Image recover(int node) throws IOException {
-        SimDisk disk = cluster.supervisor().process(node).disk();
-        Image recovered =
-                Recovered.inspect(new BridgedDisk(disk.durableAt(cluster.world().now())));
+        Image recovered = Recovered.inspect(cluster.durableDisk(node));
         Image image = present(node);
         verify(
                 recovered.equals(image),
@@ -144,7 +142,7 @@ final class DurableImages {
      */
     Image recoverTwice(int node) throws IOException {
         long now = cluster.world().now();
-        SimDisk disk = cluster.supervisor().process(node).disk().durableAt(now);
+        SimDisk disk = cluster.disk(node).durableAt(now);
         Recovered.recover(new BridgedDisk(disk), new WalOptions(cluster.knobs().get(Knob.SEGMENT_BYTES)))
                 .wal()
                 .close();

@@ -77,7 +77,7 @@ final class FollowerOracle {
 
     void up(int node, long snapshot) {
         KvCluster cluster = view.cluster();
-        var disk = cluster.supervisor().process(node).disk();
+        var disk = cluster.disk(node);
         long newest = disk.durableView(cluster.world().now()).list().stream()
                 .filter(name -> name.matches("snapshot-[0-9a-f]{16}-[0-9a-f]{16}"))
                 .mapToLong(name -> Long.parseLong(name.substring(9, 25), 16))

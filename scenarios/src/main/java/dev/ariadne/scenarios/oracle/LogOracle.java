@@ -129,14 +129,12 @@ final class LogOracle {
     private void append(int node, LogModel log, Entry entry) {
         EntryId last = log.last().id();
         view.require(
-                entry.index() == last.index() + 1,
+                entry.index() == last.index() + 1 && entry.term() >= last.term(),
                 "LogMatching",
                 node,
                 "appends %s directly after %s",
                 entry.id(),
                 last);
-        view.require(
-                entry.term() >= last.term(), "LogMatching", node, "appends %s directly after %s", entry.id(), last);
         if (view.isViolated()) {
             return;
         }

@@ -9,7 +9,6 @@ import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.storage.Image;
 import dev.ariadne.raft.storage.SnapshotFile;
-import dev.ariadne.scenarios.cluster.BridgedDisk;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,11 +56,7 @@ final class SnapshotOracle {
 
     private void check(int node, EntryId last) {
         KvCluster cluster = view.cluster();
-        BridgedDisk disk = new BridgedDisk(cluster.supervisor()
-                .process(node)
-                .disk()
-                .durableAt(cluster.world().now()));
-        try (SnapshotFile file = SnapshotFile.open(disk, cluster.clusterId(), last)) {
+        try (SnapshotFile file = SnapshotFile.open(cluster.durableDisk(node), cluster.clusterId(), last)) {
             List<Bytes> pieces = new ArrayList<>();
             file.pieces().forEachRemaining(pieces::add);
             checkSame(node, last, new Contents(file.meta(), hash(pieces)));

@@ -131,21 +131,13 @@ final class SuccessorOracle {
             return null;
         }
         long last = image.last().index();
-        KvState state = NewCluster.state(disk(best), image, last, sessionsMax);
+        KvState state = NewCluster.state(view.cluster().durableDisk(best), image, last, sessionsMax);
         ModelMachine model = machines.model().upTo(view.committedLog().last());
         image.entries().stream()
                 .filter(entry -> entry.index() > model.applied())
                 .toList()
                 .forEach(model::apply);
         return state.applied() == 0 ? null : new Beginning(image.last(), state, model, ImmutableMap.of());
-    }
-
-    private BridgedDisk disk(int node) {
-        KvCluster cluster = view.cluster();
-        return new BridgedDisk(cluster.supervisor()
-                .process(node)
-                .disk()
-                .durableAt(cluster.world().now()));
     }
 
     /** Returns the node whose disk has the highest last entry, or zero if no disk has an entry. */
@@ -180,7 +172,7 @@ final class SuccessorOracle {
         if (view.isViolated()) {
             return;
         }
-        BridgedDisk disk = disk(best);
+        BridgedDisk disk = view.cluster().durableDisk(best);
         long known = Math.max(committed, newest.snapshot().index());
         KvState state = NewCluster.state(disk, newest, known, sessionsMax);
         boolean isKnown = known <= machines.model().applied();
@@ -197,7 +189,7 @@ final class SuccessorOracle {
 
     /** Restores the state to an empty disk, and checks that reading it back yields the same state. */
     private void checkRestored(String oracle, int node, KvState state) throws IOException {
-        SimDisk empty = view.cluster().supervisor().process(node).disk().fork();
+        SimDisk empty = view.cluster().disk(node).fork();
         empty.replace();
         BridgedDisk disk = new BridgedDisk(empty);
         NodeId one = NodeId.of(1);

@@ -1,5 +1,8 @@
 package dev.ariadne.scenarios.oracle;
 
+import dev.ariadne.sim.harness.Sim;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An invariant that an oracle found violated. Unlike the simulator's own violations, it names a node.
  *
@@ -8,6 +11,12 @@ package dev.ariadne.scenarios.oracle;
  * @param node the node on which the violation was detected, or zero if it concerns no single node
  */
 public record Violation(String oracle, long at, int node, String what) {
+    /** Returns the first violation that the simulator itself has recorded, or null if there is none. */
+    public static @Nullable Violation firstOf(Sim sim) {
+        dev.ariadne.sim.check.Violation first = sim.violation();
+        return first == null ? null : new Violation(first.check(), first.at(), 0, first.detail());
+    }
+
     /** Returns the message, preceded by the node if there is one. */
     public String detail() {
         return node == 0 ? what : "node " + node + "  " + what;

@@ -83,8 +83,7 @@ final class Liveness {
     private List<Integer> whole() {
         return cluster.nodes().stream()
                 .filter(node -> !cluster.isLost(node))
-                .filter(node ->
-                        cluster.supervisor().process(node).disk().damage().isEmpty())
+                .filter(node -> cluster.disk(node).damage().isEmpty())
                 .toList();
     }
 
@@ -187,7 +186,7 @@ final class Liveness {
     }
 
     private boolean isStalled(int node) {
-        return cluster.supervisor().process(node).disk().faults().isStalledForGood();
+        return cluster.disk(node).faults().isStalledForGood();
     }
 
     private void checkAll() {

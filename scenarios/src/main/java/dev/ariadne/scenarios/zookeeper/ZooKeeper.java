@@ -92,7 +92,7 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
 
     @Override
     public List<Count> counts() {
-        return ZooKeeperRun.COUNTS;
+        return Count.ofMachines(Count.QUORUMS_DAMAGED);
     }
 
     @Override

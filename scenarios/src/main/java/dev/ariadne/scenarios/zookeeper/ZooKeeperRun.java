@@ -44,25 +44,6 @@ import org.jspecify.annotations.Nullable;
  * repeated after all servers have been killed and restarted. Finally, the clients' history is checked.
  */
 public final class ZooKeeperRun {
-    /** The counters of a run. */
-    static final List<Count> COUNTS = List.of(
-            Count.OPERATIONS_DONE,
-            Count.DONE_UNDER_FAULTS,
-            Count.OPERATIONS_UNKNOWN,
-            Count.TERMS_WITH_LEADER,
-            Count.FAULTS,
-            Count.QUORUMS_DAMAGED,
-            Count.STARTS,
-            Count.WRITES_LOST_BY_POWER,
-            Count.MESSAGES_DELIVERED,
-            Count.MESSAGES_LOST,
-            Count.MESSAGES_CUT_OFF,
-            Count.DISK_COMPLETIONS,
-            Count.EVENTS,
-            Count.SIMULATED_MILLIS,
-            Count.CHECKER_STEPS,
-            Count.UNDECIDED);
-
     private static final Budget BUDGET = new Budget(5_000_000, 3_600_000_000_000L);
     private static final long CHECKER_STEPS_MAX = 2_000_000;
 
@@ -336,8 +317,7 @@ public final class ZooKeeperRun {
 
     /** Returns the first violation, or null. */
     public @Nullable Violation violation() {
-        dev.ariadne.sim.check.Violation first = sim().violation();
-        return first == null ? null : new Violation(first.check(), first.at(), 0, first.detail());
+        return Violation.firstOf(sim());
     }
 
     public Counts counts() {
