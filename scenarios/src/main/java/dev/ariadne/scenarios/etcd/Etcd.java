@@ -36,11 +36,6 @@ public record Etcd(boolean serializableReads) implements PlanSource {
             .filter(kind -> !kind.damages() && kind.compareTo(FaultKind.HANG) <= 0)
             .toList();
 
-    /** Returns whether the scenario with the given name tests etcd. */
-    public static boolean isScenario(String name) {
-        return name.equals(NAME) || name.equals(SERIALIZABLE_NAME);
-    }
-
     /** Returns why this computer cannot run etcd on a machine. The result is empty if it can. */
     public static Optional<String> whyUnavailable() {
         return Linux.whyUnavailable(EtcdServers.PROGRAM);

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.run;
 
+import com.google.common.base.Throwables;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
@@ -11,6 +12,7 @@ import dev.ariadne.scenarios.oracle.Oracles;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.workload.Workload;
 import dev.ariadne.sim.check.Buggify;
+import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultAtlas;
@@ -20,7 +22,9 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.network.NetworkCounters;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.World;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -88,6 +92,21 @@ final class StoreRun {
     /** Returns the oracles of the current cluster. */
     private Oracles oracles() {
         return generations.oracles();
+    }
+
+    /**
+     * Simulates the plan, and rethrows any exception from the run. The oracles report failures of the store itself, so
+     * an exception means that the plan is invalid or that the simulator has a bug.
+     */
+    static FinishedRun of(Plan plan, Trace trace, long until) {
+        List<StoreRun> finished = new ArrayList<>();
+        Sim sim = Sim.play(started -> finished.add(perform(started, plan, until)), plan, Budget.USUAL, trace);
+        Throwable thrown = sim.checks().where();
+        if (thrown != null) {
+            Throwables.throwIfUnchecked(thrown);
+            throw new IllegalStateException(thrown);
+        }
+        return new FinishedRun(sim, finished.get(0).report(), null);
     }
 
     /**

@@ -1,61 +1,50 @@
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.scenarios.catalog.MachineRun;
+import static com.google.common.base.Preconditions.checkArgument;
+
 import dev.ariadne.scenarios.catalog.PlanSource;
-import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.etcd.Etcd;
+import dev.ariadne.scenarios.etcd.EtcdRun;
+import dev.ariadne.scenarios.node.NodeRun;
+import dev.ariadne.scenarios.node.NodeScenario;
+import dev.ariadne.scenarios.zookeeper.Release;
+import dev.ariadne.scenarios.zookeeper.ZooKeeper;
+import dev.ariadne.scenarios.zookeeper.ZooKeeperRun;
 import dev.ariadne.sim.Internal;
-import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A system that the command line can test, such as the key-value store, ZooKeeper or etcd. The commands {@code fuzz}, {@code
- * replay} and {@code prove} reach a system only through this interface. Its methods throw {@link
- * IllegalArgumentException} with a one-line reason if a scenario, an option or a plan is invalid.
+ * The systems that the command line can test. The commands {@code fuzz}, {@code replay} and {@code prove} reach a system only through
+ * this type. Its methods throw {@link IllegalArgumentException} with a one-line reason if a scenario, an option or a plan is invalid.
  */
 @Internal
-public interface TestedSystem {
+public enum TestedSystem {
+    /** The key-value store, driven by events. */
+    STORE,
+    /** The production node of the store, on machines. */
+    NODE,
+    ZOOKEEPER,
+    /** The etcd that is installed on this computer. */
+    ETCD;
+
     /**
      * Returns the system that a scenario tests. An unknown name selects the store, because the store's plans may have
      * any scenario name.
      */
-    static TestedSystem of(String scenario) {
-        return List.of(new ZooKeeperSystem(), new EtcdSystem(), new NodeSystem(), new StoreSystem()).stream()
-                .filter(system -> system.hasScenario(scenario))
-                .findFirst()
-                .orElseThrow();
+    public static TestedSystem of(String scenario) {
+        return switch (scenario) {
+            case NodeScenario.NAME -> NODE;
+            case ZooKeeper.NAME -> ZOOKEEPER;
+            case Etcd.NAME, Etcd.SERIALIZABLE_NAME -> ETCD;
+            default -> STORE;
+        };
     }
-
-    /**
-     * Runs a plan, and records its events in an unused trace. Several threads may call this method at once.
-     *
-     * @param until the simulated time at which the run is abandoned with a violation
-     */
-    Finished run(Plan plan, Trace trace, long until);
-
-    /** @param cause the exception that ended the run, or null */
-    record Finished(Sim sim, RunReport report, @Nullable Throwable cause) {
-        static Finished of(Plan plan, MachineRun run) {
-            Sim sim = run.sim();
-            dev.ariadne.sim.check.Violation first = sim.violation();
-            RunReport report = new RunReport(
-                    plan,
-                    sim.world().trace().hashText(),
-                    first == null ? null : new Violation(first.check(), first.at(), 0, first.detail()),
-                    run.counts(),
-                    new TreeMap<>(),
-                    sim.nemesis().effects(),
-                    run.history());
-            return new Finished(sim, report, null);
-        }
-    }
-
-    /** Returns whether the scenario tests this system. */
-    boolean hasScenario(String name);
 
     /**
      * Returns a scenario's plans, without downloading anything.
@@ -63,8 +52,53 @@ public interface TestedSystem {
      * @param version the system's version, or null for the default
      * @param known texts of the violations that the runs ignore
      */
-    PlanSource scenario(String name, @Nullable String version, List<String> known);
+    public PlanSource scenario(String name, @Nullable String version, List<String> known) {
+        if (this != ZOOKEEPER) {
+            String remedy = this == ETCD ? "; the PATH selects etcd" : "";
+            checkArgument(version == null, "--version applies only to the scenario zookeeper%s", remedy);
+            checkArgument(known.isEmpty(), "--known applies only to the scenario zookeeper");
+        }
+        return switch (this) {
+            case STORE -> storeScenario(name);
+            case NODE -> new NodeScenario();
+            case ZOOKEEPER -> new ZooKeeper(version == null ? ZooKeeper.USUAL_VERSION : version, known);
+            case ETCD -> new Etcd(name.equals(Etcd.SERIALIZABLE_NAME));
+        };
+    }
+
+    private static Scenario storeScenario(String name) {
+        try {
+            return Scenario.named(name);
+        } catch (IllegalArgumentException unknown) {
+            String others = String.join(", ", NodeScenario.NAME, ZooKeeper.NAME, Etcd.NAME, Etcd.SERIALIZABLE_NAME);
+            throw new IllegalArgumentException(unknown.getMessage() + ", " + others, unknown);
+        }
+    }
 
     /** Downloads the libraries that the plan needs, unless they are cached, and checks that its programs are installed. */
-    default void prepare(Plan plan) throws IOException {}
+    public void prepare(Plan plan) throws IOException {
+        String version = plan.knobs().get("version");
+        if (this == ZOOKEEPER && version != null) {
+            Release.of(version);
+        } else if (this == ETCD) {
+            Optional<String> problem = Etcd.whyUnavailable();
+            if (problem.isPresent()) {
+                throw new IOException(problem.get());
+            }
+        }
+    }
+
+    /**
+     * Runs a plan, and records its events in an unused trace. Several threads may call this method at once.
+     *
+     * @param until the simulated time at which the run is abandoned with a violation
+     */
+    FinishedRun run(Plan plan, Trace trace, long until) {
+        return switch (this) {
+            case STORE -> StoreRun.of(plan, trace, until);
+            case NODE -> FinishedRun.of(plan, NodeRun.of(plan, trace, until));
+            case ZOOKEEPER -> FinishedRun.of(plan, ZooKeeperRun.of(plan, trace, until));
+            case ETCD -> FinishedRun.of(plan, EtcdRun.of(plan, trace, until));
+        };
+    }
 }

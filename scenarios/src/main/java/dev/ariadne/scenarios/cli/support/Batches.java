@@ -47,7 +47,8 @@ public final class Batches {
                 words,
                 options().isGuided(false),
                 folder,
-                command.commandLine().getErr());
+                command.commandLine().getErr(),
+                Options.UNLIMITED);
     }
 
     private static Path failures() {

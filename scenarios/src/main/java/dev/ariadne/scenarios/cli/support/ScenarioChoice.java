@@ -4,8 +4,6 @@ import dev.ariadne.kvstore.cli.CommandLines;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
-import dev.ariadne.scenarios.etcd.Etcd;
-import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.run.TestedSystem;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.sim.nemesis.Plan;
@@ -60,16 +58,15 @@ public final class ScenarioChoice {
 
     /** Returns the scenario that generates plans like the given one. A plan for the store may have any name, and then counts as one of swarm. */
     public static PlanSource of(Plan plan) {
-        if (plan.scenario().equals(ZooKeeper.NAME)) {
-            return scenario(plan.scenario(), plan.knobs().get("version"), ZooKeeper.known(plan));
-        }
-        if (Etcd.isScenario(plan.scenario()) || plan.scenario().equals(NodeScenario.NAME)) {
-            return named(plan.scenario());
-        }
-        return Stream.of(Scenario.values())
-                .filter(one -> one.text().equals(plan.scenario()))
-                .findFirst()
-                .orElse(Scenario.SWARM);
+        return switch (TestedSystem.of(plan.scenario())) {
+            case ZOOKEEPER -> scenario(plan.scenario(), plan.knobs().get("version"), ZooKeeper.known(plan));
+            case NODE, ETCD -> named(plan.scenario());
+            case STORE ->
+                Stream.of(Scenario.values())
+                        .filter(one -> one.text().equals(plan.scenario()))
+                        .findFirst()
+                        .orElse(Scenario.SWARM);
+        };
     }
 
     private static PlanSource scenario(String name, @Nullable String version, List<String> known) {

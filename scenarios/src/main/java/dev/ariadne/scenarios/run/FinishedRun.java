@@ -1,0 +1,36 @@
+package dev.ariadne.scenarios.run;
+
+import dev.ariadne.scenarios.catalog.MachineRun;
+import dev.ariadne.scenarios.oracle.Violation;
+import dev.ariadne.scenarios.zookeeper.ZooKeeperRun;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Plan;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A simulation that has ended, and its report.
+ *
+ * @param cause the exception that ended the run, or null
+ */
+record FinishedRun(Sim sim, RunReport report, @Nullable Throwable cause) {
+    static FinishedRun of(Plan plan, MachineRun run) {
+        Sim sim = run.sim();
+        RunReport report = new RunReport(
+                plan,
+                sim.world().trace().hashText(),
+                Violation.firstOf(sim),
+                run.counts(),
+                new TreeMap<>(),
+                sim.nemesis().effects(),
+                run.history());
+        return new FinishedRun(sim, report, null);
+    }
+
+    static FinishedRun of(Plan plan, ZooKeeperRun run) {
+        String hash = run.sim().world().trace().hashText();
+        RunReport report = new RunReport(
+                plan, hash, run.violation(), run.counts(), run.situations(), run.effects(), run.history());
+        return new FinishedRun(run.sim(), report, null);
+    }
+}
