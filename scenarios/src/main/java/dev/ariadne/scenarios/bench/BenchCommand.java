@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -160,17 +161,12 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
             out.println("\ncannot run the machines benchmark: " + e.getMessage());
             return;
         }
-        MachineBench.Measured measured = bench.measure(seeds, quick ? 3 : seeds);
+        Map<String, Double> medians = bench.measure(seeds, quick ? 3 : seeds);
         out.printf(Locale.ROOT, "%n%-52s %12s%n", "machines (ZooKeeper " + ZooKeeper.USUAL_VERSION + ")", "median");
-        print(out, "thread switches/CPU-s", measured.switches());
-        print(out, "simulated s/CPU-s, three servers, idle", measured.idleSeconds());
-        print(out, "simulated s/CPU-s, three servers, three clients", measured.busySeconds());
-        print(out, "seeds/CPU-h, start-up and one busy minute", measured.seedsPerHour());
-    }
-
-    private void print(PrintWriter out, String what, double figure) {
-        figures.add(what, figure);
-        out.printf(Locale.ROOT, "%-52s %,12.0f%n", what, figure);
+        medians.forEach((name, figure) -> {
+            figures.add(name, figure);
+            out.printf(Locale.ROOT, "%-52s %,12.0f%n", name, figure);
+        });
     }
 
     private void sim() {

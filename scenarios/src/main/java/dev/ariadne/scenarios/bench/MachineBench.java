@@ -15,7 +15,9 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -31,23 +33,18 @@ final class MachineBench {
     private static final OperatingSystemMXBean SYSTEM =
             (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
-    /**
-     * The median results. {@code switches} counts thread switches, and {@code idleSeconds} and {@code busySeconds}
-     * count simulated seconds, all per second of processor time. {@code seedsPerHour} counts runs of the busy ensemble
-     * per hour of processor time.
-     */
-    record Measured(double switches, double idleSeconds, double busySeconds, double seedsPerHour) {}
-
     private final SteadyEnsemble ensemble = new SteadyEnsemble();
 
     /** @throws IOException with a one-line reason, if ZooKeeper is not cached and cannot be downloaded */
     MachineBench() throws IOException {}
 
     /**
+     * Returns the median results by name. All of them are rates per unit of processor time.
+     *
      * @param warmUp the number of unmeasured seeds that run while the JVM compiles
      * @param times the number of measured seeds of each kind
      */
-    Measured measure(int warmUp, int times) {
+    Map<String, Double> measure(int warmUp, int times) {
         busy(1, warmUp);
         List<Cost> busy = busy(1 + warmUp, times);
         List<Cost> idle = new ArrayList<>();
@@ -58,11 +55,12 @@ final class MachineBench {
             switches[i] = switches(1 + i);
         }
         Arrays.sort(switches);
-        return new Measured(
-                switches[times / 2],
-                median(idle, Cost::simulatedPerSecond),
-                median(busy, Cost::simulatedPerSecond),
-                3_600 / median(busy, Cost::total));
+        Map<String, Double> medians = new LinkedHashMap<>();
+        medians.put("thread switches/CPU-s", switches[times / 2]);
+        medians.put("simulated s/CPU-s, three servers, idle", median(idle, Cost::simulatedPerSecond));
+        medians.put("simulated s/CPU-s, three servers, three clients", median(busy, Cost::simulatedPerSecond));
+        medians.put("seeds/CPU-h, start-up and one busy minute", 3_600 / median(busy, Cost::total));
+        return medians;
     }
 
     private List<Cost> busy(long from, int seeds) {

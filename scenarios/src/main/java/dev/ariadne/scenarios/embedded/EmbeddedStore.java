@@ -74,16 +74,17 @@ public enum EmbeddedStore {
     private final String setting;
     private final String promise;
     private final ImmutableList<String> sources;
-    private final ImmutableList<String> artifacts;
 
-    EmbeddedStore(
-            String title, String version, String setting, String promise, List<String> sources, String... artifacts) {
+    /** The Maven coordinates, as {@code group:artifact}. */
+    private final String artifact;
+
+    EmbeddedStore(String title, String version, String setting, String promise, List<String> sources, String artifact) {
         this.title = title;
         this.version = version;
         this.setting = setting;
         this.promise = promise;
         this.sources = ImmutableList.copyOf(sources);
-        this.artifacts = ImmutableList.copyOf(artifacts);
+        this.artifact = artifact;
     }
 
     /** @throws IllegalArgumentException if no store has that name; the message lists the valid names */
@@ -130,13 +131,11 @@ public enum EmbeddedStore {
 
     /** The store and the program that uses it. */
     Guest guest() {
-        String dependencies = artifacts.stream()
-                        .map(artifact -> artifact.split(":", -1))
-                        .map(names -> Guest.dependency(names[0], names[1], version, ""))
-                        .collect(Collectors.joining())
+        String[] names = artifact.split(":", -1);
+        String dependencies = Guest.dependency(names[0], names[1], version, "")
                 + Guest.dependency("org.slf4j", "slf4j-nop", "2.0.17", "");
         return new Guest(
-                artifacts.get(0).substring(artifacts.get(0).indexOf(':') + 1) + "-" + version,
+                names[1] + "-" + version,
                 title(),
                 dependencies,
                 Stream.concat(Stream.of("Keeper"), sources.stream())

@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.live;
 
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
 
 /** Measures the throughput and latency of operations. Thread-safe. */
 final class Meter implements LiveClients.Listener {
@@ -14,30 +14,25 @@ final class Meter implements LiveClients.Listener {
      */
     record Reading(double perSecond, double p50Millis, double p99Millis) {}
 
-    private long[] latencies = new long[1_024];
-    private int count;
+    private final Histogram latencies = new Histogram(3);
     private long since = System.nanoTime();
 
     @Override
     public synchronized void answered(boolean isUpdate, long begunNanos, long endNanos) {
-        if (count == latencies.length) {
-            latencies = Arrays.copyOf(latencies, 2 * count);
-        }
-        latencies[count++] = endNanos - begunNanos;
+        latencies.recordValue(endNanos - begunNanos);
     }
 
     /** Returns the measurements since the previous call. */
     synchronized Reading read() {
         long now = System.nanoTime();
-        Arrays.sort(latencies, 0, count);
         double seconds = (now - since) / (double) TimeUnit.SECONDS.toNanos(1);
-        Reading reading = new Reading(count / seconds, millis(0.5), millis(0.99));
-        count = 0;
+        Reading reading = new Reading(latencies.getTotalCount() / seconds, millis(50), millis(99));
+        latencies.reset();
         since = now;
         return reading;
     }
 
-    private double millis(double share) {
-        return count == 0 ? 0 : latencies[(int) (share * (count - 1))] / (double) TimeUnit.MILLISECONDS.toNanos(1);
+    private double millis(double percentile) {
+        return latencies.getValueAtPercentile(percentile) / (double) TimeUnit.MILLISECONDS.toNanos(1);
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.planted;
 
+import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.kvstore.cli.UsageException;
@@ -43,21 +44,13 @@ public record Checkout(Path root) {
 
     /** Returns the abbreviated current commit, with a mark if there are uncommitted changes. */
     String commit() throws IOException {
-        Process git = new ProcessBuilder("git", "describe", "--always", "--dirty", "--exclude", "*")
-                .directory(root.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        if (exitOf(git) != 0) {
-            throw new UsageException(
-                    "results are saved by commit, but git cannot identify the current commit: " + said);
-        }
-        return said;
+        String failure = "results are saved by commit, but git cannot identify the current commit";
+        return git(failure, "describe", "--always", "--dirty", "--exclude", "*");
     }
 
     /** @throws UsageException if the patch does not apply to the current sources */
     void check(PlantedBug bug) throws IOException {
-        git(bug, "--check");
+        apply(bug, "--check");
     }
 
     /**
@@ -74,7 +67,7 @@ public record Checkout(Path root) {
         for (String module : bug.modules()) {
             copy(Path.of(module, "src/main/java"), copy);
         }
-        git(bug, "--directory=" + root.relativize(copy));
+        apply(bug, "--directory=" + root.relativize(copy));
         List<Path> classes = new ArrayList<>();
         for (String module : bug.modules()) {
             classes.add(compile(bug, copy.resolve(module), classes));
@@ -92,21 +85,26 @@ public record Checkout(Path root) {
         }
     }
 
-    private void git(PlantedBug bug, String option) throws IOException {
-        Process git = new ProcessBuilder(
-                        "git",
-                        "apply",
-                        "--whitespace=nowarn",
-                        option,
-                        bug.patch().toString())
+    private void apply(PlantedBug bug, String option) throws IOException {
+        git(
+                bug.patch() + " does not apply",
+                "apply",
+                "--whitespace=nowarn",
+                option,
+                bug.patch().toString());
+    }
+
+    /** Runs git and returns its output. If git fails, throws a usage error that begins with {@code failure}. */
+    private String git(String failure, String... arguments) throws IOException {
+        Process git = new ProcessBuilder(Lists.asList("git", arguments))
                 .directory(root.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         if (exitOf(git) != 0) {
-            throw new UsageException(
-                    bug.patch() + " does not apply: " + said.lines().findFirst().orElse("git gave no reason"));
+            throw new UsageException(failure + ": " + said.lines().findFirst().orElse("git gave no reason"));
         }
+        return said;
     }
 
     public static int exitOf(Process process) {
