@@ -11,7 +11,6 @@ import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.world.Trace;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +49,9 @@ class DeterminismTest {
         for (long seed = SEEDS; seed > 0; seed--) { // also in reverse order
             here.add(0, seed + " " + hash(Scenario.SWARM.plan(seed)));
         }
-        assertThat(other.waitFor()).as(() -> text(directory.resolve("output"))).isZero();
+        assertThat(other.waitFor())
+                .as("%s", Files.readString(directory.resolve("output")))
+                .isZero();
         assertThat(Files.readAllLines(hashes)).isEqualTo(here);
     }
 
@@ -91,13 +92,5 @@ class DeterminismTest {
 
     private static String hash(Plan plan) {
         return Run.of(plan, new Trace()).hash();
-    }
-
-    private static String text(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            return e.toString();
-        }
     }
 }

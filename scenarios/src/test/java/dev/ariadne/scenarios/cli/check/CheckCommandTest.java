@@ -20,7 +20,7 @@ class CheckCommandTest extends CheckFixture {
     @ParameterizedTest
     @ValueSource(strings = {"auto", "wgl", "zones", "knossos", "knossos-linear", "knossos-wgl"})
     void linearizable_history_exits_with_0(String engine) throws IOException {
-        assertThat(check(READ_OF_ONE, "--model", "cas-register", "--initial", "1", "--engine", engine))
+        assertThat(check(READ_OF_ONE, "--model cas-register --initial 1 --engine %s", engine))
                 .isZero();
         assertThat(out.toString().lines())
                 .containsExactly(
@@ -33,15 +33,7 @@ class CheckCommandTest extends CheckFixture {
     @ParameterizedTest
     @ValueSource(strings = {"auto", "wgl", "zones", "knossos", "knossos-linear", "knossos-wgl"})
     void violation_exits_with_1_and_names_the_completion(String engine) throws IOException {
-        assertThat(check(
-                        READ_OF_ONE,
-                        "--model",
-                        "cas-register",
-                        "--initial",
-                        "0",
-                        "--engine",
-                        engine,
-                        "--no-certificate"))
+        assertThat(check(READ_OF_ONE, "--model cas-register --initial 0 --engine %s --no-certificate", engine))
                 .isEqualTo(1);
         assertThat(out.toString().lines())
                 .containsExactly(
@@ -53,22 +45,13 @@ class CheckCommandTest extends CheckFixture {
     @Test
     void keys_are_named() throws IOException {
         String history = READ_OF_ONE.replace("nil", "[:x nil]").replace("1}", "[:x 1]}");
-        assertThat(check(history, "--model", "register", "--independent")).isEqualTo(1);
+        assertThat(check(history, "--model register --independent")).isEqualTo(1);
         assertThat(out.toString()).startsWith("not linearizable, key :x: no order explains event 1");
     }
 
     @Test
     void exhausted_budget_exits_with_3() throws IOException {
-        assertThat(check(
-                        READ_OF_ONE + READ_OF_ONE,
-                        "--model",
-                        "register",
-                        "--initial",
-                        "1",
-                        "--engine",
-                        "wgl",
-                        "--budget",
-                        "1"))
+        assertThat(check(READ_OF_ONE + READ_OF_ONE, "--model register --initial 1 --engine wgl --budget 1"))
                 .isEqualTo(3);
         assertThat(out.toString())
                 .startsWith("unknown: more than 1 steps; all completions before event 3 have an order");
@@ -83,24 +66,23 @@ class CheckCommandTest extends CheckFixture {
         for (int sum = 0; sum < 300_000; sum += 3) {
             history.append(hard.formatted(0, 1, 2, 0, 1, 2, sum));
         }
-        assertThat(check(history.toString(), "--model", "counter", "--engine", "wgl"))
-                .isZero();
+        assertThat(check(history.toString(), "--model counter --engine wgl")).isZero();
         assertThat(out.toString()).contains("operations 400000, partitions 1, steps 2300000");
     }
 
     @Test
     void unreadable_input_exits_with_2_and_one_line() throws IOException {
-        assertThat(check("[", "--model", "register")).isEqualTo(2);
-        assertThat(check("{:process 0 :type :invoke :f :jump}", "--model", "register"))
+        assertThat(check("[", "--model register")).isEqualTo(2);
+        assertThat(check("{:process 0 :type :invoke :f :jump}", "--model register"))
                 .isEqualTo(2);
-        assertThat(check("{:process 0 :type :invoke :f \"a\\n\"}", "--model", "register"))
+        assertThat(check("{:process 0 :type :invoke :f \"a\\n\"}", "--model register"))
                 .isEqualTo(2);
-        assertThat(check("", "--model", "tree")).isEqualTo(2);
-        assertThat(check("", "--model", "mutex", "--initial", "{")).isEqualTo(2);
-        assertThat(check("", "--model", "register", "--budget", "0")).isEqualTo(2);
-        assertThat(run(directory.resolve("absent.edn"), "--model", "register")).isEqualTo(2);
+        assertThat(check("", "--model tree")).isEqualTo(2);
+        assertThat(check("", "--model mutex --initial {")).isEqualTo(2);
+        assertThat(check("", "--model register --budget 0")).isEqualTo(2);
+        assertThat(run(directory.resolve("absent.edn"), "--model register")).isEqualTo(2);
         Path binary = Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff});
-        assertThat(run(binary, "--model", "register")).isEqualTo(2);
+        assertThat(run(binary, "--model register")).isEqualTo(2);
         assertThat(out.toString()).isEmpty();
         assertThat(err.toString().lines())
                 .containsExactly(
@@ -119,13 +101,13 @@ class CheckCommandTest extends CheckFixture {
 
     @Test
     void usage_error_exits_with_2_and_one_line() throws IOException {
-        assertThat(check("", "--engine", "auto")).isEqualTo(2);
+        assertThat(check("", "--engine auto")).isEqualTo(2);
         err.getBuffer().setLength(0);
-        assertThat(check("", "--model", "register", "--engine", "steam")).isEqualTo(2);
-        assertThat(check("", "--model", "register", "--jobs", "0")).isEqualTo(2);
-        assertThat(check("", "--model", "mutex", "--nil-read", "absent")).isEqualTo(2);
-        assertThat(check("", "--model", "register", "--failed-cas", "observe")).isEqualTo(2);
-        assertThat(run(directory, "--model", "register")).isEqualTo(2);
+        assertThat(check("", "--model register --engine steam")).isEqualTo(2);
+        assertThat(check("", "--model register --jobs 0")).isEqualTo(2);
+        assertThat(check("", "--model mutex --nil-read absent")).isEqualTo(2);
+        assertThat(check("", "--model register --failed-cas observe")).isEqualTo(2);
+        assertThat(run(directory, "--model register")).isEqualTo(2);
         assertThat(err.toString().lines())
                 .containsExactly(
                         "unknown engine 'steam'; the engines are auto, frontier, wgl, zones, knossos-linear, knossos-wgl,"
@@ -144,7 +126,7 @@ class CheckCommandTest extends CheckFixture {
             {"process":0,"type":"invoke","f":"get","key":"k"}
             {"process":0,"type":"ok","f":"get","key":"k","value":"2"}
             """;
-        assertThat(check(json, "--model", "key-value")).isEqualTo(1);
+        assertThat(check(json, "--model key-value")).isEqualTo(1);
         assertThat(out.toString())
                 .startsWith(
                         "not linearizable, key \"k\": no order explains event 3, where process 0 completes :get with"
@@ -156,10 +138,9 @@ class CheckCommandTest extends CheckFixture {
         InputStream terminal = System.in;
         try {
             System.setIn(new ByteArrayInputStream(READ_OF_ONE.getBytes(StandardCharsets.UTF_8)));
-            assertThat(run(Path.of("-"), "--model", "register", "--initial", "1"))
-                    .isZero();
+            assertThat(run(Path.of("-"), "--model register --initial 1")).isZero();
             System.setIn(new ByteArrayInputStream("{".getBytes(StandardCharsets.UTF_8)));
-            assertThat(run(Path.of("-"), "--model", "register")).isEqualTo(2);
+            assertThat(run(Path.of("-"), "--model register")).isEqualTo(2);
             assertThat(err.toString().lines()).containsExactly("standard input:1:1: '{' is never closed");
         } finally {
             System.setIn(terminal);
@@ -172,26 +153,12 @@ class CheckCommandTest extends CheckFixture {
         Path bad = Files.writeString(directory.resolve("bad"), READ_OF_ONE.replace("1}", "2}"));
         Path open = Files.writeString(directory.resolve("open"), READ_OF_ONE + READ_OF_ONE);
         Path damaged = Files.writeString(directory.resolve("damaged"), "[");
-        String[] options = {"--model", "register", "--initial", "1", "--engine", "wgl", "--budget", "1", good.toString()
-        };
-        assertThat(run(good, options)).isZero();
-        assertThat(run(open, options)).isEqualTo(3);
-        assertThat(run(bad, options)).isEqualTo(1);
-        String[] more = {
-            "--no-certificate",
-            "--model",
-            "register",
-            "--initial",
-            "1",
-            "--engine",
-            "wgl",
-            "--budget",
-            "1",
-            bad.toString(),
-            damaged.toString()
-        };
+        String options = "--model register --initial 1 --engine wgl --budget 1 %s";
+        assertThat(run(good, options, good)).isZero();
+        assertThat(run(open, options, good)).isEqualTo(3);
+        assertThat(run(bad, options, good)).isEqualTo(1);
         out.getBuffer().setLength(0);
-        assertThat(run(open, more)).isEqualTo(2);
+        assertThat(run(open, options + " %s --no-certificate", bad, damaged)).isEqualTo(2);
         assertThat(out.toString().lines().filter(line -> !line.startsWith("engine") && !line.startsWith("model")))
                 .containsExactly(
                         bad + ": not linearizable: no order explains event 1, where process 0 completes :read with 2",
@@ -201,7 +168,7 @@ class CheckCommandTest extends CheckFixture {
 
     @Test
     void all_engines_agree() throws IOException {
-        assertThat(check(READ_OF_ONE, "--model", "register", "--engine", "all", "--no-certificate"))
+        assertThat(check(READ_OF_ONE, "--model register --engine all --no-certificate"))
                 .isEqualTo(1);
         assertThat(out.toString().lines())
                 .containsExactly(
@@ -223,27 +190,11 @@ class CheckCommandTest extends CheckFixture {
             {:process 0, :type :invoke, :f :read}
             {:process 0, :type :ok, :f :read, :value nil}
             """;
-        String[] model = {"--model", "cas-register", "--initial", "0"};
+        String model = "--model cas-register --initial 0";
         assertThat(check(history, model)).isZero();
-        assertThat(check(
-                        history,
-                        "--model",
-                        "cas-register",
-                        "--initial",
-                        "0",
-                        "--no-certificate",
-                        "--nil-read",
-                        "absent"))
+        assertThat(check(history, model + " --no-certificate --nil-read absent"))
                 .isEqualTo(1);
-        assertThat(check(
-                        history,
-                        "--model",
-                        "cas-register",
-                        "--initial",
-                        "0",
-                        "--no-certificate",
-                        "--failed-cas",
-                        "observe"))
+        assertThat(check(history, model + " --no-certificate --failed-cas observe"))
                 .isEqualTo(1);
         assertThat(out.toString().lines().skip(3))
                 .containsExactly(

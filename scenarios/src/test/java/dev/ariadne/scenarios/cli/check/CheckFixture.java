@@ -22,14 +22,13 @@ abstract class CheckFixture {
     final StringWriter out = new StringWriter();
     final StringWriter err = new StringWriter();
 
-    /** Checks a history in the file {@code history.edn}, and returns the exit code. */
-    int check(String history, String... options) throws IOException {
-        return run(Files.writeString(directory.resolve("history.edn"), history), options);
+    /** Checks a history in the file {@code history.edn}, and returns the exit code. See {@link Console#words} for the options. */
+    int check(String history, String options, Object... values) throws IOException {
+        return run(Files.writeString(directory.resolve("history.edn"), history), options, values);
     }
 
-    int run(Path file, String... options) {
-        List<String> arguments = new ArrayList<>(List.of(options));
-        arguments.add(0, "check");
+    int run(Path file, String options, Object... values) {
+        List<String> arguments = new ArrayList<>(Console.words("check " + options, values));
         arguments.add(file.toString());
         return Console.run(out, err, arguments);
     }

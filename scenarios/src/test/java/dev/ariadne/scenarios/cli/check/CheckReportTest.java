@@ -2,7 +2,6 @@ package dev.ariadne.scenarios.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.ObjectArrays;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class CheckReportTest extends CheckFixture {
     @Test
     void a_violation_is_explained() throws IOException {
-        assertThat(checkRead("0")).isEqualTo(1);
+        assertThat(check(READ_OF_ONE, "--model register --initial 0")).isEqualTo(1);
         assertThat(out.toString())
                 .contains(
                         "value never written: Process 0's read -> 1 saw 1",
@@ -21,18 +20,18 @@ class CheckReportTest extends CheckFixture {
     }
 
     @Test
-    void no_certificate_omits_the_explanation() throws IOException {
-        assertThat(checkRead("0", "--no-certificate")).isEqualTo(1);
-        assertThat(out.toString().lines().count()).isEqualTo(3);
-    }
-
-    @Test
     void reports_are_written_with_and_without_a_violation() throws IOException {
         for (String initial : List.of("0", "1")) {
             Path page = directory.resolve(initial + ".html");
             Path chart = directory.resolve(initial + ".svg");
             Path data = directory.resolve(initial + ".json");
-            int exit = checkRead(initial, "--html", "" + page, "--svg", "" + chart, "--json", "" + data);
+            int exit = check(
+                    READ_OF_ONE,
+                    "--model register --initial %s --html %s --svg %s --json %s",
+                    initial,
+                    page,
+                    chart,
+                    data);
             assertThat(exit).isEqualTo(initial.equals("0") ? 1 : 0);
             assertThat(page).content().startsWith("<!doctype html>").endsWith("</html>\n");
             assertThat(chart).content().startsWith("<svg");
@@ -43,14 +42,8 @@ class CheckReportTest extends CheckFixture {
     @Test
     void unwritable_report_exits_with_2_and_one_line() throws IOException {
         Path absent = directory.resolve("absent").resolve("page.html");
-        assertThat(checkRead("0", "--html", "" + absent)).isEqualTo(2);
+        assertThat(check(READ_OF_ONE, "--model register --initial 0 --html %s", absent))
+                .isEqualTo(2);
         assertThat(err.toString().lines()).containsExactly(absent + ": cannot be written");
-    }
-
-    private int checkRead(String initial, String... arguments) throws IOException {
-        return check(
-                READ_OF_ONE,
-                ObjectArrays.concat(
-                        new String[] {"--model", "register", "--initial", initial}, arguments, String.class));
     }
 }

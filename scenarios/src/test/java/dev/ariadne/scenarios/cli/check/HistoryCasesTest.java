@@ -35,7 +35,7 @@ class HistoryCasesTest extends CheckFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = TABLE)
     void check_gives_the_expected_result(String file, String arguments, int exitCode, String words) {
-        int actual = run(CASES.resolve(file), ("--model " + arguments).split(" "));
+        int actual = run(CASES.resolve(file), "--model " + arguments);
 
         assertThat(actual).as("%s%s", out, err).isEqualTo(exitCode);
         assertThat(out + "" + err).contains(words).doesNotContain("failed operation took effect");

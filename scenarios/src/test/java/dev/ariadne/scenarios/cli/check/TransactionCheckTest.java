@@ -16,7 +16,7 @@ class TransactionCheckTest extends CheckFixture {
 
     @Test
     void write_skew_exits_with_1_and_explains_each_edge() throws IOException {
-        assertThat(check(WRITE_SKEW, "--model", "list-append")).isEqualTo(1);
+        assertThat(check(WRITE_SKEW, "--model list-append")).isEqualTo(1);
         assertThat(out.toString().lines())
                 .startsWith(
                         "not strict-serializable: G2-item",
@@ -35,7 +35,7 @@ class TransactionCheckTest extends CheckFixture {
                 {:process 0, :type :ok,     :f :txn, :value [[:r :x 1] [:w :x 2]]}
                 {:process 1, :type :ok,     :f :txn, :value [[:r :x 2] [:w :x 1]]}
                 """;
-        assertThat(check(history, "--model", "rw-register")).isEqualTo(1);
+        assertThat(check(history, "--model rw-register")).isEqualTo(1);
         assertThat(out.toString().lines())
                 .startsWith("not strict-serializable: cyclic-versions, G1c")
                 .contains("  T1 read 2 and then wrote 1, and T2 read 1 and then wrote 2 to :x");
@@ -43,7 +43,7 @@ class TransactionCheckTest extends CheckFixture {
 
     @Test
     void weaker_level_allows_write_skew() throws IOException {
-        assertThat(check(WRITE_SKEW, "--model", "list-append", "--level", "snapshot-isolation"))
+        assertThat(check(WRITE_SKEW, "--model list-append --level snapshot-isolation"))
                 .isZero();
         assertThat(out.toString().lines()).startsWith("snapshot-isolation");
     }
@@ -52,7 +52,7 @@ class TransactionCheckTest extends CheckFixture {
     void html_and_json_reports_are_written() throws IOException {
         Path page = directory.resolve("page.html");
         Path data = directory.resolve("data.json");
-        check(WRITE_SKEW, "--model", "list-append", "--html", page.toString(), "--json", data.toString());
+        check(WRITE_SKEW, "--model list-append --html %s --json %s", page, data);
         assertThat(page).content().contains("<svg", "Not strict-serializable").doesNotContain("http");
         assertThat(data).content().contains("\"valid\":false", "\"type\":\"G2-item\"", "\"from\":\"T1\"");
     }
@@ -68,30 +68,28 @@ class TransactionCheckTest extends CheckFixture {
         Path page = directory.resolve("page.html");
         Path data = directory.resolve("data.json");
         String warning = "arning: times go back at 2 events";
-        assertThat(check(history, "--model", "list-append", "--html", page.toString(), "--json", data.toString()))
+        assertThat(check(history, "--model list-append --html %s --json %s", page, data))
                 .isZero();
         assertThat(out.toString()).contains(warning);
         assertThat(page).content().contains(warning);
         assertThat(data).content().contains(warning);
-        assertThat(check(history, "--model", "list-append", "--by-time")).isEqualTo(1);
+        assertThat(check(history, "--model list-append --by-time")).isEqualTo(1);
     }
 
     @Test
     void history_without_a_commit_exits_with_3() throws IOException {
-        assertThat(check("", "--model", "list-append")).isEqualTo(3);
+        assertThat(check("", "--model list-append")).isEqualTo(3);
         assertThat(out.toString()).contains("no transaction is committed");
     }
 
     @Test
     void rejection_names_the_cause_and_the_remedy() throws IOException {
-        assertThat(check(WRITE_SKEW, "--model", "rw-register")).isEqualTo(2);
-        assertThat(check(WRITE_SKEW.replace(":y 1", ":x 1"), "--model", "list-append"))
+        assertThat(check(WRITE_SKEW, "--model rw-register")).isEqualTo(2);
+        assertThat(check(WRITE_SKEW.replace(":y 1", ":x 1"), "--model list-append"))
                 .isEqualTo(2);
-        assertThat(check(WRITE_SKEW, "--model", "multi-register")).isEqualTo(2);
-        assertThat(check(WRITE_SKEW, "--model", "register", "--level", "serializable"))
-                .isEqualTo(2);
-        assertThat(check(WRITE_SKEW, "--model", "list-append", "--level", "good"))
-                .isEqualTo(2);
+        assertThat(check(WRITE_SKEW, "--model multi-register")).isEqualTo(2);
+        assertThat(check(WRITE_SKEW, "--model register --level serializable")).isEqualTo(2);
+        assertThat(check(WRITE_SKEW, "--model list-append --level good")).isEqualTo(2);
         assertThat(err.toString().lines())
                 .satisfiesExactly(
                         line -> assertThat(line)
@@ -113,7 +111,7 @@ class TransactionCheckTest extends CheckFixture {
                 {:process 0, :type :invoke, :f :read}
                 {:process 0, :type :ok, :f :read, :value {0 10, 1 9}}
                 """;
-        assertThat(check(bank, "--model", "bank")).isEqualTo(1);
+        assertThat(check(bank, "--model bank")).isEqualTo(1);
         assertThat(out.toString().lines()).startsWith("not valid: wrong-total 1");
     }
 }

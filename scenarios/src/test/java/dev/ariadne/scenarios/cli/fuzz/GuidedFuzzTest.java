@@ -76,30 +76,14 @@ class GuidedFuzzTest {
         String one = hashes("one", "1");
         assertThat(out.toString()).containsPattern("guided search: \\d+ seeds, [1-9]\\d* continuations;");
         assertThat(hashes("other", "3")).isEqualTo(one);
-        ariadne(
-                "fuzz",
-                "crashes",
-                "--seeds",
-                "4",
-                "--corpus",
-                folder.resolve("one").toString());
+        ariadne("fuzz crashes --seeds 4 --corpus %s", folder.resolve("one"));
         assertThat(out.toString()).contains("2 saved plans");
     }
 
     private String hashes(String corpus, String jobs) throws IOException {
         Path file = folder.resolve("hashes");
         String in = folder.resolve(corpus).toString();
-        assertThat(ariadne(
-                        "fuzz",
-                        "crashes",
-                        "--seeds",
-                        "10",
-                        "--jobs",
-                        jobs,
-                        "--corpus",
-                        in,
-                        "--hashes",
-                        file.toString()))
+        assertThat(ariadne("fuzz crashes --seeds 10 --jobs %s --corpus %s --hashes %s", jobs, in, file))
                 .isZero();
         return Files.readString(file);
     }
@@ -107,10 +91,9 @@ class GuidedFuzzTest {
     @Test
     @Tag("live")
     void replay_keeps_only_the_selected_faults() {
-        assertThat(ariadne("replay", "crashes", "--seed", "1", "--faults", "2")).isZero();
+        assertThat(ariadne("replay crashes --seed 1 --faults 2")).isZero();
         assertThat(out.toString()).startsWith("crashes, seed 1: 1 faults");
-        assertThat(ariadne("replay", "crashes", "--seed", "1", "--faults", "999"))
-                .isEqualTo(2);
+        assertThat(ariadne("replay crashes --seed 1 --faults 999")).isEqualTo(2);
         assertThat(out.toString()).contains("--faults selects fault 999, but seed 1 has");
     }
 
@@ -118,11 +101,10 @@ class GuidedFuzzTest {
     @Tag("live")
     void replay_shows_a_second_run_on_its_page() throws IOException {
         String page = folder.resolve("run.html").toString();
-        assertThat(ariadne("replay", "crashes", "--seed", "1", "--faults", "2", "--html", page, "--without", "1"))
+        assertThat(ariadne("replay crashes --seed 1 --faults 2 --html %s --without 1", page))
                 .isZero();
         assertThat(decompressed(page)).containsPattern("Without [^\"]+: passed");
-        assertThat(ariadne("replay", "calm", "--seed", "1", "--html", page, "--beside", "2"))
-                .isZero();
+        assertThat(ariadne("replay calm --seed 1 --html %s --beside 2", page)).isZero();
         assertThat(decompressed(page)).contains("Seed 2: passed");
     }
 
@@ -174,22 +156,20 @@ class GuidedFuzzTest {
     void bad_input_is_a_usage_error() throws IOException {
         Files.createDirectory(folder.resolve("calm"));
         Files.writeString(folder.resolve("calm/a.plan"), PlanText.write(Scenario.CRASHES.plan(1)));
-        assertThat(ariadne("fuzz", "calm", "--corpus", folder.toString())).isEqualTo(2);
+        assertThat(ariadne("fuzz calm --corpus %s", folder)).isEqualTo(2);
         assertThat(out.toString()).contains("the folder of calm has a plan of crashes");
-        assertThat(ariadne("fuzz", "calm", "--guided", "--crash-at-every-disk-call"))
-                .isEqualTo(2);
+        assertThat(ariadne("fuzz calm --guided --crash-at-every-disk-call")).isEqualTo(2);
         assertThat(out.toString()).contains("--crash-at-every-disk-call excludes --guided");
-        assertThat(ariadne("fuzz", "calm", "--time", "5")).isEqualTo(2);
+        assertThat(ariadne("fuzz calm --time 5")).isEqualTo(2);
         assertThat(out.toString()).contains("--time must be a duration");
-        assertThat(ariadne("replay", "calm", "--seed", "1", "--inevitable", "3"))
-                .isEqualTo(2);
+        assertThat(ariadne("replay calm --seed 1 --inevitable 3")).isEqualTo(2);
         assertThat(out.toString()).contains("--inevitable needs at least 12 runs");
-        assertThat(ariadne("fuzz", "calm", "--jobs", "0")).isEqualTo(2);
+        assertThat(ariadne("fuzz calm --jobs 0")).isEqualTo(2);
         assertThat(out.toString()).contains("--jobs must be a number from 1 to");
     }
 
-    private int ariadne(String... args) {
+    private int ariadne(String line, Object... values) {
         out.getBuffer().setLength(0);
-        return Console.run(out, out, List.of(args));
+        return Console.run(out, out, Console.words(line, values));
     }
 }

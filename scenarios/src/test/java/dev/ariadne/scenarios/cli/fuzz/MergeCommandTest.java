@@ -16,7 +16,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -32,15 +31,15 @@ class MergeCommandTest {
     @Test
     @Tag("live")
     void merged_report_matches_a_single_process_and_lists_missing_shards() throws IOException {
-        assertThat(ariadne("fuzz", "calm", "--seeds", "3", "--stats")).isZero();
+        assertThat(ariadne("fuzz calm --seeds 3 --stats")).isZero();
         String whole = withoutCost(out);
 
         shard(1);
-        assertThat(ariadne("merge", results.toString())).isEqualTo(3);
+        assertThat(ariadne("merge %s", results)).isEqualTo(3);
         assertThat(out.toString()).contains("1 of 2 shards", "MISSING shard 2/2; run it with --shard 2/2");
 
         shard(2);
-        assertThat(ariadne("merge", results.toString(), "--stats")).isZero();
+        assertThat(ariadne("merge %s --stats", results)).isZero();
         assertThat(withoutCost(out)).isEqualTo(whole);
     }
 
@@ -50,20 +49,20 @@ class MergeCommandTest {
         Path file = results.resolve("calm-1+3-1-of-2.tsv");
         Path again = results.resolve("again.tsv");
         Files.copy(file, again);
-        assertThat(ariadne("merge", results.toString())).isEqualTo(3);
+        assertThat(ariadne("merge %s", results)).isEqualTo(3);
         assertThat(out.toString()).contains("calm, 1 seeds");
 
         Files.writeString(again, Files.readString(file).replaceFirst("hash\t\\w+", "hash\t0"));
-        assertThat(ariadne("merge", results.toString())).isEqualTo(2);
+        assertThat(ariadne("merge %s", results)).isEqualTo(2);
         assertThat(out.toString()).contains("shard 1/2 ran twice with different results");
     }
 
     @Test
     void results_of_a_test_are_merged_like_those_of_a_scenario() {
         shardOfTest(1);
-        assertThat(ariadne("merge", results.toString())).isEqualTo(3);
+        assertThat(ariadne("merge %s", results)).isEqualTo(3);
         shardOfTest(2);
-        assertThat(ariadne("merge", results.toString(), "--stats")).isEqualTo(1);
+        assertThat(ariadne("merge %s --stats", results)).isEqualTo(1);
         assertThat(out.toString())
                 .contains("FAILED not four", "-Dsim.seed=4", "2 of 2 shards", "1 of 4 seeds failed")
                 .containsPattern("simulated millis +4 +1.0");
@@ -101,20 +100,20 @@ class MergeCommandTest {
             total\teffect crash\t4\t3\t2\t1
             total\tsituation split vote\t1
             """);
-        assertThat(ariadne("merge", results.toString(), "--stats")).isZero();
+        assertThat(ariadne("merge %s --stats", results)).isZero();
         assertThat(out.toString().replaceAll(" +", " "))
                 .contains("operations done 700 350.0", "crash 4 3 2 1", "split vote 1", "several terms 50.00 %")
                 .contains("calm, 2 seeds in 1.5 s: nothing found");
     }
 
     private void shard(int index) {
-        assertThat(ariadne("fuzz", "calm", "--seeds", "3", "--shard", index + "/2", "--results", results.toString()))
+        assertThat(ariadne("fuzz calm --seeds 3 --shard %s --results %s", index + "/2", results))
                 .isZero();
     }
 
-    private int ariadne(String... args) {
+    private int ariadne(String line, Object... values) {
         out.getBuffer().setLength(0);
-        return Console.run(out, out, List.of(args));
+        return Console.run(out, out, Console.words(line, values));
     }
 
     /** Returns the output without the parts that vary between runs. */
