@@ -2,9 +2,13 @@ package programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.harness.Sim;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import searching.Launches;
@@ -54,5 +58,19 @@ class PlantedBugsTest {
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> thread.isAlive() && !THREADS_OF_JDK.contains(thread.getName()))
                 .isSubsetOf(before);
+    }
+
+    @Test
+    void ignored_deadlock_is_not_reported_again_as_an_uncaught_exception() {
+        long deadlocks = 0;
+        for (long seed = 1; seed <= 20; seed++) {
+            Sim ended = Plays.pass(seed, sim -> {
+                sim.ignoreViolation("Deadlock");
+                sim.server("one", Transfers.class, "monitors");
+                sim.runFor(Duration.ofSeconds(1));
+            });
+            deadlocks += ended.checks().passedOver().get("Deadlock");
+        }
+        assertThat(deadlocks).isPositive();
     }
 }

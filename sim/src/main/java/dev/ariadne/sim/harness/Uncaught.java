@@ -51,8 +51,11 @@ final class Uncaught implements SupervisorListener {
                     ? FailureType.DEADLOCK.label
                     : where instanceof WayOutError ? FailureType.ESCAPE.label : FailureType.UNCAUGHT.label;
             checks.violated(check, String.valueOf(failure.getMessage()), where);
+        } else {
+            checks.violated(
+                    FailureType.UNCAUGHT.label,
+                    Innermost.behind("process " + process.id() + ": " + cause, cause),
+                    cause);
         }
-        checks.violated(
-                FailureType.UNCAUGHT.label, Innermost.behind("process " + process.id() + ": " + cause, cause), cause);
     }
 }
