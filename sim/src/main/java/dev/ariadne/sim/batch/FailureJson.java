@@ -2,7 +2,6 @@ package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.nemesis.PlanText;
-import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.PageFiles;
 import dev.ariadne.sim.report.TracedRun;
@@ -10,16 +9,14 @@ import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.FaultDescription;
+import dev.ariadne.sim.story.ListedFault;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes one kind of failure for a {@link ResultsFile}. It keeps only texts and numbers, so the traced run can be garbage-collected. */
@@ -79,27 +76,19 @@ final class FailureJson {
     }
 
     private static List<Map<String, @Nullable Object>> faults(TracedRun run) {
-        Stream<DescribedFault> planned = run.result().faultsBeforeFailure().stream()
-                .map(timed -> new DescribedFault(
-                        timed.at(), FaultDescription.of(timed, run.chronicle()), PlanText.write(timed.fault())));
-        Stream<DescribedFault> scripted = run.chronicle().attachments(ScriptedFault.class).stream()
-                .map(fault -> new DescribedFault(fault.time(), fault.description(), null));
-        return Stream.concat(planned, scripted)
-                .sorted(Comparator.comparingLong(DescribedFault::timeNanos))
-                .map(DescribedFault::json)
+        return ListedFault.allOf(run.result().faultsBeforeFailure(), run.chronicle()).stream()
+                .map(FailureJson::fault)
                 .toList();
     }
 
-    /** @param plan null for a fault that the test scripted */
-    private record DescribedFault(
-            long timeNanos, String description, @Nullable String plan) {
-        Map<String, @Nullable Object> json() {
-            Map<String, @Nullable Object> json = new LinkedHashMap<>();
-            json.put("timeNanos", timeNanos);
-            json.put("description", description);
-            json.put("plan", plan);
-            return json;
-        }
+    private static Map<String, @Nullable Object> fault(ListedFault fault) {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("timeNanos", fault.time());
+        json.put("description", fault.description());
+        json.put(
+                "plan",
+                fault.planned() == null ? null : PlanText.write(fault.planned().fault()));
+        return json;
     }
 
     private static Map<String, Object> cause(Cause cause, TracedRun run) {

@@ -1,20 +1,16 @@
 package dev.ariadne.sim.story;
 
-import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the parts of a failure report that list the run's faults and operations, and the events that led to its violation. */
 public final class Explanation {
@@ -72,26 +68,16 @@ public final class Explanation {
 
     /** Lists the given faults together with the run's scripted faults, in order of time. */
     public List<String> faultLines(List<TimedFault> faults) {
-        record Entry(long time, String text, @Nullable String otherwise) {}
-        List<Entry> entries = Stream.concat(
-                        faults.stream()
-                                .map(fault -> new Entry(
-                                        FaultVariants.isAtStep(fault.fault())
-                                                ? InjectedFault.of(fault, chronicle)
-                                                        .time()
-                                                : fault.at(),
-                                        FaultDescription.of(fault, chronicle),
-                                        otherwise.get(fault))),
-                        ScriptedFault.allOf(chronicle).stream()
-                                .map(fault -> new Entry(fault.time(), fault.description() + " (scripted)", null)))
-                .sorted(Comparator.comparingLong(Entry::time))
-                .toList();
-        return last(
-                entries,
-                "fault",
-                fault -> Stream.concat(
-                        Stream.of(timed(fault.time, fault.text)),
-                        Stream.ofNullable(fault.otherwise).map(other -> "          without it: " + other)));
+        return last(ListedFault.allOf(faults, chronicle), "fault", this::describe);
+    }
+
+    private Stream<String> describe(ListedFault fault) {
+        if (fault.planned() == null) {
+            return Stream.of(timed(fault.time(), fault.description() + " (scripted)"));
+        }
+        return Stream.concat(
+                Stream.of(timed(fault.time(), fault.description())),
+                Stream.ofNullable(otherwise.get(fault.planned())).map(other -> "          without it: " + other));
     }
 
     public List<String> operationLines(Plan plan) {

@@ -1,0 +1,38 @@
+package dev.ariadne.sim.story;
+
+import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.observe.ScriptedFault;
+import dev.ariadne.sim.world.Chronicle;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fault as the text report and the JSON results list it.
+ *
+ * @param time nanoseconds of simulated time; for a fault at a step, the time at which the machine reached the step
+ * @param planned null for a fault that the test scripted
+ */
+@Internal
+public record ListedFault(
+        long time, String description, @Nullable TimedFault planned) {
+    /** Returns the given faults together with the run's scripted faults, in order of time. */
+    public static List<ListedFault> allOf(List<TimedFault> faults, Chronicle run) {
+        return Stream.concat(
+                        faults.stream().map(fault -> of(fault, run)),
+                        ScriptedFault.allOf(run).stream()
+                                .map(fault -> new ListedFault(fault.time(), fault.description(), null)))
+                .sorted(Comparator.comparingLong(ListedFault::time))
+                .toList();
+    }
+
+    private static ListedFault of(TimedFault fault, Chronicle run) {
+        long time = FaultVariants.isAtStep(fault.fault())
+                ? InjectedFault.of(fault, run).time()
+                : fault.at();
+        return new ListedFault(time, FaultDescription.of(fault, run), fault);
+    }
+}
