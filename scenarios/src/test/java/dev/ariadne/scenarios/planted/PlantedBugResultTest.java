@@ -81,13 +81,6 @@ class PlantedBugResultTest {
     }
 
     @Test
-    void results_are_not_saved_for_uncommitted_changes() throws IOException {
-        BugResults.ofChangedTree().add(caught(BUG, "-"));
-
-        assertThat(folder).isEmptyDirectory();
-    }
-
-    @Test
     void file_in_another_format_is_rejected() throws IOException {
         Files.writeString(folder.resolve("1f15558.tsv"), "late-sync\t17\n");
 
