@@ -20,13 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
  * docs/faults.md.
  */
 class ShownExamplesTest {
-    private static final String WRITE_SKEW = """
-            {:process 0, :type :invoke, :f :txn, :value [[:append :x 1] [:r :y nil]]}
-            {:process 1, :type :invoke, :f :txn, :value [[:append :y 1] [:r :x nil]]}
-            {:process 0, :type :ok,     :f :txn, :value [[:append :x 1] [:r :y []]]}
-            {:process 1, :type :ok,     :f :txn, :value [[:append :y 1] [:r :x []]]}
-            """;
-
     private static final String COMMAND = "$ ./ariadne ";
 
     @TempDir
@@ -48,9 +41,10 @@ class ShownExamplesTest {
     /** Returns the files that the pages refer to. */
     private Map<String, String> histories() throws IOException {
         String stale = code("docs/linearizability.md", "");
+        String skew = Files.readString(Path.of("examples/histories/skew.edn"));
         Files.writeString(directory.resolve("stale.edn"), stale);
-        Files.writeString(directory.resolve("skew.edn"), WRITE_SKEW);
-        return Map.of("docs/linearizability.md", stale, "docs/transactions.md", WRITE_SKEW);
+        Files.writeString(directory.resolve("skew.edn"), skew);
+        return Map.of("docs/linearizability.md", stale, "docs/transactions.md", skew);
     }
 
     @Test
