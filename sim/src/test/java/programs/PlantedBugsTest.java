@@ -7,6 +7,7 @@ import dev.ariadne.sim.harness.Sim;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,16 +62,16 @@ class PlantedBugsTest {
     }
 
     @Test
-    void ignored_deadlock_is_not_reported_again_as_an_uncaught_exception() {
-        long deadlocks = 0;
+    void ignored_deadlock_is_counted_once() {
+        Set<Long> counts = new TreeSet<>();
         for (long seed = 1; seed <= 20; seed++) {
             Sim ended = Plays.pass(seed, sim -> {
                 sim.ignoreViolation("Deadlock");
                 sim.server("one", Transfers.class, "monitors");
                 sim.runFor(Duration.ofSeconds(1));
             });
-            deadlocks += ended.checks().passedOver().get("Deadlock");
+            counts.add(ended.checks().passedOver().get("Deadlock"));
         }
-        assertThat(deadlocks).isPositive();
+        assertThat(counts).contains(1L).isSubsetOf(0L, 1L);
     }
 }

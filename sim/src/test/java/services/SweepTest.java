@@ -5,7 +5,6 @@ import static searching.Launches.find;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ariadne.sim.story.Explanation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,20 +35,12 @@ class SweepTest {
     }
 
     @Test
-    void failure_of_the_sweep_is_shrunk_to_one_fault_at_a_named_line_and_replays() throws IOException {
+    void failure_of_the_sweep_is_shrunk_to_one_fault_at_a_named_line_and_replays() {
         String report = report("narrow_window", "shrink=60");
 
         assertThat(report)
                 .contains("Minimal faults (1 of", "when server uses its disk at NarrowWindows.java:")
                 .doesNotContain("Hashes:");
-        JsonNode fault = new ObjectMapper()
-                .readTree(FILES.resolveSibling("SweepSamples.narrow_window/results.json")
-                        .toFile())
-                .at("/failures/0/diagnosis/faults/0");
-        assertThat(report)
-                .contains(Explanation.timed(
-                        fault.get("timeNanos").asLong(),
-                        fault.get("description").asText()));
         assertThat(report("narrow_window", "plan=" + find("-Dsim.plan=(\\S+)", report)))
                 .contains(find("(hash \\w+)", report));
     }

@@ -14,6 +14,7 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.report.SimFailure;
 import dev.ariadne.sim.run.OutputFolder;
@@ -155,6 +156,20 @@ class ResultsFileTest {
         assertThat(diagnosis.at("/faults/0/timeNanos").asLong()).isEqualTo(20_000_000);
         assertThat(diagnosis.at("/faults/0/plan").isNull()).isTrue();
         assertThat(diagnosis.get("experiments")).isNotEmpty();
+    }
+
+    @Test
+    void call_of_a_custom_fault_is_not_listed_as_a_scripted_fault() throws IOException {
+        SeedBatch batch = batch(Map.of("sim.seeds", "1"), sim -> {
+            sim.server("shop", Ticker.class);
+            sim.run(Faults.of().during(Duration.ofSeconds(5)).plus("unplug", shop -> {
+                shop.kill();
+                sim.always("up", shop.isUp(), () -> "shop is down");
+            }));
+        });
+        assertThatThrownBy(batch::check).hasMessageContaining("shop is down");
+        JsonNode faults = read("out/results.json").at("/failures/0/diagnosis/faults");
+        assertThat(faults.findValuesAsText("plan")).singleElement().asString().startsWith("custom name=unplug");
     }
 
     @Test
