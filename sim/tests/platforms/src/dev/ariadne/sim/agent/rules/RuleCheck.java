@@ -1,5 +1,6 @@
-package dev.ariadne.sim.agent;
+package dev.ariadne.sim.agent.rules;
 
+import dev.ariadne.sim.agent.HostSystem;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystem;
