@@ -3,6 +3,7 @@ package dev.ariadne.checker.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.primitives.Bytes;
 import dev.ariadne.checker.Sampled;
 import dev.ariadne.checker.edn.EdnException;
 import dev.ariadne.checker.edn.Keyword;
@@ -127,27 +128,19 @@ class WrittenHistoryTest {
             damaged = switch (random.nextInt(6)) {
                 case 0 -> head;
                 case 1 -> tail;
-                case 2 -> join(head, new byte[] {(byte) random.nextInt(256)}, Arrays.copyOfRange(tail, 1, tail.length));
-                case 3 -> join(head, "[({\"#_^\\:;,}])".getBytes(StandardCharsets.UTF_8), tail);
-                case 4 -> join(head, tail, tail);
+                case 2 ->
+                    Bytes.concat(
+                            head, new byte[] {(byte) random.nextInt(256)}, Arrays.copyOfRange(tail, 1, tail.length));
+                case 3 -> Bytes.concat(head, "[({\"#_^\\:;,}])".getBytes(StandardCharsets.UTF_8), tail);
+                case 4 -> Bytes.concat(head, tail, tail);
                 default -> {
                     int from = random.nextInt("[{\"(#^\\}])\"".length());
-                    yield join(head, "[{\"(#^\\}])\"".substring(from, from + 1).getBytes(StandardCharsets.UTF_8), tail);
+                    yield Bytes.concat(
+                            head, "[{\"(#^\\}])\"".substring(from, from + 1).getBytes(StandardCharsets.UTF_8), tail);
                 }
             };
         }
         return damaged;
-    }
-
-    private static byte[] join(byte[]... parts) {
-        byte[] whole =
-                new byte[Arrays.stream(parts).mapToInt(part -> part.length).sum()];
-        int at = 0;
-        for (byte[] part : parts) {
-            System.arraycopy(part, 0, whole, at, part.length);
-            at += part.length;
-        }
-        return whole;
     }
 
     /** Generates a few clients with arbitrary requests and responses. */

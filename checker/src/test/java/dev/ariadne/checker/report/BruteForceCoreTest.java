@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.VerifyException;
+import dev.ariadne.checker.Scripts;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Models;
 import java.util.BitSet;

@@ -2,6 +2,7 @@ package dev.ariadne.checker.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.checker.Scripts;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Models;

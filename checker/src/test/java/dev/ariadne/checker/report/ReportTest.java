@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.VerifyException;
 import com.google.common.collect.Lists;
+import dev.ariadne.checker.Scripts;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenReader;
 import dev.ariadne.checker.history.JepsenWriter;

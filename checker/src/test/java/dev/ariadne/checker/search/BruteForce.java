@@ -1,5 +1,7 @@
 package dev.ariadne.checker.search;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Outcome;
@@ -70,5 +72,20 @@ final class BruteForce {
             }
         }
         return false;
+    }
+
+    /** Asserts that the model and real time allow {@code order}, and that it contains every successful operation. */
+    static <S> void assertValidOrder(Model<S> model, List<Operation> operations, List<Operation> order) {
+        S state = model.initial();
+        int latest = -1;
+        for (Operation operation : order) {
+            state = model.step(state, operation);
+            assertThat(state).as("after %s of %s", operation, order).isNotNull();
+            latest = Math.max(latest, operation.invoked().event());
+            assertThat(operation.deadline()).as("%s of %s", operation, order).isGreaterThan(latest);
+            assertThat(operation.outcome()).isNotEqualTo(Outcome.FAIL);
+        }
+        assertThat(order).doesNotHaveDuplicates().isSubsetOf(operations);
+        assertThat(order).containsAll(operations.stream().filter(Operation::ok).toList());
     }
 }

@@ -6,6 +6,8 @@ import static dev.ariadne.checker.search.Answer.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ariadne.checker.Scripts;
+import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.JepsenReader;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Model;
@@ -29,12 +31,9 @@ class CheckerPitfallsTest {
     @MethodSource("engines")
     void a_write_whose_reply_was_lost_may_be_read_later(Engine engine) {
         String history = """
-                {:process 0, :type :invoke, :f :write, :value 1}
-                {:process 0, :type :info,   :f :write, :value 1}
-                {:process 1, :type :invoke, :f :read,  :value nil}
-                {:process 1, :type :ok,     :f :read,  :value 0}
-                {:process 1, :type :invoke, :f :read,  :value nil}
-                {:process 1, :type :ok,     :f :read,  :value 1}
+                0 write 1; 0 info
+                1 read; 1 ok 0
+                1 read; 1 ok 1
                 """;
         assertThat(check(engine, REGISTER, history).answer()).isEqualTo(LINEARIZABLE);
     }
@@ -43,13 +42,10 @@ class CheckerPitfallsTest {
     @MethodSource("engines")
     void a_write_whose_reply_was_lost_happens_at_most_once(Engine engine) {
         String history = """
-                {:process 0, :type :invoke, :f :write, :value 1}
-                {:process 1, :type :invoke, :f :read,  :value nil}
-                {:process 1, :type :ok,     :f :read,  :value 1}
-                {:process 1, :type :invoke, :f :write, :value 0}
-                {:process 1, :type :ok,     :f :write, :value 0}
-                {:process 1, :type :invoke, :f :read,  :value nil}
-                {:process 1, :type :ok,     :f :read,  :value 1}
+                0 write 1
+                1 read; 1 ok 1
+                1 write 0; 1 ok 0
+                1 read; 1 ok 1
                 """;
         Verdict verdict = check(engine, REGISTER, history);
         assertThat(verdict.answer()).isEqualTo(NOT_LINEARIZABLE);
@@ -64,16 +60,12 @@ class CheckerPitfallsTest {
     @MethodSource("engines")
     void choice_of_indeterminate_operation_matters(Engine engine) {
         String history = """
-                {:process 0, :type :invoke, :f :write, :value 1}
-                {:process 1, :type :invoke, :f :cas,   :value [0 1]}
-                {:process 2, :type :invoke, :f :read}
-                {:process 2, :type :ok,     :f :read,  :value 1}
-                {:process 2, :type :invoke, :f :write, :value 2}
-                {:process 2, :type :ok,     :f :write, :value 2}
-                {:process 2, :type :invoke, :f :read}
-                {:process 2, :type :ok,     :f :read,  :value 2}
-                {:process 2, :type :invoke, :f :read}
-                {:process 2, :type :ok,     :f :read,  :value 1}
+                0 write 1
+                1 cas [0 1]
+                2 read; 2 ok 1
+                2 write 2; 2 ok 2
+                2 read; 2 ok 2
+                2 read; 2 ok 1
                 """;
         for (int past = 0; past <= 130; past++) {
             assertThat(check(engine, REGISTER, read(0).repeat(past) + history).answer())
@@ -85,10 +77,8 @@ class CheckerPitfallsTest {
     @MethodSource("engines")
     void a_failed_write_is_never_read(Engine engine) {
         String history = """
-                {:process 0, :type :invoke, :f :write, :value 1}
-                {:process 0, :type :fail,   :f :write, :value 1}
-                {:process 1, :type :invoke, :f :read,  :value nil}
-                {:process 1, :type :ok,     :f :read,  :value 1}
+                0 write 1; 0 fail
+                1 read; 1 ok 1
                 """;
         assertThat(check(engine, REGISTER, history).event()).hasValue(3);
     }
@@ -97,10 +87,9 @@ class CheckerPitfallsTest {
     @MethodSource("engines")
     void overlapping_operations_may_happen_in_either_order(Engine engine) {
         String history = """
-                {:process 0, :type :invoke, :f :write, :value 1}
-                {:process 1, :type :invoke, :f :read,  :value nil}
-                {:process 1, :type :ok,     :f :read,  :value 1}
-                {:process 0, :type :ok,     :f :write, :value 1}
+                0 write 1
+                1 read; 1 ok 1
+                0 ok 1
                 """;
         assertThat(check(engine, REGISTER, history).answer()).isEqualTo(LINEARIZABLE);
     }
@@ -109,10 +98,8 @@ class CheckerPitfallsTest {
     @MethodSource("engines")
     void real_time_order_is_respected(Engine engine) {
         String history = """
-                {:process 0, :type :invoke, :f :write, :value 1}
-                {:process 0, :type :ok,     :f :write, :value 1}
-                {:process 1, :type :invoke, :f :read,  :value nil}
-                {:process 1, :type :ok,     :f :read,  :value 0}
+                0 write 1; 0 ok 1
+                1 read; 1 ok 0
                 """;
         assertThat(check(engine, REGISTER, history).event()).hasValue(3);
     }
@@ -123,12 +110,11 @@ class CheckerPitfallsTest {
     void states_of_equal_hash_are_not_the_same_state(Engine engine) {
         for (String last : List.of("Aa", "BB")) {
             String history = """
-                    {:process 0, :type :invoke, :f :write, :value "Aa"}
-                    {:process 1, :type :invoke, :f :write, :value "BB"}
-                    {:process 0, :type :ok,     :f :write, :value "Aa"}
-                    {:process 1, :type :ok,     :f :write, :value "BB"}
-                    {:process 2, :type :invoke, :f :read,  :value nil}
-                    {:process 2, :type :ok,     :f :read,  :value "%s"}
+                    0 write "Aa"
+                    1 write "BB"
+                    0 ok "Aa"
+                    1 ok "BB"
+                    2 read; 2 ok "%s"
                     """.formatted(last);
             assertThat(check(engine, REGISTER, history).answer()).isEqualTo(LINEARIZABLE);
         }
@@ -192,8 +178,7 @@ class CheckerPitfallsTest {
         assertThat(check(engine, REGISTER, good).answer()).isEqualTo(LINEARIZABLE);
         assertThat(check(engine, REGISTER, bad).answer()).isEqualTo(NOT_LINEARIZABLE);
         for (String history : List.of(good, bad)) {
-            Verdict verdict = LinearizabilityChecker.check(
-                    engine, REGISTER, JepsenReader.parse("test", history, false), Limits.steps(1));
+            Verdict verdict = LinearizabilityChecker.check(engine, REGISTER, Scripts.history(history), Limits.steps(1));
             assertThat(verdict.answer()).isEqualTo(UNKNOWN);
             assertThat(verdict.steps()).isEqualTo(1);
             assertThat(verdict.isLinearizable()).isFalse();
@@ -204,9 +189,8 @@ class CheckerPitfallsTest {
     @MethodSource("engines")
     void unwritten_value_cannot_be_read(Engine engine) {
         String history = """
-                {:process 0, :type :invoke, :f :write, :value 1}
-                {:process 1, :type :invoke, :f :read,  :value nil}
-                {:process 1, :type :ok,     :f :read,  :value 7}
+                0 write 1
+                1 read; 1 ok 7
                 """;
         assertThat(check(engine, REGISTER, history).event()).hasValue(2);
     }
@@ -234,7 +218,7 @@ class CheckerPitfallsTest {
     @ParameterizedTest
     @MethodSource("engines")
     void unsupported_operation_is_rejected(Engine engine) {
-        String history = "{:process 4, :type :invoke, :f :enqueue, :value 1}";
+        String history = "4 enqueue 1";
         assertThatThrownBy(() -> check(engine, REGISTER, history))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("event 0 of process 4: no function :enqueue in this model, which has read, write, cas"
@@ -245,12 +229,12 @@ class CheckerPitfallsTest {
     @ParameterizedTest
     @MethodSource("enginesAndZones")
     void unsupported_operation_is_rejected_even_if_failed_or_indeterminate(Engine engine) {
-        for (String end : List.of(":ok", ":fail", ":info")) {
+        for (String end : List.of("ok 1", "fail", "info")) {
             for (int second : List.of(1, 2)) {
                 String history = """
-                        {:process 0, :type :invoke, :f :write, :value 1}{:process 0, :type :ok, :f :write, :value 1}
-                        {:process 0, :type :invoke, :f :write, :value %s}{:process 0, :type :ok, :f :write, :value %s}
-                        {:process 4, :type :invoke, :f :enqueue, :value 1}{:process 4, :type %s, :f :enqueue, :value 1}
+                        0 write 1; 0 ok 1
+                        0 write %s; 0 ok %s
+                        4 enqueue 1; 4 %s
                         """.formatted(second, second, end);
                 assertThatThrownBy(() -> check(engine, REGISTER, history))
                         .as("%s after two writes of 1 and %s", end, second)
@@ -263,9 +247,7 @@ class CheckerPitfallsTest {
     @ParameterizedTest
     @MethodSource("enginesAndZones")
     void unsupported_failed_operation_is_rejected_in_any_model(Engine engine) {
-        String history =
-                "{:process 4, :type :invoke, :f :enqueue, :value 1}{:process 4, :type :fail, :f :enqueue, :value 1}";
-        assertThatThrownBy(() -> check(engine, Models.named("mutex", null), history))
+        assertThatThrownBy(() -> check(engine, Models.named("mutex", null), "4 enqueue 1; 4 fail"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("event 0 of process 4: no function :enqueue");
     }
@@ -304,22 +286,23 @@ class CheckerPitfallsTest {
         assertThat(check(engine, REGISTER, history)).isEqualTo(check(engine, REGISTER, history));
     }
 
-    private static Verdict check(Engine engine, Model<?> model, String history) {
-        return LinearizabilityChecker.check(
-                engine, model, JepsenReader.parse("test", history, model.keyed()), Limits.steps(1_000_000));
+    /** Checks a history, which is in EDN if the model has keys, and otherwise in the notation of {@link Scripts}. */
+    private static Verdict check(Engine engine, Model<?> model, String text) {
+        History history = model.keyed() ? JepsenReader.parse("test", text, true) : Scripts.history(text);
+        return LinearizabilityChecker.check(engine, model, history, Limits.steps(1_000_000));
     }
 
     private static String concurrentWrites(int count) {
         StringBuilder out = new StringBuilder();
-        for (String type : List.of("invoke", "ok")) {
+        for (String type : List.of("write", "ok")) {
             for (int i = 0; i < count; i++) {
-                out.append("{:process %d, :type :%s, :f :write, :value %d}%n".formatted(i, type, i));
+                out.append("%d %s %d%n".formatted(i, type, i));
             }
         }
         return out.toString();
     }
 
     private static String read(int value) {
-        return "{:process 50, :type :invoke, :f :read}{:process 50, :type :ok, :f :read, :value " + value + "}";
+        return "50 read; 50 ok " + value + "\n";
     }
 }

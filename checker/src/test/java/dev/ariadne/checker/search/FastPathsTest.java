@@ -3,25 +3,21 @@ package dev.ariadne.checker.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.checker.Sampled;
+import dev.ariadne.checker.Scripts;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
-import dev.ariadne.checker.history.Outcome;
-import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Models;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
-import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.statistics.Statistics;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 @Sampled
@@ -98,14 +94,7 @@ class FastPathsTest {
         /** Returns the fast paths' verdict, if they have one, after confirming it by brute force. */
         Optional<Boolean> judge() {
             History played = history.play();
-            Optional<ObjectVerdict> found = verdict(model, played.operations());
-            found.ifPresent(verdict -> {
-                BruteForce truth = new BruteForce(model, played);
-                assertThat(verdict.event()).as("%s", played).isEqualTo(truth.firstFailingEvent());
-                if (verdict.isLinearizable()) {
-                    assertAnOrder(model, played.operations(), verdict.order());
-                }
-            });
+            Optional<ObjectVerdict> found = confirmedVerdict(model, played);
             assertThat(verdict(model, amongOthers(played)).map(ObjectVerdict::event))
                     .isEqualTo(found.map(verdict -> amongOthers(verdict.event())));
             return found.map(ObjectVerdict::isLinearizable);
@@ -198,80 +187,52 @@ class FastPathsTest {
 
     @Test
     void piece_keeps_its_real_time_constraints_when_it_joins_a_chain() {
-        Script script = new Script(TEXT);
-        script.asks(1, "put", "a").asks(2, "get", null).asks(3, "append", "t");
-        script.asks(4, "put", "c").hears(4, null).hears(3, null);
-        script.asks(4, "get", null).hears(4, "c").hears(2, "at");
-        assertThat(script.verdict().isLinearizable()).isTrue();
-        script.asks(2, "get", null).hears(2, "at");
-        assertThat(script.verdict().event()).hasValue(script.lastEvent());
+        String script = """
+                1 put "a"; 2 get; 3 append "t"
+                4 put "c"; 4 ok; 3 ok
+                4 get; 4 ok "c"; 2 ok "at"
+                """;
+        assertThat(textVerdict(script).isLinearizable()).isTrue();
+        assertThat(textVerdict(script + "2 get; 2 ok \"at\"").event()).hasValue(10);
     }
 
     @Test
     void chain_keeps_the_earlier_of_two_covering_chains() {
-        Script script = new Script(TEXT);
-        script.asks(1, "put", "a").asks(2, "get", null).asks(3, "append", "t").asks(5, "append", "u");
-        script.asks(4, "put", "c").hears(4, null).hears(5, null).asks(6, "get", null);
-        script.asks(4, "get", null).hears(4, "c");
-        script.asks(4, "put", "d")
-                .hears(4, null)
-                .hears(3, null)
-                .asks(4, "get", null)
-                .hears(4, "d");
-        script.hears(2, "atu");
-        assertThat(script.verdict().isLinearizable()).isTrue();
-        script.hears(6, "atu");
-        assertThat(script.verdict().event()).hasValue(script.lastEvent());
+        String script = """
+                1 put "a"; 2 get; 3 append "t"; 5 append "u"
+                4 put "c"; 4 ok; 5 ok; 6 get
+                4 get; 4 ok "c"
+                4 put "d"; 4 ok; 3 ok
+                4 get; 4 ok "d"; 2 ok "atu"
+                """;
+        assertThat(textVerdict(script).isLinearizable()).isTrue();
+        assertThat(textVerdict(script + "6 ok \"atu\"").event()).hasValue(16);
     }
 
     @Test
     void concurrent_dequeues_of_one_element_are_declined() {
-        Script script = new Script(Models.named("fifo-queue", null));
-        script.asks(1, "enqueue", "a").hears(1, null).asks(1, "enqueue", "b").hears(1, null);
-        script.asks(2, "dequeue", null).asks(1, "dequeue", null).hears(1, "b");
-        script.asks(1, "dequeue", null).hears(1, "a").hears(2, "a");
-        assertThat(script.judge()).isEmpty();
+        History history = Scripts.history("""
+                1 enqueue "a"; 1 ok; 1 enqueue "b"; 1 ok
+                2 dequeue; 1 dequeue; 1 ok "b"
+                1 dequeue; 1 ok "a"; 2 ok "a"
+                """);
+        assertThat(confirmedVerdict(Models.named("fifo-queue", null), history)).isEmpty();
     }
 
-    /** Builds a history event by event. */
-    private static final class Script {
-        private final Model<?> model;
-        private final Recorder recorder = new Recorder();
-        private final Map<Integer, Integer> open = new TreeMap<>();
-        private int events;
+    private static ObjectVerdict textVerdict(String script) {
+        return confirmedVerdict(TEXT, Scripts.history(script)).orElseThrow();
+    }
 
-        Script(Model<?> model) {
-            this.model = model;
-        }
-
-        Script asks(int process, String function, @Nullable String input) {
-            open.put(process, recorder.invoke(process, null, function, input, 0));
-            events++;
-            return this;
-        }
-
-        Script hears(int process, @Nullable String output) {
-            recorder.complete(open.get(process), Outcome.OK, output, 0);
-            events++;
-            return this;
-        }
-
-        int lastEvent() {
-            return events - 1;
-        }
-
-        /** Returns the fast paths' verdict after comparing it with brute force, or empty if no fast path applies. */
-        Optional<ObjectVerdict> judge() {
-            History history = recorder.history();
-            Optional<ObjectVerdict> verdict = FastPathsTest.verdict(model, history.operations());
-            verdict.ifPresent(
-                    found -> assertThat(found.event()).isEqualTo(new BruteForce(model, history).firstFailingEvent()));
-            return verdict;
-        }
-
-        ObjectVerdict verdict() {
-            return judge().orElseThrow();
-        }
+    /** Returns the fast paths' verdict after comparing it with brute force, or empty if no fast path applies. */
+    private static Optional<ObjectVerdict> confirmedVerdict(Model<?> model, History history) {
+        Optional<ObjectVerdict> found = verdict(model, history.operations());
+        found.ifPresent(verdict -> {
+            assertThat(verdict.event()).as("%s", history).isEqualTo(new BruteForce(model, history).firstFailingEvent());
+            if (verdict.isLinearizable()) {
+                BruteForce.assertValidOrder(model, history.operations(), verdict.order());
+            }
+        });
+        return found;
     }
 
     private static void isJudged(Sample sample) {
@@ -300,20 +261,5 @@ class FastPathsTest {
             }
         }
         return Optional.empty();
-    }
-
-    /** Asserts that the model and real time allow {@code order}, and that it contains every successful operation. */
-    private static <S> void assertAnOrder(Model<S> model, List<Operation> operations, List<Operation> order) {
-        S state = model.initial();
-        int latest = -1;
-        for (Operation operation : order) {
-            state = model.step(state, operation);
-            assertThat(state).as("after %s of %s", operation, order).isNotNull();
-            latest = Math.max(latest, operation.invoked().event());
-            assertThat(operation.deadline()).as("%s of %s", operation, order).isGreaterThan(latest);
-            assertThat(operation.outcome()).isNotEqualTo(Outcome.FAIL);
-        }
-        assertThat(order).doesNotHaveDuplicates().isSubsetOf(operations);
-        assertThat(order).containsAll(operations.stream().filter(Operation::ok).toList());
     }
 }

@@ -241,14 +241,14 @@ class FrontierTest {
     @Test
     void both_searches_together_take_no_more_than_the_budget() {
         for (int client = 0; client < 9; client++) {
-            recorder.invoke(client, null, "txn", List.of(Arrays.asList(keyword("write"), "x", (long) client)), 0);
+            recorder.invoke(client, null, "txn", List.of(Arrays.asList(new Keyword("write"), "x", (long) client)), 0);
         }
         for (int client = 0; client < 9; client++) {
             recorder.complete(
-                    client, Outcome.OK, (Object) List.of(Arrays.asList(keyword("write"), "x", (long) client)), 0);
+                    client, Outcome.OK, (Object) List.of(Arrays.asList(new Keyword("write"), "x", (long) client)), 0);
         }
-        int read = recorder.invoke(9, null, "txn", List.of(Arrays.asList(keyword("read"), "x", null)), 0);
-        recorder.complete(read, Outcome.OK, List.of(Arrays.asList(keyword("read"), "x", 99L)), 0);
+        int read = recorder.invoke(9, null, "txn", List.of(Arrays.asList(new Keyword("read"), "x", null)), 0);
+        recorder.complete(read, Outcome.OK, List.of(Arrays.asList(new Keyword("read"), "x", 99L)), 0);
         Model<?> model = Models.named("multi-register", null);
         Verdict verdict = LinearizabilityChecker.check(model, recorder.history(), Limits.steps(50));
         assertThat(verdict.answer()).isEqualTo(Answer.UNKNOWN);
@@ -257,10 +257,6 @@ class FrontierTest {
         assertThat(LinearizabilityChecker.check(model, recorder.history(), PLENTY)
                         .event())
                 .hasValue(19);
-    }
-
-    private static Object keyword(String name) {
-        return new Keyword(name);
     }
 
     // ---- threads
@@ -273,10 +269,10 @@ class FrontierTest {
         Verdict alone = LinearizabilityChecker.check(engine, store.partitions(history), PLENTY, 1);
         assertThat(alone.objects().size()).isEqualTo(40);
         assertThat(alone.key()).isEqualTo("k11");
+        assertThat(alone.event()).hasValue(11 * 80 + 15 * 4 + 3);
         for (int jobs : List.of(2, 3, 100)) {
-            assertThat(LinearizabilityChecker.check(engine, store.partitions(history), PLENTY, jobs)
-                            .toString())
-                    .isEqualTo(alone.toString());
+            assertThat(LinearizabilityChecker.check(engine, store.partitions(history), PLENTY, jobs))
+                    .isEqualTo(alone);
         }
     }
 

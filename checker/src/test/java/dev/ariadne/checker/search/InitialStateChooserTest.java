@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the chosen initial state allows an order whenever any initial state does. */
 class InitialStateChooserTest {
+    private static final List<Set<Long>> SUBSETS = List.of(Set.of(), Set.of(1L), Set.of(2L), Set.of(1L, 2L));
+
     /** An object's possible requests, responses and initial states. */
     @SuppressWarnings("ImmutableEnumChecker") // all lists are made by List.of
     private enum Kind {
@@ -31,8 +33,8 @@ class InitialStateChooserTest {
                 List.of("read", "add"),
                 List.of(1L, 2L, 3L),
                 LongStream.range(-9, 4).boxed().toList()),
-        SET("set", List.of("read", "add"), List.of(Set.of(), Set.of(1L), Set.of(2L), Set.of(1L, 2L)), null),
-        MUTEX("mutex", List.of("acquire", "release"), List.of(), null);
+        SET("set", List.of("read", "add"), SUBSETS, SUBSETS),
+        MUTEX("mutex", List.of("acquire", "release"), List.of(), List.of(new Symbol("free"), new Symbol("held")));
 
         final String model;
         final List<String> functions;
@@ -45,20 +47,6 @@ class InitialStateChooserTest {
             this.answers = answers;
             this.states = states;
         }
-
-        List<? extends Model<?>> firsts() {
-            return switch (this) {
-                case MUTEX -> List.of(Models.named(model, null), heldMutex());
-                case SET ->
-                    answers.stream().map(first -> Models.named(model, first)).toList();
-                default ->
-                    states.stream().map(first -> Models.named(model, first)).toList();
-            };
-        }
-    }
-
-    private static Model<?> heldMutex() {
-        return Models.named("mutex", new Symbol("held"));
     }
 
     @ParameterizedTest
@@ -68,8 +56,8 @@ class InitialStateChooserTest {
         int linearizable = 0;
         for (int seed = 0; seed < Samples.count(2_000); seed++) {
             History history = random(kind, new Random(seed));
-            boolean expected =
-                    kind.firsts().stream().anyMatch(model -> new BruteForce(model, history).isLinearizable());
+            boolean expected = kind.states.stream()
+                    .anyMatch(state -> new BruteForce(Models.named(kind.model, state), history).isLinearizable());
             AnyFirst<?> any = (AnyFirst<?>) Models.ofUnknownFirst(kind.model, Models.options(kind.model));
             Model<?> chosen = InitialStateChooser.chosen(any, history, Limits.steps(100_000));
             assertThat(LinearizabilityChecker.check(new AutoEngine(), chosen, history, Limits.steps(100_000))

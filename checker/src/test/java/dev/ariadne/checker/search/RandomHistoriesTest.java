@@ -8,7 +8,6 @@ import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.model.Model;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -55,7 +54,7 @@ class RandomHistoriesTest {
         assertThat(verdict.event()).isEqualTo(truth);
         assertThat(verdict.answer()).isEqualTo(truth.isEmpty() ? Answer.LINEARIZABLE : Answer.NOT_LINEARIZABLE);
         if (verdict.isLinearizable()) {
-            isOrder(random.model, random.operations(), verdict.order());
+            BruteForce.assertValidOrder(random.model, random.operations(), verdict.order());
         }
     }
 
@@ -71,7 +70,7 @@ class RandomHistoriesTest {
                 decided.add(verdict);
             }
             if (verdict.isLinearizable()) {
-                isOrder(random.model, random.operations(), verdict.order());
+                BruteForce.assertValidOrder(random.model, random.operations(), verdict.order());
             }
         }
         assertThat(decided)
@@ -204,22 +203,5 @@ class RandomHistoriesTest {
                                         null)
                                 : operation)
                 .toList();
-    }
-
-    /** Asserts that {@code order} contains each successful operation once, and respects real time and the model. */
-    private static <S> void isOrder(Model<S> model, List<Operation> operations, List<Operation> order) {
-        Set<Operation> placed = new LinkedHashSet<>();
-        S state = model.initial();
-        int latest = -1;
-        for (Operation operation : order) {
-            assertThat(operations).contains(operation);
-            assertThat(operation.outcome()).isNotEqualTo(Outcome.FAIL);
-            assertThat(placed.add(operation)).as("%s once", operation).isTrue();
-            assertThat(operation.deadline()).isGreaterThan(latest);
-            latest = Math.max(latest, operation.invoked().event());
-            state = model.step(state, operation);
-            assertThat(state).as("after %s", operation).isNotNull();
-        }
-        assertThat(placed).containsAll(operations.stream().filter(Operation::ok).toList());
     }
 }

@@ -1,4 +1,4 @@
-package dev.ariadne.checker.report;
+package dev.ariadne.checker;
 
 import com.google.common.base.Splitter;
 import dev.ariadne.checker.edn.EdnParser;
@@ -7,6 +7,7 @@ import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Outcome;
 import dev.ariadne.checker.history.Recorder;
 import dev.ariadne.checker.model.Model;
+import dev.ariadne.checker.report.Report;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.search.Verdict;
@@ -17,10 +18,10 @@ import java.util.Map;
  * Parses histories with one line per event. {@code 0 write 1} is an invocation, and {@code 0 ok 1}, {@code 0 fail} and
  * {@code 0 info} are completions.
  */
-final class Scripts {
+public final class Scripts {
     private Scripts() {}
 
-    static History history(String script) {
+    public static History history(String script) {
         Recorder recorder = new Recorder();
         Map<Long, Integer> open = new LinkedHashMap<>();
         for (String line : Splitter.onPattern("\\s*[\\n;]\\s*").split(script.strip())) {
@@ -37,12 +38,12 @@ final class Scripts {
         return recorder.history();
     }
 
-    static Verdict verdict(Model<?> model, History history) {
+    public static Verdict verdict(Model<?> model, History history) {
         return LinearizabilityChecker.check(
                 model, history, Limits.steps(1_000_000).withOrder());
     }
 
-    static Report report(Model<?> model, String script) {
+    public static Report report(Model<?> model, String script) {
         History history = history(script);
         return Report.of("script", "a model", model, history, verdict(model, history));
     }
