@@ -54,16 +54,7 @@ class CorruptionTest {
     void flipped_bit_is_detected() throws IOException {
         int cuts = 0;
         for (String file : disk.list()) {
-            byte[] contents = disk.contents(file);
-            for (int i = 0; i < contents.length; i++) {
-                for (int bit = 0; bit < 8; bit++) {
-                    byte[] damaged = contents.clone();
-                    damaged[i] ^= (byte) (1 << bit);
-                    disk.plant(file, damaged);
-                    cuts += refusedOrCut(file, "bit " + bit + " of byte " + i) ? 0 : 1;
-                }
-            }
-            disk.plant(file, contents);
+            cuts += flipEachBit(file, disk.contents(file).length);
         }
         assertThat(cuts).as("a last byte that became zero").isLessThanOrEqualTo(1);
     }
@@ -71,19 +62,28 @@ class CorruptionTest {
     /** A real disk leaves preallocated zeros at the end of the log if the process is killed. */
     @Test
     void flipped_bit_is_detected_before_preallocated_zeros() throws IOException {
-        byte[] contents = Arrays.copyOf(disk.contents(lastSegment), disk.contents(lastSegment).length + 2_000);
-        disk.plant(lastSegment, contents);
+        int length = disk.contents(lastSegment).length;
+        disk.plant(lastSegment, Arrays.copyOf(disk.contents(lastSegment), length + 2_000));
         assertThat(Recovered.inspect(disk)).isEqualTo(whole);
+        assertThat(flipEachBit(lastSegment, length))
+                .as("a last byte that became zero")
+                .isLessThanOrEqualTo(1);
+    }
+
+    /** Flips each bit of a file's first bytes in turn, and returns how often recovery truncated the last frame. */
+    private int flipEachBit(String file, int length) throws IOException {
+        byte[] contents = disk.contents(file);
         int cuts = 0;
-        for (int i = 0; i < contents.length - 2_000; i++) {
+        for (int i = 0; i < length; i++) {
             for (int bit = 0; bit < 8; bit++) {
                 byte[] damaged = contents.clone();
                 damaged[i] ^= (byte) (1 << bit);
-                disk.plant(lastSegment, damaged);
-                cuts += refusedOrCut(lastSegment, "bit " + bit + " of byte " + i) ? 0 : 1;
+                disk.plant(file, damaged);
+                cuts += refusedOrCut(file, "bit " + bit + " of byte " + i) ? 0 : 1;
             }
         }
-        assertThat(cuts).as("a last byte that became zero").isLessThanOrEqualTo(1);
+        disk.plant(file, contents);
+        return cuts;
     }
 
     @Test

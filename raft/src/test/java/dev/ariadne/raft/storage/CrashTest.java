@@ -164,7 +164,8 @@ class CrashTest {
         }
     }
 
-    private static List<MemoryDisk> outcomes(MemoryDisk disk, int seed) {
+    /** Returns the disks that a power failure may leave: both extremes, and then random outcomes. */
+    static List<MemoryDisk> outcomes(MemoryDisk disk, int seed) {
         List<MemoryDisk> outcomes = new ArrayList<>();
         outcomes.add(disk.afterPowerFailure(Outcome.NOTHING));
         outcomes.add(disk.afterPowerFailure(Outcome.EVERYTHING));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ariadne.raft.Jvms;
 import dev.ariadne.raft.host.ReadOnlyDirectory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -23,13 +24,16 @@ class DirectoryLockTest {
     void failed_second_open_does_not_release_the_lock() throws Exception {
         Path directory = temporary.resolve("disk");
         try (FileDisk owner = FileDisk.open(directory)) {
-            assertThatThrownBy(() -> FileDisk.open(directory)).hasMessageContaining("in use by this process");
+            assertThatThrownBy(() -> FileDisk.open(directory))
+                    .isInstanceOf(IOException.class)
+                    .hasMessage("cannot open directory " + directory + ": it is in use by this process");
             assertThatThrownBy(() -> ReadOnlyDirectory.ofStoppedNode(directory))
                     .hasMessageContaining("in use by this process");
-            assertThat(opensElsewhere(directory)).isFalse();
+            assertThat(openElsewhere(directory)).endsWith("disk: it is in use by another process");
             assertThat(owner.list()).isEmpty();
         }
-        assertThat(opensElsewhere(directory)).isTrue();
+        assertThat(openElsewhere(directory)).endsWith("opened");
+        FileDisk.open(directory).close();
     }
 
     @Test
@@ -45,18 +49,23 @@ class DirectoryLockTest {
         FileDisk.open(link).close();
     }
 
-    /** Whether another process can open the directory. */
-    private static boolean opensElsewhere(Path directory) throws IOException, InterruptedException {
-        Process process = Jvms.of(Opener.class, directory.toString()).start();
+    /** Returns the output of another process that tries to open the directory. */
+    private static String openElsewhere(Path directory) throws IOException, InterruptedException {
+        Process process = Jvms.of(Opener.class, directory.toString())
+                .redirectErrorStream(true)
+                .start();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        return process.exitValue() == 0;
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 
-    /** Opens a directory and exits. */
     static final class Opener {
-        /** @param args the directory */
-        public static void main(String[] args) throws IOException {
-            FileDisk.open(Path.of(args[0])).close();
+        public static void main(String[] arguments) {
+            try {
+                FileDisk.open(Path.of(arguments[0])).close();
+                System.out.println("opened");
+            } catch (IOException e) {
+                System.out.println(e.getMessage());
+            }
         }
     }
 }

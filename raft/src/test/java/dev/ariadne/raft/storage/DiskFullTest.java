@@ -220,12 +220,7 @@ class DiskFullTest {
     }
 
     private static void assertThatAllOutcomesMatchEither(MemoryDisk disk, Ledger one, Ledger other) throws IOException {
-        List<MemoryDisk> outcomes = new ArrayList<>(
-                List.of(disk.afterPowerFailure(Outcome.NOTHING), disk.afterPowerFailure(Outcome.EVERYTHING)));
-        for (int seed = 0; seed < 4; seed++) {
-            outcomes.add(disk.afterPowerFailure(Outcome.random(new Random(seed))));
-        }
-        for (MemoryDisk left : outcomes) {
+        for (MemoryDisk left : CrashTest.outcomes(disk, 0)) {
             Image image = Recovered.recover(left, OPTIONS).image();
             assertThat(one.matches(image) || other.matches(image))
                     .as("recovered: %s", image)

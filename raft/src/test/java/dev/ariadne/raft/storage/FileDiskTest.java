@@ -12,7 +12,6 @@ import dev.ariadne.raft.storage.Disk.DiskFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,37 +41,6 @@ class FileDiskTest extends DiskContract {
     @Override
     protected Disk disk() {
         return disk;
-    }
-
-    @Test
-    void a_directory_has_one_owner_at_a_time() throws IOException {
-        Path directory = parent.resolve("disk");
-        assertThatThrownBy(() -> FileDisk.open(directory))
-                .isInstanceOf(IOException.class)
-                .hasMessage("cannot open directory " + directory + ": it is in use by this process");
-        disk.close();
-        FileDisk.open(directory).close();
-    }
-
-    @Test
-    void a_directory_has_one_owning_process_at_a_time() throws Exception {
-        Process other = Jvms.of(OtherProcess.class, parent.resolve("disk").toString())
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(said.strip()).endsWith("disk: it is in use by another process");
-    }
-
-    /** Tries to open a directory. */
-    static final class OtherProcess {
-        public static void main(String[] arguments) {
-            try {
-                FileDisk.open(Path.of(arguments[0])).close();
-                System.out.println("opened");
-            } catch (IOException e) {
-                System.out.println(e.getMessage());
-            }
-        }
     }
 
     @ParameterizedTest

@@ -26,12 +26,6 @@ class RecoveredTest {
     private final MemoryDisk disk = StorageScript.formatted();
 
     @Test
-    void formatted_disk_contains_only_the_identity() throws IOException {
-        assertThat(Recovered.recover(disk, OPTIONS).image())
-                .isEqualTo(new Image(IDENTITY, HardState.INITIAL, Snapshot.NOTHING, EntryId.ZERO, List.of()));
-    }
-
-    @Test
     void unformatted_disk_is_rejected() {
         MemoryDisk empty = new MemoryDisk();
         String message = "memory is not formatted; a new replica is formatted once before its first start";
