@@ -18,6 +18,8 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
@@ -91,24 +93,16 @@ class VariationsTest {
         assertThat(replay(Dependent.Surroundings.class, ofDate)).contains(find("(hash \\w+)", ofDate));
     }
 
-    @Test
-    void replay_without_conditions_has_those_of_every_machine() {
-        System.setProperty("existing.expected", "UTC en_US 2026-01-01");
+    @ParameterizedTest
+    @CsvSource({
+        "sim.zone=Asia/Tokyo sim.locale=de-DE sim.date=2031-05-04, Asia/Tokyo de_DE 2031-05-04",
+        "sim.seed=1, UTC en_US 2026-01-01"
+    })
+    void options_set_the_conditions_and_a_replay_without_them_has_those_of_every_machine(
+            String options, String expected) {
+        System.setProperty("existing.expected", expected);
         try {
-            assertThat(only(run(Dependent.Observer.class, "sim.all=true sim.seed=1")))
-                    .isEqualTo("SUCCESSFUL");
-        } finally {
-            System.clearProperty("existing.expected");
-        }
-    }
-
-    @Test
-    void options_set_the_conditions() {
-        System.setProperty("existing.expected", "Asia/Tokyo de_DE 2031-05-04");
-        try {
-            assertThat(only(run(
-                            Dependent.Observer.class,
-                            "sim.all=true sim.zone=Asia/Tokyo sim.locale=de-DE sim.date=2031-05-04")))
+            assertThat(only(run(Dependent.Observer.class, "sim.all=true " + options)))
                     .isEqualTo("SUCCESSFUL");
         } finally {
             System.clearProperty("existing.expected");

@@ -104,10 +104,7 @@ public final class AddressCases {
             reader.join();
 
             client.configureBlocking(false).register(selector, SelectionKey.OP_READ);
-            Thread writer = Cases.later(() -> {
-                accepted.getOutputStream().write(5);
-                return "";
-            });
+            Thread writer = Cases.later(() -> accepted.getOutputStream().write(5));
             int selected;
             do {
                 selected = selector.selectNow();

@@ -65,10 +65,7 @@ public final class AsynchronousCases {
         tell("timeout", () -> outcome(late.done));
         Completer closed = new Completer();
         one.read(ByteBuffer.allocate(1), null, closed);
-        later(() -> {
-            one.close();
-            return null;
-        });
+        later(one::close);
         tell("closed while it reads", () -> outcome(closed.done));
         Future<AsynchronousSocketChannel> again = server.accept();
         server.close();

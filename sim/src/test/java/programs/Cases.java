@@ -4,6 +4,10 @@ import java.util.concurrent.Callable;
 
 /** Prints the outcome of each call on one line. */
 final class Cases {
+    interface Action {
+        void run() throws Exception;
+    }
+
     private Cases() {}
 
     static void tell(String name, Callable<?> call) {
@@ -16,12 +20,20 @@ final class Cases {
         System.out.println(name + ": " + outcome);
     }
 
+    /** Prints the outcome of a call that has no result. */
+    static void attempt(String name, Action action) {
+        tell(name, () -> {
+            action.run();
+            return "done";
+        });
+    }
+
     /** Runs an action on another thread after a short delay. */
-    static Thread later(Callable<?> call) {
+    static Thread later(Action action) {
         Thread thread = new Thread(() -> {
             try {
                 Thread.sleep(100);
-                call.call();
+                action.run();
             } catch (Exception e) {
                 System.out.println("later: " + e);
             }

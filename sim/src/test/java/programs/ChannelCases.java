@@ -80,18 +80,12 @@ public final class ChannelCases {
 
     private static void closing() throws Exception {
         try (Pair pair = Pair.make()) {
-            Thread closer = later(() -> {
-                pair.one.close();
-                return null;
-            });
+            Thread closer = later(pair.one::close);
             tell("closed while it reads", () -> pair.one.read(ByteBuffer.allocate(1)));
             closer.join();
             tell("read of a closed one", () -> pair.one.read(ByteBuffer.allocate(1)));
             tell("the other end", () -> pair.other.read(ByteBuffer.allocate(1)));
-            Thread other = later(() -> {
-                pair.server.close();
-                return null;
-            });
+            Thread other = later(pair.server::close);
             tell("closed while it accepts", pair.server::accept);
             other.join();
         }
@@ -107,10 +101,7 @@ public final class ChannelCases {
     private static void interrupts() throws Exception {
         Thread self = Thread.currentThread();
         try (Pair pair = Pair.make()) {
-            Thread other = later(() -> {
-                self.interrupt();
-                return null;
-            });
+            Thread other = later(self::interrupt);
             tell("interrupted while it reads", () -> pair.one.read(ByteBuffer.allocate(1)));
             tell("flag", Thread::interrupted);
             other.join();
@@ -206,10 +197,7 @@ public final class ChannelCases {
 
     private static void selectors() throws Exception {
         Selector selector = Selector.open();
-        Thread closer = later(() -> {
-            selector.close();
-            return null;
-        });
+        Thread closer = later(selector::close);
         tell("closed while it selects", selector::select);
         closer.join();
         tell("closed", selector::selectNow);

@@ -1,5 +1,6 @@
 package programs;
 
+import static programs.Cases.attempt;
 import static programs.Cases.later;
 import static programs.Cases.tell;
 
@@ -50,29 +51,16 @@ public final class DatagramCases {
             one.receive(empty);
             tell("empty", empty::getLength);
             one.setSoTimeout(50);
-            tell("timeout", () -> {
-                one.receive(packet(1));
-                return null;
-            });
+            attempt("timeout", () -> one.receive(packet(1)));
             tell("in use", () -> new DatagramSocket(other.getLocalSocketAddress()));
             one.setSoTimeout(0);
-            Thread closer = later(() -> {
-                one.close();
-                return null;
-            });
-            tell("closed while it receives", () -> {
-                one.receive(packet(1));
-                return null;
-            });
+            Thread closer = later(one::close);
+            attempt("closed while it receives", () -> one.receive(packet(1)));
             closer.join();
-            tell("closed", () -> {
-                one.receive(packet(1));
-                return null;
-            });
-            tell("too long", () -> {
-                other.send(new DatagramPacket(new byte[65_508], 65_508, other.getLocalSocketAddress()));
-                return null;
-            });
+            attempt("closed", () -> one.receive(packet(1)));
+            attempt(
+                    "too long",
+                    () -> other.send(new DatagramPacket(new byte[65_508], 65_508, other.getLocalSocketAddress())));
         }
     }
 

@@ -31,6 +31,10 @@ class DeploymentTest {
     private static final Faults CRASHES = Faults.of(CRASH).during(Duration.ofSeconds(1));
 
     private final Path folder = JarFolder.create();
+    private final JavaProgram first = store("a", "1");
+    private final JavaProgram second = store("b", "2");
+
+    DeploymentTest() throws IOException {}
 
     /** Migrates its data, and prints the version that a library contains. System properties plant the bugs. */
     public static final class Store {
@@ -71,11 +75,9 @@ class DeploymentTest {
     private JavaProgram store(String name, String version) throws IOException {
         jar(name + " data.jar", "", "version", version.getBytes(StandardCharsets.UTF_8));
         jar(name + "-lib.jar", "Class-Path: missing.jar " + name + "%20data.jar\n", "empty", new byte[0]);
-        String file = "programs/DeploymentTest$Store.class";
-        try (InputStream in = getClass().getResourceAsStream("/" + file)) {
-            String manifest = "Main-Class: programs.DeploymentTest$Store\nClass-Path: " + name + "-lib.jar\n";
-            return JavaProgram.jar(jar(name + ".jar", manifest, file, in.readAllBytes()));
-        }
+        String manifest = "Main-Class: programs.DeploymentTest$Store\nClass-Path: " + name + "-lib.jar\n";
+        byte[] file = ClassCases.file(Store.class.getName());
+        return JavaProgram.jar(jar(name + ".jar", manifest, "programs/DeploymentTest$Store.class", file));
     }
 
     private static Plan shrunkFailure(Simulation test) {
@@ -90,13 +92,12 @@ class DeploymentTest {
 
     @Test
     void machine_restarts_with_another_jar_and_a_rebuilt_jar_is_reloaded() throws IOException {
-        JavaProgram first = store("a", "1");
         for (String version : List.of("2", "33")) {
-            JavaProgram second = store("b", version);
+            JavaProgram rebuilt = store("b", version);
             Simulation test = sim -> {
                 Machine server = sim.server("store", first, "x").readyOnLog("ready");
                 sim.awaitReady();
-                server.restartWith(second);
+                server.restartWith(rebuilt);
                 sim.awaitReady();
                 assertThat(server.log().lines()).containsExactly("ready 1 x", "ready " + version + " x");
                 assertThat(server.list("/")).contains("format1", "format" + version);
@@ -119,8 +120,8 @@ class DeploymentTest {
     }
 
     @Test
-    void unrepeatable_migration_is_found_and_shrunk_to_one_crash() throws IOException {
-        JavaProgram program = store("a", "1").withProperty("unrepeatable", "true");
+    void unrepeatable_migration_is_found_and_shrunk_to_one_crash() {
+        JavaProgram program = first.withProperty("unrepeatable", "true");
         Plan plan = shrunkFailure(sim -> {
             sim.server("store", program).readyOnLog("ready");
             sim.run(CRASHES.duringStartup());
@@ -129,20 +130,17 @@ class DeploymentTest {
     }
 
     @Test
-    void incompatible_format_is_found_and_shrunk_to_one_upgrade_and_its_rollback() throws IOException {
-        JavaProgram first = store("a", "1").withProperty("strict", "true");
-        JavaProgram second = store("b", "2");
+    void incompatible_format_is_found_and_shrunk_to_one_upgrade_and_its_rollback() {
+        JavaProgram strict = first.withProperty("strict", "true");
         Plan plan = shrunkFailure(sim -> {
-            Cluster cluster = sim.cluster("store", 3, first).readyOnLog("ready");
+            Cluster cluster = sim.cluster("store", 3, strict).readyOnLog("ready");
             sim.run(Faults.of().during(Duration.ofSeconds(1)).rollingUpgradeAndRollback(cluster.machines(), second));
         });
         assertThat(plan.faults()).hasSize(2).allMatch(line -> line.fault() instanceof Fault.Deploy);
     }
 
     @Test
-    void gap_of_a_rolling_upgrade_begins_when_the_slow_server_is_ready() throws IOException {
-        JavaProgram first = store("a", "1");
-        JavaProgram second = store("b", "2");
+    void gap_of_a_rolling_upgrade_begins_when_the_slow_server_is_ready() {
         Simulation test = sim -> {
             Cluster cluster = sim.cluster("store", 2, first).readyOnLog("ready");
             sim.run(Faults.of().during(Duration.ofSeconds(10)).rollingUpgrade(cluster.machines(), second));
@@ -156,9 +154,7 @@ class DeploymentTest {
     }
 
     @Test
-    void versions_overlap_even_if_the_faults_end_before_the_upgrade_begins() throws IOException {
-        JavaProgram first = store("a", "1");
-        JavaProgram second = store("b", "2");
+    void versions_overlap_even_if_the_faults_end_before_the_upgrade_begins() {
         Simulation test = sim -> {
             Cluster cluster = sim.cluster("store", 2, first).readyOnLog("ready");
             sim.run(Faults.of().during(Duration.ofMillis(1)).rollingUpgrade(cluster.machines(), second));
@@ -176,9 +172,7 @@ class DeploymentTest {
     }
 
     @Test
-    void replay_fails_on_a_line_that_the_test_does_not_request() throws IOException {
-        JavaProgram first = store("a", "1");
-        JavaProgram second = store("b", "2");
+    void replay_fails_on_a_line_that_the_test_does_not_request() {
         Simulation crashes = sim -> {
             sim.server("store", first).readyOnLog("ready");
             sim.run(CRASHES);
@@ -204,9 +198,7 @@ class DeploymentTest {
     }
 
     @Test
-    void upgrade_in_a_later_run_replays_after_explicit_faults() throws IOException {
-        JavaProgram first = store("a", "1");
-        JavaProgram second = store("b", "2");
+    void upgrade_in_a_later_run_replays_after_explicit_faults() {
         Simulation test = sim -> {
             Cluster cluster = sim.cluster("store", 2, first).readyOnLog("ready");
             sim.run(CRASHES);
@@ -247,8 +239,6 @@ class DeploymentTest {
 
     @Test
     void correct_cluster_is_upgraded_under_crashes_and_its_plan_replays_exactly() throws IOException {
-        JavaProgram first = store("a", "1");
-        JavaProgram second = store("b", "2");
         Simulation test = sim -> {
             Cluster cluster = sim.cluster("store", 3, first).readyOnLog("ready");
             sim.run(CRASHES.during(Duration.ofSeconds(20)).duringStartup().rollingUpgrade(cluster.machines(), second));

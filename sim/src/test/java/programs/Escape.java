@@ -11,6 +11,7 @@ public final class Escape {
         switch (arguments[0]) {
             case "process" -> System.out.println(new ProcessBuilder("true").start());
             case "runtime" -> System.out.println(Runtime.getRuntime().exec(new String[] {"true"}));
+            case "inherited" -> System.out.println(System.inheritedChannel());
             case "library" -> System.loadLibrary("anything");
             case "identity" ->
                 System.out.println(ProcessHandle.current().pid() + " "

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.OnMachine;
@@ -36,15 +37,13 @@ import searching.Launches;
 class JunitResultsTest {
     @Test
     void failed_assumption_skips_the_test() {
-        assertThat(run("assumes_on_a_machine")).singleElement().asString().startsWith("ABORTED");
-        assertThat(run("assumes_in_every_seed")).singleElement().asString().startsWith("ABORTED 2 seeds");
+        assertThat(onlyResult("assumes_on_a_machine")).startsWith("ABORTED");
+        assertThat(onlyResult("assumes_in_every_seed")).startsWith("ABORTED 2 seeds");
     }
 
     @Test
     void failure_on_a_machine_names_the_seed_and_the_trace_file() throws IOException {
-        assertThat(run("fails_after_an_hour"))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("fails_after_an_hour"))
                 .contains(
                         "(seed 3, at 3000.0",
                         "too late",
@@ -54,7 +53,7 @@ class JunitResultsTest {
 
     @Test
     void test_on_a_machine_must_run_its_clients() {
-        assertThat(run("forgets_its_client")).singleElement().asString().contains("FAILED", "writer never ran");
+        assertThat(onlyResult("forgets_its_client")).contains("FAILED", "writer never ran");
     }
 
     @Test
@@ -76,20 +75,20 @@ class JunitResultsTest {
 
     @Test
     void impossible_combinations_are_rejected() {
-        assertThat(run("both_annotations")).singleElement().asString().contains("remove @OnMachine or @SimTest");
-        assertThat(run("no_seeds")).singleElement().asString().contains("at least one seed");
+        assertThat(onlyResult("both_annotations")).contains("remove @OnMachine or @SimTest");
+        assertThat(onlyResult("no_seeds")).contains("at least one seed");
     }
 
     @Test
     @Tag("live")
     void watchdog_ends_a_test_that_never_waits() {
-        assertThat(run("spins")).singleElement().asString().contains("FAILED", "Hang", "hangSeconds");
+        assertThat(onlyResult("spins")).contains("FAILED", "Hang", "hangSeconds");
     }
 
     @Test
     @Tag("live")
     void timeout_ends_a_batch_without_starting_it_again() {
-        assertThat(run("times_out")).singleElement().asString().contains("FAILED", "timed out");
+        assertThat(onlyResult("times_out")).contains("FAILED", "timed out");
     }
 
     @Test
@@ -129,36 +128,27 @@ class JunitResultsTest {
 
     @Test
     void test_fails_if_none_of_its_faults_happened() {
-        assertThat(run("has_no_effective_fault"))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("has_no_effective_fault"))
                 .contains("FAILED", "None of the requested faults happened in 3 seeds", "SYNC_FAILURE");
     }
 
     @Test
     void test_whose_operations_all_fail_does_not_pass() {
-        assertThat(run("has_no_completed_operation"))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("has_no_completed_operation"))
                 .contains("FAILED", "Every client operation failed in 2 seeds");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"sends_the_real_time", "writes_the_real_time", "sleeps_for_a_real_random_time"})
     void nondeterministic_machine_shows_the_source_line_of_the_first_difference(String test) {
-        assertThat(run(test))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult(test))
                 .containsSubsequence(
                         "not deterministic", "First event that differs", "lambda$" + test, "Usual remedies");
     }
 
     @Test
     void first_run_that_differs_is_reported_with_the_source_line_of_the_difference() throws IOException {
-        assertThat(run("sleeps_longer_in_the_first_run"))
-                .singleElement()
-                .asString()
-                .startsWith("SUCCESSFUL");
+        assertThat(onlyResult("sleeps_longer_in_the_first_run")).startsWith("SUCCESSFUL");
         assertThat(read("sleeps_longer_in_the_first_run/report.txt"))
                 .containsSubsequence(
                         "warning: The first run of seed 1 differs",
@@ -168,31 +158,29 @@ class JunitResultsTest {
 
     @Test
     void failure_of_only_the_first_run_fails_the_test() {
-        assertThat(run("fails_in_the_first_run"))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("fails_in_the_first_run"))
                 .containsSubsequence("FAILED", "planted", "only the first run of seed 1 failed");
     }
 
     @Test
     void failure_that_passes_alone_gets_no_replay_command() {
-        assertThat(run("fails_in_the_batch"))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("fails_in_the_batch"))
                 .containsSubsequence("FAILED", "planted", "passed twice when it ran alone")
                 .doesNotContain("Replay:");
     }
 
     @Test
     void failure_that_differs_in_the_batch_is_reported_as_it_runs_alone() {
-        assertThat(run("fails_earlier_in_the_batch"))
-                .singleElement()
-                .asString()
+        assertThat(onlyResult("fails_earlier_in_the_batch"))
                 .contains("FAILED", "(seed 2, at 2.000 s)", "Replay:", "this report shows the run alone");
     }
 
     private static String read(String file) throws IOException {
         return Files.readString(Path.of("target/sim/JunitResultsTest$Samples." + file));
+    }
+
+    private static String onlyResult(String name) {
+        return Iterables.getOnlyElement(run(name));
     }
 
     private static List<String> run(String name) {

@@ -3,8 +3,6 @@ package programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.ProgramRun;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,14 +23,8 @@ class LinkOrderTest {
             switch (arguments[0]) {
                 case "loader" -> Class.forName(PREFIX, true, loader);
                 case "reflection" -> loader.loadClass(PREFIX + "Api").getDeclaredMethods();
-                case "lookup" -> lookup.defineClass(file(PREFIX));
-                default -> lookup.defineHiddenClass(file(PREFIX), true);
-            }
-        }
-
-        private static byte[] file(String name) throws IOException {
-            try (InputStream in = Loader.class.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
-                return in.readAllBytes();
+                case "lookup" -> lookup.defineClass(ClassCases.file(PREFIX));
+                default -> lookup.defineHiddenClass(ClassCases.file(PREFIX), true);
             }
         }
 
@@ -44,12 +36,8 @@ class LinkOrderTest {
             if (name.startsWith(PREFIX + "$")) {
                 System.out.println(name.substring(PREFIX.length() + 1));
             }
-            try {
-                byte[] file = file(name);
-                return defineClass(name, file, 0, file.length);
-            } catch (IOException e) {
-                throw new ClassNotFoundException(name, e);
-            }
+            byte[] file = ClassCases.file(name);
+            return defineClass(name, file, 0, file.length);
         }
     }
 

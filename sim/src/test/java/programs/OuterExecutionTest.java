@@ -75,20 +75,14 @@ class OuterExecutionTest {
 
     @Test
     void conditions_are_evaluated_on_the_real_jvm_without_an_instance() {
-        assertThat(SAMPLES.failures("needs_the_user_of_a_machine"))
-                .singleElement()
-                .asString()
-                .startsWith("skipped");
+        assertThat(SAMPLES.report("needs_the_user_of_a_machine")).startsWith("skipped");
         assertThat(SAMPLES.failures("is_disabled")).containsExactly("skipped: broken");
         assertThat(STEPS).isEmpty();
     }
 
     @Test
     void condition_that_reads_the_instance_gets_one() {
-        assertThat(SAMPLES.failures("asks_its_instance"))
-                .singleElement()
-                .asString()
-                .startsWith("skipped");
+        assertThat(SAMPLES.report("asks_its_instance")).startsWith("skipped");
         assertThat(STEPS).contains("constructor");
     }
 

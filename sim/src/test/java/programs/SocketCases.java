@@ -1,5 +1,6 @@
 package programs;
 
+import static programs.Cases.attempt;
 import static programs.Cases.later;
 import static programs.Cases.tell;
 
@@ -75,10 +76,7 @@ public final class SocketCases {
                 () -> fresh.getLocalSocketAddress() + " " + fresh.getRemoteSocketAddress() + " " + fresh.getLocalPort()
                         + " " + fresh.getPort());
         fresh.close();
-        tell("closed", () -> {
-            fresh.connect(closed.getLocalSocketAddress());
-            return null;
-        });
+        attempt("closed", () -> fresh.connect(closed.getLocalSocketAddress()));
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             tell("in use", () -> new ServerSocket(server.getLocalPort(), 1, server.getInetAddress()));
             tell("not ours", () -> new ServerSocket(0, 1, InetAddress.getByName("192.0.2.1")));
@@ -98,26 +96,17 @@ public final class SocketCases {
 
     private static void closing() throws Exception {
         try (Pair pair = Pair.make()) {
-            Thread closer = later(() -> {
-                pair.one.close();
-                return null;
-            });
+            Thread closer = later(pair.one::close);
             tell("closed while it reads", () -> pair.one.getInputStream().read());
             closer.join();
             tell("read of a closed one", () -> pair.one.getInputStream());
             tell("the other end", () -> pair.other.getInputStream().read());
-            Thread other = later(() -> {
-                pair.server.close();
-                return null;
-            });
+            Thread other = later(pair.server::close);
             tell("closed while it accepts", pair.server::accept);
             other.join();
         }
         try (Pair pair = Pair.make()) {
-            Thread closer = later(() -> {
-                pair.one.close();
-                return null;
-            });
+            Thread closer = later(pair.one::close);
             tell("closed while it writes", () -> {
                 while (true) {
                     pair.one.getOutputStream().write(new byte[100_000]);
@@ -134,14 +123,8 @@ public final class SocketCases {
             tell("until the end", () -> pair.other.getInputStream().readAllBytes().length);
             pair.other.getOutputStream().write(9);
             tell("the other way", () -> pair.one.getInputStream().read());
-            tell("write after the end", () -> {
-                pair.one.getOutputStream().write(1);
-                return null;
-            });
-            tell("shut down twice", () -> {
-                pair.one.shutdownOutput();
-                return null;
-            });
+            attempt("write after the end", () -> pair.one.getOutputStream().write(1));
+            attempt("shut down twice", pair.one::shutdownOutput);
             pair.one.shutdownInput();
             tell("read after shutdownInput", () -> pair.one.getInputStream().read());
         }
@@ -150,20 +133,14 @@ public final class SocketCases {
             pair.one.close();
             tell("reset", () -> pair.other.getInputStream().read());
             tell("reset again", () -> pair.other.getInputStream().read());
-            tell("write after a reset", () -> {
-                pair.other.getOutputStream().write(1);
-                return null;
-            });
+            attempt("write after a reset", () -> pair.other.getOutputStream().write(1));
         }
         try (Pair pair = Pair.make()) {
             pair.one.close();
             OutputStream out = pair.other.getOutputStream();
             out.write(1);
             Thread.sleep(50);
-            tell("write to nobody", () -> {
-                out.write(1);
-                return null;
-            });
+            attempt("write to nobody", () -> out.write(1));
         }
     }
 
@@ -184,10 +161,7 @@ public final class SocketCases {
                     () -> one.getTcpNoDelay() + " " + one.getKeepAlive() + " " + one.getSoLinger() + " "
                             + one.getSendBufferSize() + " " + one.getOption(StandardSocketOptions.TCP_NODELAY));
             tell("server", () -> pair.server.getReuseAddress() + " " + pair.server.getSoTimeout());
-            tell("bad linger", () -> {
-                one.setSoLinger(true, -1);
-                return null;
-            });
+            attempt("bad linger", () -> one.setSoLinger(true, -1));
             tell(
                     "connected",
                     () -> one.isConnected() + " " + one.isBound() + " " + one.isClosed() + " "

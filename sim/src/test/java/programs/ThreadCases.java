@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Exchanger;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.RecursiveTask;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 public final class ThreadCases {
     private static final ThreadLocal<String> LOCAL = ThreadLocal.withInitial(() -> "fresh");
     private static final InheritableThreadLocal<String> INHERITED = new InheritableThreadLocal<>();
+    private static final Executor NEW_THREAD = task -> new Thread(task).start();
 
     private ThreadCases() {}
 
@@ -33,14 +35,8 @@ public final class ThreadCases {
         handlers();
         LOCAL.set("main's");
         INHERITED.set("main's");
-        tell(
-                "locals",
-                () -> CompletableFuture.supplyAsync(LOCAL::get, task -> new Thread(task).start())
-                        .get());
-        tell(
-                "inherited",
-                () -> CompletableFuture.supplyAsync(INHERITED::get, task -> new Thread(task).start())
-                        .get());
+        tell("locals", CompletableFuture.supplyAsync(LOCAL::get, NEW_THREAD)::get);
+        tell("inherited", CompletableFuture.supplyAsync(INHERITED::get, NEW_THREAD)::get);
         together();
         tell(
                 "timeout",
@@ -146,7 +142,7 @@ public final class ThreadCases {
                         return "";
                     }
                 },
-                task -> new Thread(task).start());
+                NEW_THREAD);
         tell("exchanged", () -> exchanger.exchange("a") + other.get());
         StampedLock lock = new StampedLock();
         long stamp = lock.writeLock();
@@ -155,7 +151,7 @@ public final class ThreadCases {
                     lock.unlockRead(lock.readLock());
                     return true;
                 },
-                task -> new Thread(task).start());
+                NEW_THREAD);
         lock.unlockWrite(stamp);
         tell("read", reader::get);
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.ProgramRun;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.ProgramFiles;
-import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.MalformedParametersException;
 import java.lang.reflect.Method;
@@ -82,10 +81,7 @@ class UnusualClassesTest {
 
         public static void main(String[] arguments) throws Exception {
             System.out.println(Data.VALUE != null);
-            try (InputStream in =
-                    Data.class.getResourceAsStream("/" + Data.class.getName().replace('.', '/') + ".class")) {
-                MethodHandles.lookup().defineHiddenClass(in.readAllBytes(), true);
-            }
+            MethodHandles.lookup().defineHiddenClass(ClassCases.file(Data.class.getName()), true);
             System.out.println(
                     Modifier.isFinal(Data.class.getDeclaredField("VALUE").getModifiers()));
         }

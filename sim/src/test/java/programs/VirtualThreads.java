@@ -140,10 +140,7 @@ public final class VirtualThreads {
         try (Selector selector = Selector.open()) {
             FutureTask<Integer> select = new FutureTask<>(selector::select);
             Thread selecting = Loom.start(select);
-            later(() -> {
-                selecting.interrupt();
-                return null;
-            });
+            later(selecting::interrupt);
             tell("interrupted select", select::get);
         }
     }

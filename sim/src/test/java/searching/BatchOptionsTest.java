@@ -38,9 +38,9 @@ class BatchOptionsTest {
     @Test
     void statistics_are_added_to_the_summary() throws IOException {
         assertThat(launches.failures(TEST, "seeds=2")).isEmpty();
-        assertThat(summary()).doesNotContain("per seed");
+        assertThat(launches.summary(TEST)).doesNotContain("per seed");
         assertThat(launches.failures(TEST, "seeds=2", "stats=true")).isEmpty();
-        assertThat(summary().replaceAll(" +", " "))
+        assertThat(launches.summary(TEST).replaceAll(" +", " "))
                 .contains("simulated millis 2,000 1,000.0", "crash 2 2 2 0", "even seed 1", "never reached: late seed");
     }
 
@@ -102,10 +102,6 @@ class BatchOptionsTest {
         Path file = Files.createFile(folder.resolve("file"));
         assertThat(launches.failures(TEST, "seeds=1", "results=" + file).get(0))
                 .startsWith("cannot write the results to " + file);
-    }
-
-    private static String summary() throws IOException {
-        return Files.readString(FILES.resolve("report.txt"));
     }
 
     @EnabledIf(Launches.IS_LAUNCHED)

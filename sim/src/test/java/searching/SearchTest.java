@@ -24,14 +24,9 @@ class SearchTest {
     private final Launches hosts = new Launches(HostSamples.class);
     private final Launches machines = new Launches(MachineSamples.class);
 
-    private static String only(List<String> failures) {
-        assertThat(failures).hasSize(1);
-        return failures.get(0);
-    }
-
     private static void assertReplays(Launches launches, String method, String report) {
         assertThat(report).doesNotContain("not deterministic");
-        String replay = only(launches.failures(method, "plan=" + find(PLAN, report)));
+        String replay = launches.report(method, "plan=" + find(PLAN, report));
         assertThat(find(HASH, replay)).isEqualTo(find(HASH, report));
     }
 
@@ -39,7 +34,7 @@ class SearchTest {
     void guidance_finds_a_bug_of_four_steps_that_as_many_seeds_miss() {
         String method = "four_interrupted_compactions";
         assertThat(hosts.failures(method)).isEmpty();
-        String report = only(hosts.failures(method, "guided=true"));
+        String report = hosts.report(method, "guided=true");
         assertThat(report)
                 .contains("4 interrupted compactions", "none of them with an ordinary seed")
                 .doesNotContain("confirm a fix");
@@ -48,7 +43,7 @@ class SearchTest {
 
     @Test
     void log_statements_guide_a_program_on_a_machine() {
-        String report = only(machines.failures("logs_its_progress"));
+        String report = machines.report("logs_its_progress");
         assertThat(report).contains("corrupt", "none of them with an ordinary seed");
         assertReplays(machines, "logs_its_progress", report);
     }
@@ -97,16 +92,16 @@ class SearchTest {
     void bad_options_are_reported_in_one_line(@TempDir Path corpus) throws IOException {
         Path folder = Files.createDirectory(corpus.resolve("HostSamples." + CORRECT));
         Files.writeString(folder.resolve("a.plan"), "ariadne-plan 1\nseed");
-        assertThat(only(hosts.failures(CORRECT, "corpus=" + corpus)))
+        assertThat(hosts.report(CORRECT, "corpus=" + corpus))
                 .matches("-Dsim.corpus: .*a.plan: plan line 2: .* Fix or delete the file.");
-        assertThat(only(hosts.failures(CORRECT, "corpus=true"))).startsWith("-Dsim.corpus must name a folder");
-        assertThat(only(hosts.failures(CORRECT, "guided=yes"))).startsWith("-Dsim.guided must be true or false");
-        assertThat(only(hosts.failures(CORRECT, "inevitable=3"))).contains("a number of runs from 12");
+        assertThat(hosts.report(CORRECT, "corpus=true")).startsWith("-Dsim.corpus must name a folder");
+        assertThat(hosts.report(CORRECT, "guided=yes")).startsWith("-Dsim.guided must be true or false");
+        assertThat(hosts.report(CORRECT, "inevitable=3")).contains("a number of runs from 12");
     }
 
     @Test
     void crash_at_every_disk_call_finds_a_window_between_two_calls() throws IOException {
-        String report = only(machines.failures("deletes_before_renaming"));
+        String report = machines.report("deletes_before_renaming");
         assertThat(report).contains("state", "Minimal faults (1 of 1)");
         assertReplays(machines, "deletes_before_renaming", report);
         assertThat(machines.failures("renames_atomically")).isEmpty();
@@ -118,13 +113,12 @@ class SearchTest {
 
     @Test
     void crash_at_every_disk_call_does_not_pass_without_a_crash() {
-        assertThat(only(machines.failures("allows_no_faults")))
-                .contains("no server used its disk while faults were allowed");
+        assertThat(machines.report("allows_no_faults")).contains("no server used its disk while faults were allowed");
     }
 
     @Test
     void analysis_finds_the_random_choice_that_decided_a_failure() throws IOException {
-        String report = only(hosts.failures("decided_at_three_seconds", "inevitable=320"));
+        String report = hosts.report("decided_at_three_seconds", "inevitable=320");
         assertThat(Double.parseDouble(find("inevitable between (\\S+) s", report)))
                 .isBetween(2.99, 3.0);
         assertThat(Double.parseDouble(find("inevitable between .* and (\\S+) s", report)))
@@ -137,15 +131,15 @@ class SearchTest {
 
     @Test
     void analysis_names_the_fault_that_decided_a_failure() {
-        assertThat(only(hosts.failures("one_interrupted_compaction", "inevitable=true")))
+        assertThat(hosts.report("one_interrupted_compaction", "inevitable=true"))
                 .contains("The failure became inevitable at ")
                 .containsPattern("#{20} 100% {2}after: ");
-        assertThat(only(hosts.failures("always_fails", "inevitable=true"))).contains("inevitable from the start");
+        assertThat(hosts.report("always_fails", "inevitable=true")).contains("inevitable from the start");
     }
 
     @Test
     void report_says_how_many_passing_seeds_confirm_a_fix() {
-        String report = only(hosts.failures("decided_at_three_seconds", "keepGoing=true"));
+        String report = hosts.report("decided_at_three_seconds", "keepGoing=true");
         FailureRate rate = new FailureRate(Long.parseLong(find("(\\d+) of 100 failed", report)), 100);
         assertThat(report).contains("; " + rate.seedsToConfirmFix() + " passing seeds would confirm a fix (99%)");
     }

@@ -9,6 +9,7 @@ import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -66,29 +67,19 @@ class FaultEffectsTest {
         client.kill();
     }
 
-    /** Receives datagrams and never responds. */
-    public static final class Silent {
-        private Silent() {}
-
-        public static void main(String[] arguments) throws Exception {
-            try (DatagramSocket socket = new DatagramSocket(PORT)) {
-                while (true) {
-                    socket.receive(new DatagramPacket(new byte[1], 1));
-                }
+    private static void receiveWithoutResponding() throws IOException {
+        try (DatagramSocket socket = new DatagramSocket(PORT)) {
+            while (true) {
+                socket.receive(new DatagramPacket(new byte[1], 1));
             }
         }
     }
 
-    /** Sends datagrams to the silent machine. */
-    public static final class Sender {
-        private Sender() {}
-
-        public static void main(String[] arguments) throws Exception {
-            try (DatagramSocket socket = new DatagramSocket()) {
-                while (true) {
-                    Thread.sleep(200);
-                    socket.send(new DatagramPacket(new byte[1], 1, InetAddress.getByName("silent"), PORT));
-                }
+    private static void sendToSilentMachine() throws IOException, InterruptedException {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            while (true) {
+                Thread.sleep(200);
+                socket.send(new DatagramPacket(new byte[1], 1, InetAddress.getByName("silent"), PORT));
             }
         }
     }
@@ -96,8 +87,8 @@ class FaultEffectsTest {
     @SimTest(seeds = 1)
     void a_hang_counts_if_it_holds_only_outgoing_messages(Sim sim) {
         // A hang spares the links to clients, so both machines are servers.
-        Machine silent = sim.server("silent", Silent.class);
-        Machine sender = sim.server("sender", Sender.class);
+        Machine silent = sim.server("silent", FaultEffectsTest::receiveWithoutResponding);
+        Machine sender = sim.server("sender", FaultEffectsTest::sendToSilentMachine);
         sim.nemesis().resolveWith(role -> OptionalInt.of(sender.id()));
         inject(sim, new Fault.Hang("sender", 1, 1, SECOND / 2));
         assertThat(felt(sim, "hang")).isOne();

@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import org.junit.jupiter.api.Test;
 import planted.Lines;
@@ -33,7 +34,8 @@ class QuietTest {
         assertThat(runs.failure("stallAndGap")).isEqualTo("passed");
     }
 
-    static void slowRestart(Sim sim) {
+    @SimTest(seeds = 1)
+    void period_begins_again_after_a_server_was_not_ready(Sim sim) {
         Machine server = sim.server("echo", () -> {
             Thread.sleep(3_000);
             Lines.serve(request -> request);
@@ -45,11 +47,6 @@ class QuietTest {
         });
         sim.awaitQuiet(ofSeconds(1), () -> 0);
         assertThat(millis(sim)).isBetween(7_500L, 7_700L);
-    }
-
-    @Test
-    void period_begins_again_after_a_server_was_not_ready() {
-        assertThat(runs.failure("slowRestart")).isEqualTo("passed");
     }
 
     static void stuck(Sim sim) {

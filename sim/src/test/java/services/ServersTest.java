@@ -193,18 +193,14 @@ class ServersTest {
         assertThat(run.warnings()).hasSize(5).allMatch(warning -> warning.contains("was restarted"));
     }
 
-    static void diesAtSecondStart(Sim sim) {
+    @SimTest(seeds = 1)
+    void a_failed_second_start_is_not_mistaken_for_the_first(Sim sim) {
         Machine echo = sim.server("echo", Echo.class).readyOnPort(PORT);
         sim.runFor(ofSeconds(5));
         echo.kill();
         echo.write("poison", "");
         echo.start();
         sim.runFor(ofSeconds(1));
-    }
-
-    @Test
-    void a_failed_second_start_is_not_mistaken_for_the_first() {
-        assertThat(runs.failure("diesAtSecondStart")).isEqualTo("passed");
     }
 
     static void cannotRestart(Sim sim) {

@@ -8,11 +8,11 @@ import dev.ariadne.sim.RealJvm;
 import dev.ariadne.sim.machine.JavaProgram;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import programs.AddressCases;
 import programs.AsynchronousCases;
@@ -20,9 +20,9 @@ import programs.ChannelCases;
 import programs.DatagramCases;
 import programs.EchoClient;
 import programs.EchoServer;
+import programs.Escape;
 import programs.SelectorServer;
 import programs.SocketCases;
-import programs.WaysOut;
 
 class SocketsTest {
     @ParameterizedTest
@@ -59,13 +59,14 @@ class SocketsTest {
         });
     }
 
-    @ParameterizedTest
-    @CsvSource("inherited, java.lang.System.inheritedChannel")
+    @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no inherited channel.")
-    void call_that_would_escape_the_simulated_network_ends_the_run(String way, String call) {
-        ProgramRun run = ProgramRun.of(WaysOut.class, way);
+    void call_that_would_escape_the_simulated_network_ends_the_run() {
+        ProgramRun run = ProgramRun.of(Escape.class, "inherited");
 
         assertThat(run.machine().log()).isEmpty();
-        assertThat(run.failure()).contains("host calls " + call).contains("at programs.WaysOut.main(");
+        assertThat(run.failure())
+                .contains("host calls java.lang.System.inheritedChannel")
+                .contains("at programs.Escape.main(");
     }
 }
