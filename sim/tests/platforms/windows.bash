@@ -1,5 +1,9 @@
 # The parts of .ci/platforms that use Ariadne under Wine as a user of Windows would.
 
+# Under Wine 8, a JVM corrupts its native heap when it closes a default selector with a registered socket. A plain Java program does so too.
+# The JDK's older selector, which uses select(), is not affected.
+older_selector=-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.WindowsSelectorProvider
+
 # expect LOG PATTERN COMMAND...: runs a command, which may fail, and checks that its output has a matching line.
 expect() {
   "${@:3}" >"$runs/$1.log" 2>&1 || true
@@ -41,7 +45,7 @@ part_windows_use() {
   expect read-after-kill '^blue \(status 200' with_node || status=1
   expect store-launcher 'colour' batch "$store" wal dump store || status=1
   expect tour 'Power loss on server at .* never synced' batch "$ariadne" tour || status=1
-  expect demo 'no acknowledged write was lost' batch "$ariadne" demo --tour --no-page || status=1
+  JAVA_TOOL_OPTIONS=$older_selector expect demo 'no acknowledged write was lost' batch "$ariadne" demo --tour --no-page || status=1
   expect sim-all '^Ariadne simulated 4 of 4 tests: 4 passed' run_ordinary_tests || status=1
   return $status
 }
@@ -67,8 +71,7 @@ part_windows_tests() {
   cd "$runs/my clone" || return
   export WINEPATH=Z:${scratch//\//\\}\\maven\\bin
   expect clone-launcher '^nothing found' wine cmd /c ariadne.cmd replay swarm --seed 17 || status=1
-  # The excluded test often crashes the JVM inside Wine's ntdll.dll. The second pattern is Surefire's default.
-  expect mvn-test 'BUILD SUCCESS' wine cmd /c mvn.cmd -B test '-Dsurefire.excludes=**/LoadGeneratorTest*,**/*$*' || status=1
+  JAVA_TOOL_OPTIONS=$older_selector expect mvn-test 'BUILD SUCCESS' wine cmd /c mvn.cmd -B test || status=1
   grep -a 'Tests run:' "$runs/mvn-test.log"
   return $status
 }
