@@ -71,7 +71,10 @@ part_windows_tests() {
   cd "$runs/my clone" || return
   export WINEPATH=Z:${scratch//\//\\}\\maven\\bin
   expect clone-launcher '^nothing found' wine cmd /c ariadne.cmd replay swarm --seed 17 || status=1
-  JAVA_TOOL_OPTIONS=$older_selector expect mvn-test 'BUILD SUCCESS' wine cmd /c mvn.cmd -B test || status=1
-  grep -a 'Tests run:' "$runs/mvn-test.log"
+  # Machines do not simulate the older selector, so only the tests with real sockets use it. The last pattern is Surefire's default.
+  local real='dev/ariadne/raft/**/*Test.java,dev/ariadne/kvstore/**/*Test.java,**/LoadGeneratorTest.java'
+  JAVA_TOOL_OPTIONS=$older_selector expect real-tests 'BUILD SUCCESS' wine cmd /c mvn.cmd -B test "-Dsurefire.includes=$real" || status=1
+  expect other-tests 'BUILD SUCCESS' wine cmd /c mvn.cmd -B test "-Dsurefire.excludes=$real,**/*\$*" || status=1
+  grep -ah 'Tests run:' "$runs"/{real,other}-tests.log
   return $status
 }
