@@ -70,7 +70,8 @@ class PreemptionTest {
         assertThat(db.queryLong("select count(*) from member")).isGreaterThan(ROUNDS);
 
         String create = "create table if not exists t# (id int)";
-        assertThat(race(sim, create, create)).containsExactly("23505", "ok");
+        // Depending on when the other session commits, a real server also reports a duplicate type or table.
+        assertThat(race(sim, create, create)).contains("23505", "ok").isSubsetOf("23505", "42710", "42P07", "ok");
     }
 
     /** Starts a client that updates a row in a loop, and returns while the client's backend is preempted. */
