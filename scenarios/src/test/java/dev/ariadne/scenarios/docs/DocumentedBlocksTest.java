@@ -87,6 +87,7 @@ class DocumentedBlocksTest {
                     benchmarks.md | mvn -P mutation | by hand
                     benchmarks.md | mvn -f scenarios/jetcd.xml | by hand
                     benchmarks.md | .ci/incidents | .ci/nightly
+                    benchmarks.md | .ci/nightly | by hand
                     benchmarks.md | .ci/availability | by hand
                     benchmarks.md | .ci/speed | by hand
                     benchmarks.md | .ci/linux-speed | by hand
