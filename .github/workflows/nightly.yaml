@@ -12,9 +12,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        # Each part has its own job, because all parts together take longer than a job may run.
+        jdk: [25]
+        part: [findings, plans, systems, causes, bugs, tests, scripts, platforms]
         include:
-          - jdk: 25
-            part: ""
           # The archives and the release are built and must run on the oldest supported JDK.
           - jdk: 17
             part: scripts
@@ -37,7 +38,7 @@ jobs:
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: always()
         with:
-          name: nightly-${{ matrix.jdk }}
+          name: nightly-${{ matrix.part }}-${{ matrix.jdk }}
           path: target/nightly
   conformance:
     runs-on: ubuntu-24.04
