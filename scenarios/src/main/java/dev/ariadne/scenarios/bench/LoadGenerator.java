@@ -162,6 +162,11 @@ final class LoadGenerator implements BenchClients {
         }
 
         void begin() {
+            // Netty reports no error for a write to a connection that was closed before this run.
+            if (!clients.stream().allMatch(client -> client.channel.isActive())) {
+                fail(new IOException("the server closed a connection"));
+                return;
+            }
             for (Client client : clients) {
                 sendNext(client, System.nanoTime());
             }

@@ -42,11 +42,14 @@ class LoadGeneratorTest {
     }
 
     @Test
-    void a_closed_connection_fails_the_run() throws IOException {
+    void a_closed_connection_fails_every_later_run() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 LoadGenerator clients =
                         new LoadGenerator(new Address("127.0.0.1", server.getLocalPort()), 1, StoreRequests.puts(10))) {
             server.accept().close();
+            assertThatThrownBy(() -> clients.run(Long.MAX_VALUE, Long.MAX_VALUE))
+                    .isInstanceOf(IOException.class);
+            // The first run may have begun before the client noticed the closed connection.
             assertThatThrownBy(() -> clients.run(Long.MAX_VALUE, Long.MAX_VALUE))
                     .isInstanceOf(IOException.class);
         }
