@@ -67,7 +67,7 @@
   </build>
 
   <profiles>
-    <!-- `-Dfuzz` runs no test of this module, but the tests of the scenarios need the contracts to compile. -->
+    <!-- `-Dfuzz` runs no test of this module, but the tests of the scenarios use its contracts and helpers. -->
     <profile>
       <id>fuzz</id>
       <activation>
@@ -79,19 +79,6 @@
         <maven.test.skip>false</maven.test.skip>
         <skipTests>true</skipTests>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <testIncludes>
-                <testInclude>**/*Contract.java</testInclude>
-              </testIncludes>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- `mvn -P mutation -pl raft test` runs mutation tests of the Raft core. -->
     <profile>
