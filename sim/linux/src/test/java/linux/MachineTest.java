@@ -10,6 +10,8 @@ import dev.ariadne.sim.machine.Machine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -50,6 +52,27 @@ class MachineTest {
         Programs.Result first = Programs.run(1, program, "spin");
         assertThat(first.output()).startsWith("counted before the other thread: 1\ndone after ");
         assertThat(Programs.run(1, program, "spin")).isEqualTo(first);
+    }
+
+    /** A real child process briefly inherits all files that the JVM has open, including the copy from which a program is loaded. */
+    @Test
+    void a_program_on_the_disk_starts_while_the_jvm_starts_other_processes() throws Exception {
+        AtomicBoolean isDone = new AtomicBoolean();
+        FutureTask<Void> starter = new FutureTask<>(() -> {
+            while (!isDone.get()) {
+                new ProcessBuilder("true").start().waitFor();
+            }
+            return null;
+        });
+        new Thread(starter).start();
+        try {
+            Programs.Result result =
+                    Programs.run(1, "sh", "-ec", "cp /bin/true /copy; for i in $(seq 200); do /copy; done; echo done");
+            assertThat(result.output()).isEqualTo("done\n");
+        } finally {
+            isDone.set(true);
+        }
+        starter.get();
     }
 
     private static String filesAfter(long seed, Consumer<Machine> fault) {
