@@ -15,7 +15,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -213,11 +212,7 @@ final class MySqlImage {
         }
         // Latin-1 maps each byte to one character, so the server receives the script's own bytes.
         List<byte[]> statements =
-                MySqlScript.statements(
-                                latin1(path),
-                                file -> latin1(
-                                        Path.of("/").resolve(file).normalize().toString()))
-                        .stream()
+                MySqlScript.statements(latin1(path), file -> latin1(ContainerFile.resolve("/", file))).stream()
                         .map(statement -> statement.getBytes(ISO_8859_1))
                         .toList();
         server.run(

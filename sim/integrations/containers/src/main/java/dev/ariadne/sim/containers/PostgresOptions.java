@@ -1,6 +1,5 @@
 package dev.ariadne.sim.containers;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -44,15 +43,15 @@ final class PostgresOptions {
         Map<String, String> settings = new LinkedHashMap<>();
         String file = given.remove("config_file");
         if (file != null) {
-            read(configuration, Path.of("/").resolve(file), settings, 0);
+            read(configuration, ContainerFile.resolve("/", file), settings, 0);
         }
         settings.putAll(given);
         return settings;
     }
 
-    private static void read(Configuration configuration, Path file, Map<String, String> settings, int depth) {
+    private static void read(Configuration configuration, String file, Map<String, String> settings, int depth) {
         Configuration.require(depth < 10, "The file " + file + " includes itself.");
-        for (String line : configuration.text(file.toString()).lines().toList()) {
+        for (String line : configuration.text(file).lines().toList()) {
             Matcher setting = LINE.matcher(line);
             Configuration.require(setting.matches(), "The file " + file + " has the invalid line: " + line);
             if (setting.group(1) == null) {
@@ -63,13 +62,13 @@ final class PostgresOptions {
                     ? setting.group(3)
                     : setting.group(2).replaceAll("'(')|\\\\(.)", "$1$2");
             if (name.matches("include(_dir|_if_exists)?")) {
-                String target = file.resolveSibling(value).normalize().toString();
+                String target = ContainerFile.resolve(file + "/..", value);
                 Set<String> paths = name.equals("include")
                         ? Set.of(target)
                         : configuration
                                 .files(Pattern.quote(target) + (name.endsWith("dir") ? "/[^./][^/]*\\.conf" : ""))
                                 .keySet();
-                paths.forEach(path -> read(configuration, Path.of(path), settings, depth + 1));
+                paths.forEach(path -> read(configuration, path, settings, depth + 1));
             } else {
                 settings.put(name, value);
             }

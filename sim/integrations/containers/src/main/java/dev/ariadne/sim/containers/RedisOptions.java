@@ -1,6 +1,5 @@
 package dev.ariadne.sim.containers;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -100,7 +99,7 @@ final class RedisOptions {
 
     private void read(String path, int depth) {
         Configuration.require(depth < 10, "The file " + path + " includes itself.");
-        add(configuration.text(Path.of("/data").resolve(path).normalize().toString()), depth);
+        add(configuration.text(ContainerFile.resolve("/data", path)), depth);
     }
 
     private void add(String lines, int depth) {

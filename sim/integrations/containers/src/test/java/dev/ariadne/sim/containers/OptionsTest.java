@@ -7,14 +7,17 @@ import static org.assertj.core.api.Assertions.entry;
 import dev.ariadne.sim.mysql.Product;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 class OptionsTest {
-    private static final String NEEDS_LINUX = "the server runs only on Linux, and its files have the paths of the host";
+    @Test
+    void paths_follow_the_rules_of_linux_on_every_host() {
+        assertThat(ContainerFile.resolve("/data", "./conf//a.conf")).isEqualTo("/data/conf/a.conf");
+        assertThat(ContainerFile.resolve("/data", "/etc/conf.d/")).isEqualTo("/etc/conf.d");
+        assertThat(ContainerFile.resolve("/data", "../../a:b\\c")).isEqualTo("/a:b\\c");
+        assertThat(ContainerFile.resolve("/data", "..")).isEqualTo("/");
+    }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = NEEDS_LINUX)
     void postgres_command_overrides_its_files() {
         Given given = new Given(
                         "postgres",
@@ -40,7 +43,6 @@ class OptionsTest {
     }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = NEEDS_LINUX)
     void postgres_rejects_a_missing_file_an_invalid_line_and_an_unknown_argument() {
         Given given = new Given("postgres", "--config-file=/a");
         assertThatThrownBy(() -> PostgresOptions.settings(given.configuration()))
@@ -110,7 +112,6 @@ class OptionsTest {
     }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = NEEDS_LINUX)
     void redis_reads_its_file_before_its_arguments() {
         Given given = new Given("redis", "own.conf", "--save", "", "--requirepass", "a \"b", "--appendonly yes")
                 .file("/data/own.conf", "# comment\n  Timeout 5\ninclude /more.conf\n")
