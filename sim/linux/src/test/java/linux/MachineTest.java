@@ -7,7 +7,10 @@ import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -18,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -73,6 +77,15 @@ class MachineTest {
             isDone.set(true);
         }
         starter.get();
+    }
+
+    @Test
+    void a_program_that_stays_open_for_writing_fails_the_run(@TempDir Path folder) throws IOException {
+        Path program = Files.copy(Linux.path("true"), folder.resolve("busy"));
+        try (var unused = Files.newOutputStream(program, StandardOpenOption.APPEND)) {
+            assertThat(Programs.run(1, program.toString()).outcome())
+                    .contains("cannot execute a program: Text file busy");
+        }
     }
 
     private static String filesAfter(long seed, Consumer<Machine> fault) {
