@@ -40,7 +40,8 @@ import picocli.CommandLine.Option;
         },
         footerHeading = "%nExit codes:%n",
         footer = {
-            "  0 the history is linearizable, 1 it is not (both after --tour --no-page);",
+            "  0 the history is linearizable (after --tour --no-page);",
+            "  1 the history is not linearizable, or the tour ended early;",
             "  2 usage error, or the cluster cannot run on this computer."
         })
 public class DemoCommand extends BaseCommand implements Callable<Integer> {
@@ -111,11 +112,12 @@ public class DemoCommand extends BaseCommand implements Callable<Integer> {
         }
         if (tour) {
             demo.act("tour");
-            demo.awaitTour();
+            if (noPage) {
+                demo.awaitTour();
+                return demo.isTourComplete() && demo.isLinearizable() ? 0 : 1;
+            }
         }
-        if (!(tour && noPage)) {
-            demo.awaitEnd();
-        }
+        demo.awaitEnd();
         return demo.isLinearizable() ? 0 : 1;
     }
 

@@ -92,6 +92,7 @@ public final class Demo implements Closeable {
 
     private volatile String caption = "";
     private final AtomicBoolean touring = new AtomicBoolean();
+    private volatile boolean isTourComplete;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /** Creates a demo for a cluster whose nodes are not yet running. */
@@ -208,7 +209,7 @@ public final class Demo implements Closeable {
         checkArgument(touring.compareAndSet(false, true), "the tour is already running");
         clients.setPaused(false);
         Thread guide = thread(() -> {
-            new Tour(this).run();
+            isTourComplete = new Tour(this).run();
             touring.set(false);
         });
         guide.start();
@@ -221,6 +222,11 @@ public final class Demo implements Closeable {
         while (touring.get() && !over) {
             over = closed.await(SAMPLE_MILLIS, TimeUnit.MILLISECONDS);
         }
+    }
+
+    /** Returns whether the last tour ran to its end. */
+    public boolean isTourComplete() {
+        return isTourComplete;
     }
 
     /** Blocks until the demo is closed. */

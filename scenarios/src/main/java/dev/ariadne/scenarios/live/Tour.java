@@ -1,7 +1,6 @@
 package dev.ariadne.scenarios.live;
 
 import java.time.Duration;
-import java.util.OptionalLong;
 
 /** A guided tour of the demo with captions. It kills the leader, partitions the leader, and kills all nodes at once. */
 final class Tour {
@@ -14,8 +13,8 @@ final class Tour {
         this.demo = demo;
     }
 
-    /** Runs the whole tour, which takes about a minute. */
-    void run() {
+    /** Runs the whole tour, which takes about a minute. Returns false if the tour ends early. */
+    boolean run() {
         try {
             show("Clients write and read all the time. Every response is checked as it arrives.");
             leaderKilled();
@@ -25,13 +24,15 @@ final class Tour {
                     demo.isLinearizable()
                             ? "The tour is over, and no acknowledged write was lost. Now try to break the cluster yourself."
                             : "The tour is over, and the history check failed.");
+            return true;
         } catch (IllegalArgumentException e) {
-            demo.tell("the tour ends: " + e.getMessage());
+            demo.tell("the tour ends early: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             demo.caption("");
         }
+        return false;
     }
 
     private void show(String caption) throws InterruptedException {
@@ -52,8 +53,10 @@ final class Tour {
 
     /** Waits for the service to recover, and describes how long that took. */
     private String back(long since) throws InterruptedException {
-        OptionalLong nanos = demo.recovery().await(since, BACK_NANOS_MAX);
-        return nanos.isPresent() ? "after " + Recovery.seconds(nanos.getAsLong()) : "not after 30 s";
+        long nanos = demo.recovery()
+                .await(since, BACK_NANOS_MAX)
+                .orElseThrow(() -> new IllegalArgumentException("the service did not recover within 30 s"));
+        return "after " + Recovery.seconds(nanos);
     }
 
     private void leaderKilled() throws InterruptedException {

@@ -155,6 +155,14 @@ class DemoPageTest {
     }
 
     @Test
+    void tour_is_incomplete_if_the_cluster_stays_down() throws Exception {
+        demo.act("kill all");
+        demo.act("tour");
+        demo.awaitTour();
+        assertThat(demo.isTourComplete()).isFalse();
+    }
+
+    @Test
     void page_is_self_contained_and_rejects_cross_origin_commands() throws Exception {
         HttpResponse<String> page = request("GET", "", "");
         assertThat(page.statusCode()).isEqualTo(200);
