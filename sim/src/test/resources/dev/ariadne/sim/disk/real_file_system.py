@@ -13,6 +13,8 @@ SYNC_FILE_RANGE_WAIT_BEFORE = 1
 CANNOT_MOUNT = 77
 # A slower run is repeated, because the journal commits by itself after five seconds.
 SECONDS_MAX = 4
+# In the model, idle outlasts a tick of the kernel's clock, so the next write changes the modification time, and fsync commits the journal.
+TICK_SECONDS_MAX = 0.011
 MKFS = {
     "ext4": ["mkfs.ext4", "-q", "-b", "4096", "-E", "lazy_itable_init=0,lazy_journal_init=0"],
     "xfs": ["mkfs.xfs", "-q"],
@@ -64,6 +66,7 @@ def run(script):
             on_directory(path, os.fsync)
         elif verb == "idle":
             on_directory(root, lambda descriptor: call(libc.syncfs(descriptor)))
+            time.sleep(TICK_SECONDS_MAX)
         elif verb == "wait":
             for observer in observers:
                 call(libc.sync_file_range(observer, ctypes.c_int64(0), ctypes.c_int64(0), SYNC_FILE_RANGE_WAIT_BEFORE))
