@@ -21,6 +21,9 @@ import java.util.function.Consumer;
  * JVM can be reproduced.
  */
 final class ChildJvm implements RunEnvironment {
+    /** Limits the search for another order of sets, because a JDK need not vary that order. */
+    private static final int STARTS_MAX = 20;
+
     private final Process process;
     private final BufferedReader in;
     private final PrintWriter out;
@@ -46,6 +49,25 @@ final class ChildJvm implements RunEnvironment {
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
         in = process.inputReader();
         out = new PrintWriter(process.outputWriter(), true);
+    }
+
+    /**
+     * Starts a JVM that iterates over {@code Set.of} and {@code Map.of} in the opposite direction to this JVM. Each JVM
+     * chooses its order at random, so an arbitrary JVM can share this JVM's order for small sets.
+     */
+    static ChildJvm withOtherSetOrder(Path home, List<String> scenario, List<String> options) throws IOException {
+        for (int starts = 1; ; starts++) {
+            ChildJvm child = new ChildJvm(home, scenario, options);
+            if (starts == STARTS_MAX || !child.setOrder().equals(TwinCommand.setOrder())) {
+                return child;
+            }
+            child.close();
+        }
+    }
+
+    String setOrder() throws IOException {
+        out.println("order");
+        return line();
     }
 
     @Override

@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
             "",
             "Runs all seeds once, then repeats them three times and compares the trace hashes. The first "
                     + "repetition runs in this JVM. The second runs in reverse order on one thread. The third runs "
-                    + "in a fresh JVM in which all identity hash codes are equal. With --jvm, a fourth repetition "
+                    + "in a fresh JVM in which all identity hash codes are equal, and Set.of has another order. "
+                    + "With --jvm, a fourth repetition "
                     + "runs on the given JDK. If hashes differ, the command prints the first trace record that "
                     + "differs.",
             "",
@@ -66,7 +67,7 @@ public final class ProveCommand extends BaseCommand implements Callable<Integer>
             hashesAlike.addAll(Launcher.MACHINE_OPTIONS);
         }
         try (RunEnvironment here = here(chosen);
-                RunEnvironment fresh = new ChildJvm(home, choice.words(range.scenario), hashesAlike);
+                RunEnvironment fresh = ChildJvm.withOtherSetOrder(home, choice.words(range.scenario), hashesAlike);
                 RunEnvironment other =
                         jvm == null ? null : new ChildJvm(jvm, choice.words(range.scenario), List.of())) {
             DeterminismCheck proof =

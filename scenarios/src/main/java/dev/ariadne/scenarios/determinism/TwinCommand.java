@@ -10,6 +10,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +34,9 @@ public final class TwinCommand extends BaseCommand implements Callable<Integer> 
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             String[] words = line.split(" ", -1);
-            if (words[0].equals("run")) {
+            if (words[0].equals("order")) {
+                out.println(setOrder());
+            } else if (words[0].equals("run")) {
                 RunEnvironment.Seeds seeds = new RunEnvironment.Seeds(
                         Long.parseLong(words[1]), Long.parseLong(words[2]), Boolean.parseBoolean(words[3]));
                 here.run(seeds, Integer.parseInt(words[4]), fingerprint -> out.println(fingerprint.toText()));
@@ -44,6 +47,11 @@ public final class TwinCommand extends BaseCommand implements Callable<Integer> 
             }
         }
         return 0;
+    }
+
+    /** Returns a text that shows the direction in which this JVM iterates over the JDK's immutable sets. */
+    static String setOrder() {
+        return Set.of(1, 2).toString();
     }
 
     /**
