@@ -31,9 +31,8 @@ import picocli.CommandLine.Option;
             "Runs all seeds once, then repeats them three times and compares the trace hashes. The first "
                     + "repetition runs in this JVM. The second runs in reverse order on one thread. The third runs "
                     + "in a fresh JVM in which all identity hash codes are equal, and Set.of has another order. "
-                    + "With --jvm, a fourth repetition "
-                    + "runs on the given JDK. If hashes differ, the command prints the first trace record that "
-                    + "differs.",
+                    + "With --jvm, a fourth repetition runs on the given JDK. If hashes differ, the command prints "
+                    + "the first trace record that differs.",
             "",
             "Exit codes: 0 all runs match, 1 some differ, 2 usage error.",
             ""
