@@ -66,7 +66,7 @@ public final class ProveCommand extends BaseCommand implements Callable<Integer>
             hashesAlike.addAll(Launcher.MACHINE_OPTIONS);
         }
         try (RunEnvironment here = here(chosen);
-                RunEnvironment fresh = ChildJvm.withOtherSetOrder(home, choice.words(range.scenario), hashesAlike);
+                ChildJvm fresh = ChildJvm.withOtherSetOrder(home, choice.words(range.scenario), hashesAlike);
                 RunEnvironment other =
                         jvm == null ? null : new ChildJvm(jvm, choice.words(range.scenario), List.of())) {
             DeterminismCheck proof =
@@ -75,6 +75,9 @@ public final class ProveCommand extends BaseCommand implements Callable<Integer>
             proof.compare("again", here, false, threads);
             proof.compare("in reverse order, one at a time", here, true, 1);
             proof.compare("in a fresh JVM", fresh, false, threads);
+            if (fresh.setOrder().equals(TwinCommand.setOrder())) {
+                out.println("  not checked: another order of Set.of, because this JDK does not vary that order");
+            }
             if (other != null) {
                 proof.compare("on " + jvm, other, false, threads);
             }
