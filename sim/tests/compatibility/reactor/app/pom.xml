@@ -34,6 +34,7 @@
         <groupId>org.jacoco</groupId>
         <artifactId>jacoco-maven-plugin</artifactId>
         <version>0.8.14</version>
+        <extensions>true</extensions> <!-- makes Maven load all plugins again for this module -->
         <executions>
           <execution>
             <goals>

@@ -36,8 +36,9 @@ final class ReactorBuild implements InvocationHandler {
     private final MavenSession session;
     private final @Nullable ExecutionListener next;
 
-    private ReactorBuild(MavenSession session) {
+    private ReactorBuild(MavenSession session, Path results) {
         this.session = session;
+        this.results = results;
         next = session.getRequest().getExecutionListener();
         options = new Options(
                 name -> Optional.ofNullable(session.getUserProperties().getProperty(name)));
@@ -47,22 +48,26 @@ final class ReactorBuild implements InvocationHandler {
                 .getParentFile()
                 .toPath()
                 .normalize());
-        try {
-            results = Files.createTempDirectory("ariadne-build");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    }
+
+    /** Maven loads the plugin again for a module with other build extensions, so the modules share only objects of the JDK and of Maven. */
+    static ReactorBuild of(MavenSession session) {
+        MavenExecutionRequest request = session.getRequest();
+        synchronized (request) {
+            Object results = request.getData().computeIfAbsent(ReactorBuild.class.getName(), any -> begin(session));
+            return new ReactorBuild(session, (Path) results);
         }
     }
 
-    static ReactorBuild of(MavenSession session) {
-        synchronized (ReactorBuild.class) {
-            MavenExecutionRequest request = session.getRequest();
-            return (ReactorBuild) request.getData().computeIfAbsent(ReactorBuild.class.getName(), any -> {
-                ReactorBuild build = new ReactorBuild(session);
-                request.setExecutionListener((ExecutionListener) Proxy.newProxyInstance(
-                        ExecutionListener.class.getClassLoader(), new Class<?>[] {ExecutionListener.class}, build));
-                return build;
-            });
+    /** Creates the folder for the results, and registers the listener that reports on them. */
+    private static Path begin(MavenSession session) {
+        try {
+            ReactorBuild build = new ReactorBuild(session, Files.createTempDirectory("ariadne-build"));
+            session.getRequest().setExecutionListener((ExecutionListener) Proxy.newProxyInstance(
+                    ExecutionListener.class.getClassLoader(), new Class<?>[] {ExecutionListener.class}, build));
+            return build.results;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
