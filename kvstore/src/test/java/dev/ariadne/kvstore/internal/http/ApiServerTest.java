@@ -190,6 +190,8 @@ class ApiServerTest implements EmptyBackend {
                     .contains("\r\n\r\n" + line);
             assertThat(client.isClosed()).isTrue();
         }
+        stop(); // A closed connection counts towards the limit until the server notices the close.
+        start();
     }
 
     @Test
