@@ -89,3 +89,8 @@ from_debian() {
 jdk_release() {
   "${bin}javac" -version 2>&1 | sed -n 's/^javac \([0-9]*\).*/\1/p'
 }
+
+# version_at COMMIT: prints the project's version at a commit, or nothing if the commit does not exist.
+version_at() {
+  git -C "$home" show "$1:pom.xml" 2>/dev/null | sed -n 's|^  <version>\(.*\)</version>|\1|p'
+}
