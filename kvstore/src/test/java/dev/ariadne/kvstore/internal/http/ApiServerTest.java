@@ -33,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,10 +63,13 @@ class ApiServerTest implements EmptyBackend {
         return TimeUnit.SECONDS.toNanos(seconds);
     }
 
-    @BeforeEach
-    void start() throws IOException {
-        front = new ApiServer(new Address("127.0.0.1", 0), LIMITS, OPEN, 500_000, line -> {});
-        front.start(new HttpApi(this));
+    /** Starts the server for the first client, so that the tests with embedded channels need no thread or socket. */
+    private int port() throws IOException {
+        if (front == null) {
+            front = new ApiServer(new Address("127.0.0.1", 0), LIMITS, OPEN, 500_000, line -> {});
+            front.start(new HttpApi(this));
+        }
+        return front.port();
     }
 
     @AfterEach
@@ -75,10 +77,13 @@ class ApiServerTest implements EmptyBackend {
         for (Closeable each : open) {
             each.close();
         }
-        front.close();
+        if (front != null) {
+            front.close();
+        }
     }
 
     @Test
+    @Tag("live")
     void connection_is_kept_alive() throws IOException {
         Client client = new Client();
         client.send("PUT /a HTTP/1.1\r\nContent-Length: 1\r\n\r\nx");
@@ -98,6 +103,7 @@ class ApiServerTest implements EmptyBackend {
     }
 
     @Test
+    @Tag("live")
     void http_1_0_connection_serves_one_request() throws IOException {
         Client client = new Client();
         client.send("GET /a HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
@@ -106,6 +112,7 @@ class ApiServerTest implements EmptyBackend {
     }
 
     @Test
+    @Tag("live")
     void pipelined_requests_are_executed_and_answered_in_order() throws Exception {
         prompt = false;
         Client client = new Client();
@@ -127,6 +134,7 @@ class ApiServerTest implements EmptyBackend {
     }
 
     @Test
+    @Tag("live")
     void a_body_may_come_in_pieces() throws Exception {
         prompt = false;
         Client client = new Client();
@@ -136,6 +144,7 @@ class ApiServerTest implements EmptyBackend {
     }
 
     @Test
+    @Tag("live")
     void expect_100_continue_is_supported() throws IOException {
         Client client = new Client();
         client.send("PUT /a HTTP/1.1\r\nContent-Length: 1\r\nExpect: 100-continue\r\n\r\n");
@@ -147,6 +156,7 @@ class ApiServerTest implements EmptyBackend {
     }
 
     @Test
+    @Tag("live")
     void request_target_is_decoded_as_utf8() throws Exception {
         prompt = false;
         Client client = new Client();
@@ -162,7 +172,10 @@ class ApiServerTest implements EmptyBackend {
     }
 
     @Test
-    void malformed_request_gets_a_one_line_error_and_the_connection_closes() throws IOException {
+    @Tag("live")
+    @OnMachine
+    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
+    void malformed_request_gets_a_one_line_error_and_the_connection_closes() throws Exception {
         refused("nonsense\r\n\r\n", "400 Bad Request", "malformed HTTP/1.1 request: ");
         refused("GET a HTTP/1.1\r\n\r\n", "400 Bad Request", "the request target must begin with a slash");
         refused(
@@ -180,7 +193,7 @@ class ApiServerTest implements EmptyBackend {
         assertThat(asked).isEmpty();
     }
 
-    private void refused(String request, String status, String line) throws IOException {
+    private void refused(String request, String status, String line) throws Exception {
         try (Client client = new Client()) {
             client.send(request);
             assertThat(client.answer())
@@ -190,11 +203,11 @@ class ApiServerTest implements EmptyBackend {
                     .contains("\r\n\r\n" + line);
             assertThat(client.isClosed()).isTrue();
         }
-        stop(); // A closed connection counts towards the limit until the server notices the close.
-        start();
+        Thread.sleep(1_000); // A closed connection counts towards the limit until the server notices the close.
     }
 
     @Test
+    @Tag("live")
     void error_follows_the_responses_to_earlier_requests() throws Exception {
         prompt = false;
         Client client = new Client();
@@ -205,6 +218,7 @@ class ApiServerTest implements EmptyBackend {
     }
 
     @Test
+    @Tag("live")
     void client_that_sends_an_oversized_body_can_still_read_the_error() throws IOException {
         for (String form : new String[] {"Content-Length: 9000000", "Transfer-Encoding: chunked"}) {
             Client client = new Client();
@@ -299,6 +313,7 @@ class ApiServerTest implements EmptyBackend {
     }
 
     @Test
+    @Tag("live")
     void total_size_of_pending_bodies_is_limited() throws Exception {
         prompt = false;
         String put = "PUT /a HTTP/1.1\r\nContent-Length: 1000\r\n\r\n" + "x".repeat(1000);
@@ -321,6 +336,7 @@ class ApiServerTest implements EmptyBackend {
     }
 
     @Test
+    @Tag("live")
     void disconnecting_releases_the_connection_and_its_body() throws Exception {
         prompt = false;
         String put = "PUT /a HTTP/1.1\r\nContent-Length: 1000\r\n\r\n" + "x".repeat(1000);
@@ -405,6 +421,7 @@ class ApiServerTest implements EmptyBackend {
     }
 
     @Test
+    @Tag("live")
     void internal_error_gets_500() throws Exception {
         prompt = false;
         Client client = new Client();
@@ -414,6 +431,7 @@ class ApiServerTest implements EmptyBackend {
     }
 
     @Test
+    @Tag("live")
     void in_flight_responses_are_sent_before_the_server_stops() throws Exception {
         prompt = false;
         Client client = new Client();
@@ -463,7 +481,7 @@ class ApiServerTest implements EmptyBackend {
 
     /** A socket with just enough HTTP parsing to separate the responses. */
     private final class Client implements Closeable {
-        private final Socket socket = new Socket(InetAddress.getLoopbackAddress(), front.port());
+        private final Socket socket = new Socket(InetAddress.getLoopbackAddress(), port());
         private final OutputStream out = socket.getOutputStream();
         private final DataInputStream in = new DataInputStream(socket.getInputStream());
 
