@@ -25,7 +25,13 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
           cache: maven
-      - run: mvn -B test
+      - name: Fetch the data-driven tests of etcd-io/raft
+        shell: bash
+        run: |
+          git clone -q --filter=blob:none --no-checkout -c core.autocrlf=false https://github.com/etcd-io/raft ../etcd-raft
+          git -C ../etcd-raft checkout -q cdfbeed3149e
+      # With this property, missing data fails EtcdConformanceTest instead of skipping it.
+      - run: mvn -B test "-Draft.conformance.data=../etcd-raft"
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: failure()
         with:
