@@ -61,6 +61,9 @@
     <tests.quiet>true</tests.quiet>
     <!-- Each further JVM loads JUnit, installs the agent and warms up again. A batch of seeds uses all processors anyway. -->
     <tests.forks>1</tests.forks>
+    <!-- .ci/run tests one area at a time. These properties skip the tests of the modules that another area depends on. -->
+    <tests.skip.sim>false</tests.skip.sim>
+    <tests.skip.store>false</tests.skip.store>
 
     <antithesis.version>1.4.4</antithesis.version>
     <archunit.version>1.5.0</archunit.version>

@@ -90,7 +90,29 @@ jdk_release() {
   "${bin}javac" -version 2>&1 | sed -n 's/^javac \([0-9]*\).*/\1/p'
 }
 
+# Prints the exact build of that JDK.
+jdk_build() {
+  "${bin}java" -version 2>&1 | grep -m 1 -o '(build .*)' || true
+}
+
 # version_at COMMIT: prints the project's version at a commit, or nothing if the commit does not exist.
 version_at() {
   git -C "$home" show "$1:pom.xml" 2>/dev/null | sed -n 's|^  <version>\(.*\)</version>|\1|p'
+}
+
+# The functions below let a script resume. The file $passed has a line for each check that has passed: its inputs, $conditions and its name.
+
+# inputs [PATHSPEC...]: prints a hash of the selected files of the current commit, or nothing if any of them has uncommitted changes.
+inputs() {
+  [[ $(git status --porcelain -- "$@" 2>&1) ]] || git ls-files -s -- "$@" | git hash-object --stdin
+}
+
+# has_passed NAME INPUTS: succeeds if the check has passed with these inputs and under the same conditions.
+has_passed() {
+  [[ $2 ]] && grep -sqxF "$2 $conditions $1" "$passed"
+}
+
+# record_pass NAME INPUTS [PATHSPEC...]: records a pass, unless the files have changed since the check computed its inputs.
+record_pass() {
+  [[ ! $2 || $2 != "$(inputs "${@:3}")" ]] || echo "$2 $conditions $1" >>"$passed"
 }

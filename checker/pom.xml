@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>dev.ariadne.checker</module.name>
+    <skipTests>${tests.skip.sim}</skipTests>
   </properties>
 
   <dependencies>

@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>dev.ariadne.kvstore</module.name>
+    <skipTests>${tests.skip.store}</skipTests>
   </properties>
 
   <dependencies>

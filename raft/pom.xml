@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>dev.ariadne.raft</module.name>
+    <skipTests>${tests.skip.store}</skipTests>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>dev.ariadne.kvstore.cli</module.name>
+    <skipTests>${tests.skip.store}</skipTests>
   </properties>
 
   <dependencies>

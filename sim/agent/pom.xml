@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>dev.ariadne.sim.agent</module.name>
+    <skipTests>${tests.skip.sim}</skipTests>
     <top.directory>${project.basedir}/../..</top.directory>
     <!-- Otherwise a second build would shade the jar that is already shaded. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>

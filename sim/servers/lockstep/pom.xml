@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>dev.ariadne.sim.lockstep</module.name>
+    <skipTests>${tests.skip.sim}</skipTests>
   </properties>
 
   <dependencies>

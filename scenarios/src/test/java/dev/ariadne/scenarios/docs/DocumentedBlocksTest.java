@@ -78,6 +78,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/operators | .ci/nightly
                     CONTRIBUTING.md | .ci/debugger | .ci/nightly
                     CONTRIBUTING.md | .ci/workflows | .ci/nightly
+                    CONTRIBUTING.md | .ci/resumption | .ci/nightly
                     CONTRIBUTING.md | .ci/site | .ci/nightly
                     CONTRIBUTING.md | .ci/release | .ci/nightly
                     CONTRIBUTING.md | .ci | .ci/run
