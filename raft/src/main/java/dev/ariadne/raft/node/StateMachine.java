@@ -2,6 +2,7 @@ package dev.ariadne.raft.node;
 
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
+import dev.ariadne.raft.log.Snapshot;
 import java.util.Iterator;
 
 /**
@@ -26,6 +27,11 @@ public interface StateMachine {
      * @param pieces the pieces that {@link #snapshot} returned
      */
     void restore(long lastIndex, Iterator<Bytes> pieces);
+
+    /** Restores a snapshot. The node calls this method, which a state machine can override to read the metadata. */
+    default void restore(Snapshot snapshot, Iterator<Bytes> pieces) {
+        restore(snapshot.index(), pieces);
+    }
 
     /**
      * Called when a read requested with {@link RaftNode#read} may be served. Every entry that was known to be committed
