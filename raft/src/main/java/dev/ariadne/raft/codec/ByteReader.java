@@ -50,6 +50,13 @@ public final class ByteReader {
         return (int) INT.get(array, advance(Integer.BYTES, what));
     }
 
+    /** Consumes the next 32-bit number if it has the given value, and returns whether it did. */
+    boolean skipIfInt32(int value) {
+        boolean matches = remaining() >= Integer.BYTES && (int) INT.get(array, position) == value;
+        position += matches ? Integer.BYTES : 0;
+        return matches;
+    }
+
     public long int64(String what) throws CodecException {
         return (long) LONG.get(array, advance(Long.BYTES, what));
     }

@@ -28,6 +28,9 @@ public final class RecordCodec {
     /** An incarnation is never negative, so its sign bit stores the {@code toVote} flag. */
     private static final long TO_VOTE = Long.MIN_VALUE;
 
+    /** Precedes the count of contacts in an address book with format 1. Older versions reject it as a negative count. */
+    private static final int FORMAT_1 = -1001;
+
     private static final int SINGLE_BYTES = Byte.BYTES + Long.BYTES;
 
     /** The size of a contact with an empty address: node, length and incarnation. */
@@ -189,7 +192,7 @@ public final class RecordCodec {
 
     /** Encodes contacts for the context of a membership change. An empty address book is encoded as zero bytes. */
     public static Bytes encode(AddressBook addresses) {
-        if (addresses.contacts().isEmpty()) {
+        if (addresses.equals(AddressBook.EMPTY)) {
             return Bytes.EMPTY;
         }
         ByteWriter out = new ByteWriter();
@@ -205,13 +208,16 @@ public final class RecordCodec {
         ByteReader in = new ByteReader(bytes.toByteArray());
         AddressBook addresses = readAddressBook(in);
         in.end();
-        if (addresses.contacts().isEmpty()) {
+        if (addresses.equals(AddressBook.EMPTY)) {
             throw new CodecException("no contacts, but " + bytes.length() + " bytes of them");
         }
         return addresses;
     }
 
     private static void write(ByteWriter out, AddressBook addresses) {
+        if (addresses.format() == 1) {
+            out.int32(FORMAT_1);
+        }
         out.int32(addresses.contacts().size());
         addresses.contacts().forEach((id, contact) -> {
             write(out, id);
@@ -221,6 +227,7 @@ public final class RecordCodec {
     }
 
     private static AddressBook readAddressBook(ByteReader in) throws CodecException {
+        int format = in.skipIfInt32(FORMAT_1) ? 1 : 0;
         int count = in.count("contacts", CONTACT_BYTES_MIN);
         TreeMap<NodeId, Contact> contacts = new TreeMap<>();
         for (int i = 0; i < count; i++) {
@@ -236,7 +243,7 @@ public final class RecordCodec {
             long incarnation = in.int64("incarnation");
             contacts.put(id, new Contact(address.toUtf8(), incarnation & ~TO_VOTE, incarnation < 0));
         }
-        return new AddressBook(contacts);
+        return new AddressBook(contacts, format);
     }
 
     public static void write(ByteWriter out, Snapshot snapshot) {

@@ -53,6 +53,9 @@ final class PromiseQuery {
         if (opening == Registration.OPENING) {
             Registration.receive(in, receiver);
         }
+        if (opening == FormatQuery.OPENING) {
+            FormatQuery.answer(out);
+        }
         if (opening != QUESTION) {
             return;
         }

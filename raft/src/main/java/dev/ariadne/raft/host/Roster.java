@@ -79,11 +79,11 @@ public record Roster(Identity from, int clientPort, Snapshot membership) {
     }
 
     /** A further exchange on the same connection. */
-    private interface FollowUp<T> {
+    interface FollowUp<T> {
         T from(Roster roster, Socket talk) throws IOException;
     }
 
-    private static <T> T ask(Address address, Wire wire, int millisMax, FollowUp<T> followUp) throws IOException {
+    static <T> T ask(Address address, Wire wire, int millisMax, FollowUp<T> followUp) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(address.resolve(), millisMax);
             socket.setSoTimeout(millisMax);

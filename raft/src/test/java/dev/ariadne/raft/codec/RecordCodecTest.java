@@ -12,6 +12,7 @@ import dev.ariadne.raft.membership.Configurations;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -92,6 +93,18 @@ class RecordCodecTest {
         refusedBook("contacts at byte 24 are not in ascending order", contacts(2, 1, 1));
         refusedBook("node id at byte 4 cannot be 0", contacts(1, 0));
         refusedBook("1 bytes too many from byte 24 on", contacts(1, 1).int8(0));
+    }
+
+    @Test
+    void format_survives_a_round_trip_and_later_changes() throws Exception {
+        AddressBook raise = new AddressBook(AddressBook.EMPTY.contacts(), 1);
+        assertThat(RecordCodec.decodeAddressBook(RecordCodec.encode(raise))).isEqualTo(raise);
+
+        List<NodeId> members = List.of(NodeId.of(1));
+        AddressBook book = AddressBook.EMPTY.after(raise, members).after(AddressBook.of(NodeId.of(1), EAST), members);
+        assertThat(RecordCodec.decodeAddressBook(RecordCodec.encode(book)).format())
+                .isOne();
+        refusedBook("contacts at byte 0 cannot be -1002", contacts(-1002).int32(0));
     }
 
     /** Returns up to five contacts, whose addresses may contain non-ASCII characters. */
