@@ -2,18 +2,17 @@ package dev.ariadne.kvstore.host;
 
 import dev.ariadne.kvstore.internal.http.V1Api;
 import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.wiring.BackupFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 /** Downloads a {@link Backup} from a node. */
@@ -55,17 +54,10 @@ public final class BackupCall {
      * @throws IOException with a one-line message if the file already exists or the download fails
      */
     public Backup into(Path file) throws IOException {
-        if (Files.exists(file)) {
-            throw new IOException(file + " already exists");
-        }
-        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        try {
+        BackupFiles.create(file, temporary -> {
             fetch(temporary);
             Backup.read(temporary);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
+        });
         return Backup.read(file);
     }
 
@@ -99,9 +91,6 @@ public final class BackupCall {
                             "the download from " + node + " failed: "
                                     + e.getCause().getMessage() + "; retry, or use another node",
                             e);
-        }
-        try (FileChannel channel = FileChannel.open(to, StandardOpenOption.WRITE)) {
-            channel.force(true);
         }
     }
 }

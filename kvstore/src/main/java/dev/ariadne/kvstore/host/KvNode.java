@@ -21,6 +21,8 @@ import dev.ariadne.raft.wiring.Discovery;
 import dev.ariadne.raft.wiring.HostConfig;
 import dev.ariadne.raft.wiring.HostedService;
 import dev.ariadne.raft.wiring.NodeHost;
+import dev.ariadne.raft.wiring.NodeLog;
+import dev.ariadne.raft.wiring.OutageDetector;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -64,9 +66,6 @@ public final class KvNode implements Closeable {
     /** Used only on the node loop. */
     private final NodeView view;
 
-    /** The index of the newest snapshot that has been logged and counted. Used only on the node loop. */
-    private long snapshotIndex;
-
     /**
      * Starts a node and returns when it is accepting requests.
      *
@@ -90,7 +89,7 @@ public final class KvNode implements Closeable {
      */
     public static KvNode start(KvNodeConfig config, NodeListener listener, LongSupplier clock) throws IOException {
         config.security().requireFor(config.listen(), config.clients());
-        NodeLog log = new NodeLog(config.id());
+        NodeLog log = new NodeLog(new Slf4jSink(config.id()));
         Consumer<String> refusals = line -> {
             log.refused(line);
             listener.refused(line);
@@ -135,7 +134,7 @@ public final class KvNode implements Closeable {
         server = new KvServer(config.server(), machine -> host.recover(machine, pacing, this::happened, this::synced));
         view = new NodeView(server, transport, loop);
         outages = new OutageDetector(log, config.raft(), transport::trouble);
-        snapshotIndex = server.node().snapshotIndex();
+        log.recovered(server.node());
         PeerCalls peers = new PeerCalls(
                 http.loops(), transport::clientAddress, config.security().accessTo(transport::clientAddress), refusals);
         NodeBackend backend = host.own(new NodeBackend(
@@ -162,10 +161,7 @@ public final class KvNode implements Closeable {
     public void shutdown() throws IOException {
         log.stopping();
         http.stopAccepting();
-        NodeHost.Transfer transfer = host.transferLeadership();
-        if (transfer != NodeHost.Transfer.NOT_ATTEMPTED) {
-            log.handedOver(transfer == NodeHost.Transfer.DONE);
-        }
+        log.handedOver(host.transferLeadership());
         http.drain(DRAIN_MILLIS);
         close();
     }
@@ -180,9 +176,6 @@ public final class KvNode implements Closeable {
     private void happened(RaftEvent event) {
         metrics.happened(event);
         log.happened(event);
-        if (event instanceof RaftEvent.Restored restored) {
-            snapshotIndex = restored.snapshot().index();
-        }
     }
 
     /** Called on the storage worker's thread. */
@@ -228,12 +221,8 @@ public final class KvNode implements Closeable {
             pacing.flush();
             outbox.flush(host.loop().now());
             backend.deliver();
-            log.diskIsFull(server.node().isDiskFull());
-            log.diskIsHung(server.node().isDiskHung());
-            if (server.node().snapshotIndex() > snapshotIndex) {
-                snapshotIndex = server.node().snapshotIndex();
+            if (log.flushed(server.node())) {
                 metrics.snapshotTaken();
-                log.snapshotTaken(snapshotIndex);
             }
         }
 

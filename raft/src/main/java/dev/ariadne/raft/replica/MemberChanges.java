@@ -179,13 +179,4 @@ final class MemberChanges {
     void failIfDeposed() {
         proposals.failIfDeposed(node);
     }
-
-    List<Member> members() {
-        return node.addresses().contacts().entrySet().stream()
-                .map(member -> new Member(
-                        (int) member.getKey().value(),
-                        member.getValue().address(),
-                        node.configuration().isVoter(member.getKey())))
-                .toList();
-    }
 }

@@ -13,6 +13,7 @@ import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.replica.ReplicaException.Reason;
 import dev.ariadne.raft.wiring.HostConfig;
 import dev.ariadne.raft.wiring.NodeHost;
+import dev.ariadne.raft.wiring.NodeLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -46,10 +48,14 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
     private final HostConfig config;
     private final FailureListener failures;
     private final Callbacks callbacks;
+    private final NodeLog log;
     private final NodeHost host;
     private final Requests requests;
     private final ReplicaService<R> service;
     private final AtomicBoolean stopping = new AtomicBoolean();
+
+    /** Each backup keeps an old version of the state in memory, so only one is written at a time. */
+    private final AtomicBoolean writingBackup = new AtomicBoolean();
 
     /** Completes when the host is closed. The user's callbacks never run as part of this future. */
     private final CompletableFuture<@Nullable Void> released = new CompletableFuture<>();
@@ -81,7 +87,8 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         config = settings.hostConfig();
         failures = settings.failures;
         callbacks = new Callbacks("replica-" + config.id());
-        host = new NodeHost(config, System::nanoTime, this::failed, this::warn);
+        log = new NodeLog(new LoggerSink(config.id(), settings.logger, callbacks));
+        host = new NodeHost(config, System::nanoTime, this::failed, log::refused);
         requests = new Requests(
                 config.nodeId(),
                 settings.maxPending,
@@ -89,13 +96,15 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
                 callbacks,
                 () -> host.loop().offer(now -> {}));
         try {
-            service = new ReplicaService<>(
-                    state, host, config.wire(), requests, () -> stop("was removed from the cluster"));
+            var listeners = new ReplicaService.Listeners(
+                    log, settings.leaderChanges, callbacks, () -> stop("was removed from the cluster"));
+            service = new ReplicaService<>(new AppliedState<>(state), host, config, requests, listeners);
             host.start(service, 0);
         } catch (Throwable e) {
             host.closeAfter(e);
             throw e;
         }
+        log.started(service.identity(), null, config.listen(), config.data());
         callbacks.execute(requests::enforceTimeouts);
     }
 
@@ -153,8 +162,71 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
 
     /** Returns the ID of the leader, if this node knows it. The result may be out of date. */
     public OptionalInt leader() {
-        NodeId leader = requests.leader();
-        return leader == null ? OptionalInt.empty() : OptionalInt.of((int) leader.value());
+        return StatusPublisher.id(requests.leader());
+    }
+
+    /** Returns this node's view of itself and of the cluster. This method needs no leader, and never blocks. */
+    public ReplicaStatus status() {
+        return service.status();
+    }
+
+    /**
+     * Transfers the leadership to the most up-to-date voter. Call this on the leader, which rejects commands during the
+     * transfer. The future returns the ID of the new leader, or fails with {@link Reason#TRANSFER_FAILED}.
+     */
+    public CompletableFuture<Integer> transferLeadership() {
+        return service.transferLeadership(null);
+    }
+
+    /**
+     * Like {@link #transferLeadership()}, but succeeds only if the given voter becomes the leader.
+     *
+     * @throws IllegalArgumentException if the ID is not positive
+     */
+    public CompletableFuture<Integer> transferLeadership(int to) {
+        return service.transferLeadership(NodeId.of(to));
+    }
+
+    /**
+     * Takes a snapshot of the state that this node has applied, and compacts its log. The node needs no leader for
+     * this. The future returns the last log index in the snapshot when the snapshot is durable. If the request times
+     * out, a snapshot that has started still continues.
+     */
+    public CompletableFuture<Long> snapshot() {
+        return service.snapshot();
+    }
+
+    /**
+     * Writes a backup for {@link Backups#restore}, on any member. The backup contains every command that completed
+     * before this call. The future returns the last log index in the backup when the file is durable. The timeout does
+     * not apply to writing the file, and an error in that step fails the future with a plain {@link IOException}.
+     *
+     * @param file the file to create, which must not exist, and must be outside the data directory
+     */
+    public CompletableFuture<Long> backup(Path file) {
+        if (file.toAbsolutePath()
+                .normalize()
+                .startsWith(config.data().toAbsolutePath().normalize())) {
+            return requests.rejected(
+                    Reason.INVALID, "the backup " + file + " must be outside the data directory", null);
+        }
+        if (!writingBackup.compareAndSet(false, true)) {
+            return requests.rejected(Reason.BUSY, "another backup is in progress, so retry later", null);
+        }
+        return service.backup()
+                .thenApplyAsync(contents -> write(contents, file), callbacks)
+                .whenComplete((index, failed) -> writingBackup.set(false))
+                .copy(); // cancelling the original would skip the previous step
+    }
+
+    private long write(Backups.Contents contents, Path file) {
+        try {
+            long index = contents.writeTo(file);
+            log.info().with("entry", index).with("file", file).log("backup written");
+            return index;
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
     }
 
     /**
@@ -203,6 +275,7 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
 
     private void stop(String event) {
         if (stopping.compareAndSet(false, true)) {
+            log.info().log("stopping: the node " + event);
             callbacks.execute(() -> shutDown("node " + config.id() + " " + event));
         }
     }
@@ -211,7 +284,7 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         try (host) {
             requests.stop(
                     detail, null, config.raft().electionTicks() * config.raft().tickNanos());
-            host.transferLeadership();
+            log.handedOver(host.transferLeadership());
         } catch (Throwable e) {
             released.completeExceptionally(e);
             return;
@@ -219,12 +292,15 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         released.complete(null);
     }
 
-    private void warn(String line) {
-        callbacks.execute(() -> logger().log(Level.WARNING, "node " + config.id() + ": " + line));
-    }
-
-    private static System.Logger logger() {
-        return System.getLogger(Replica.class.getName());
+    /** Parses a list of initial members. */
+    static List<Address> parse(List<String> members) {
+        List<Address> addresses = members.stream().map(Replica::parse).toList();
+        checkArgument(!members.isEmpty(), "the list of members must have at least one address");
+        checkArgument(
+                Set.copyOf(addresses).size() == members.size(),
+                "the members must have different addresses: %s",
+                members);
+        return addresses;
     }
 
     private static Address parse(String text) {
@@ -245,20 +321,17 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         private Wire wire = Wire.PLAIN;
         private Duration timeout = Duration.ofSeconds(5);
         private int maxPending = 10_000;
+        private System.Logger logger = System.getLogger(Replica.class.getName());
         private FailureListener failures;
+        private Consumer<LeaderChange> leaderChanges = change -> {};
 
         private Builder(S state, Path directory, int id, List<String> members) {
             this.state = Objects.requireNonNull(state, "state");
             this.directory = Objects.requireNonNull(directory, "directory");
             this.id = id;
-            this.members = members.stream().map(Replica::parse).toList();
             checkArgument(id >= 1, "the node ID must be positive, not %s", id);
-            checkArgument(!members.isEmpty(), "the list of members must have at least one address");
-            checkArgument(
-                    Set.copyOf(this.members).size() == members.size(),
-                    "the members must have different addresses: %s",
-                    members);
-            failures = (reason, bug) -> logger().log(Level.ERROR, "node " + id + " has failed: " + reason, bug);
+            this.members = parse(members);
+            failures = (reason, bug) -> logger.log(Level.ERROR, "node " + id + " has failed: " + reason, bug);
         }
 
         /**
@@ -302,9 +375,24 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
             return this;
         }
 
-        /** Sets the listener for a failure of the disk or the state machine. The default logs to {@link System.Logger}. */
+        /** Sets the listener for a failure of the disk or the state machine. The default logs the failure. */
         public Builder<S, R> onFailure(FailureListener listener) {
             failures = Objects.requireNonNull(listener, "listener");
+            return this;
+        }
+
+        /**
+         * Sets the listener for changes of the leader. It receives one event at a time, in order, and may block. When
+         * the replica stops, the last event has no leader.
+         */
+        public Builder<S, R> onLeaderChange(Consumer<LeaderChange> listener) {
+            leaderChanges = Objects.requireNonNull(listener, "listener");
+            return this;
+        }
+
+        /** Sets the logger for operational events. The default is the system logger with the name of this class. */
+        public Builder<S, R> logger(System.Logger destination) {
+            logger = Objects.requireNonNull(destination, "destination");
             return this;
         }
 

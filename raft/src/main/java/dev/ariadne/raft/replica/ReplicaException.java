@@ -28,7 +28,9 @@ public final class ReplicaException extends IOException {
         /** The query threw an exception, which is the cause of this exception. */
         QUERY_FAILED,
         /** The replica was closed, was removed from the cluster, or has failed. */
-        STOPPED
+        STOPPED,
+        /** The requested node did not become the leader. */
+        TRANSFER_FAILED
     }
 
     private final Reason reason;

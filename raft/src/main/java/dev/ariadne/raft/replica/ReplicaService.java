@@ -8,6 +8,7 @@ import dev.ariadne.raft.host.Roster;
 import dev.ariadne.raft.host.Wire;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
+import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
@@ -15,12 +16,17 @@ import dev.ariadne.raft.node.StateMachine;
 import dev.ariadne.raft.replica.Requests.Request;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.wiring.Discovery;
+import dev.ariadne.raft.wiring.HostConfig;
 import dev.ariadne.raft.wiring.HostedService;
 import dev.ariadne.raft.wiring.NodeHost;
+import dev.ariadne.raft.wiring.NodeLog;
+import dev.ariadne.raft.wiring.OutageDetector;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -33,28 +39,54 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
 
     private static final int REGISTER_MILLIS_MAX = 500;
 
-    private final ReplicatedState<R> state;
+    private final AppliedState<R> state;
     private final Requests requests;
     private final NodeLoop loop;
     private final Wire wire;
+    private final NodeLog log;
     private final Runnable onRemoval;
     private final Proposals<R> commands = new Proposals<>();
     private final Reads reads = new Reads();
     private final RaftNode node;
     private final MemberChanges changes;
+    private final Transfers transfers;
+    private final SnapshotRequests snapshots;
+    private final OutageDetector outages;
+    private final StatusPublisher publisher;
 
     private boolean stopped;
     private volatile @Nullable Thread loopThread;
 
-    ReplicaService(ReplicatedState<R> state, NodeHost host, Wire wire, Requests requests, Runnable onRemoval)
+    /**
+     * The receivers of a service's events.
+     *
+     * @param callbacks runs the calls of {@code onLeaderChange}
+     */
+    record Listeners(NodeLog log, Consumer<LeaderChange> onLeaderChange, Executor callbacks, Runnable onRemoval) {}
+
+    ReplicaService(AppliedState<R> state, NodeHost host, HostConfig config, Requests requests, Listeners listeners)
             throws IOException {
         this.state = state;
         this.requests = requests;
-        this.wire = wire;
-        this.onRemoval = onRemoval;
+        wire = config.wire();
+        log = listeners.log();
+        onRemoval = listeners.onRemoval();
         loop = host.loop();
-        node = host.recover(new Applier(), host.transport(), event -> {}, nanos -> {});
+        node = host.recover(new Applier(), host.transport(), log::happened, log::synced);
+        log.recovered(node);
         changes = new MemberChanges(node);
+        transfers = new Transfers(node);
+        snapshots = new SnapshotRequests(node);
+        outages = new OutageDetector(log, config.raft(), host.transport()::trouble);
+        publisher = new StatusPublisher(node, listeners.onLeaderChange(), listeners.callbacks());
+    }
+
+    Identity identity() {
+        return node.identity();
+    }
+
+    ReplicaStatus status() {
+        return publisher.status(requests.count());
     }
 
     CompletableFuture<R> submit(Bytes command) {
@@ -67,21 +99,39 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     }
 
     CompletableFuture<List<Member>> members() {
-        return read(changes::members);
+        return read(() -> StatusPublisher.members(node.configuration(), node.addresses()));
+    }
+
+    CompletableFuture<Backups.Contents> backup() {
+        return read(() -> state.backup(identity().clusterId(), node.configuration(), node.addresses()));
     }
 
     CompletableFuture<@Nullable Void> change(NodeId member, @Nullable Contact contact) {
         return add(0, (request, now) -> changes.request(now, request, member, contact));
     }
 
+    /** A leader with a hung disk may transfer its leadership too. */
+    CompletableFuture<Integer> transferLeadership(@Nullable NodeId to) {
+        return requests.add(0, (request, now) -> transfers.request(request, to));
+    }
+
+    CompletableFuture<Long> snapshot() {
+        return requests.addLocal(unlessDiskIsHung((request, now) -> snapshots.request(request)));
+    }
+
     private <T extends @Nullable Object> CompletableFuture<T> add(int bytes, ObjLongConsumer<Request<T>> start) {
-        return requests.add(bytes, (request, now) -> {
+        return requests.add(bytes, unlessDiskIsHung(start));
+    }
+
+    private <T extends @Nullable Object> ObjLongConsumer<Request<T>> unlessDiskIsHung(
+            ObjLongConsumer<Request<T>> start) {
+        return (request, now) -> {
             if (node.isDiskHung()) {
                 Proposals.reject(node, request, ProposeResult.Reason.DISK_HUNG, node.leader());
             } else {
                 start.accept(request, now);
             }
-        });
+        };
     }
 
     boolean isLoopThread() {
@@ -96,6 +146,9 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         if (node.nextWake() != tick) {
             reads.tick();
             changes.tick(now);
+        }
+        if (outages.isDue(now)) {
+            outages.look(now, node.status());
         }
     }
 
@@ -117,11 +170,16 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         batch.forEach(start -> start.accept(now));
         reads.startRoundIfDue(now, node);
         changes.advance(now);
+        transfers.startIfDue(now);
         node.flush();
         if (node.failure() == null) { // otherwise the replica fails the requests with the cause
+            log.flushed(node);
+            publisher.publish();
+            snapshots.advance();
             requests.setLeader(node.leader());
             commands.failIfDeposed(node);
             changes.failIfDeposed();
+            transfers.reportOutcome();
         }
     }
 
@@ -133,11 +191,14 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     @Override
     public void stop(String reason) {
         stopped = true;
+        publisher.stop();
     }
 
     @Override
     public void receive(long now, Message message) {
         if (!stopped) {
+            outages.heard(now, message);
+            publisher.received(message);
             node.receive(now, message);
         }
     }
@@ -180,11 +241,11 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     private final class Applier implements StateMachine {
         @Override
         public void apply(Entry entry) {
+            R result = state.apply(entry);
             if (entry.data().isEmpty()) {
                 changes.applied(entry);
                 return;
             }
-            R result = state.apply(entry.data());
             Request<R> request = commands.take(entry.id());
             if (request != null) {
                 request.complete(result);
@@ -197,8 +258,13 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         }
 
         @Override
+        public void restore(Snapshot snapshot, Iterator<Bytes> pieces) {
+            state.restore(snapshot, pieces);
+        }
+
+        @Override
         public void restore(long lastIndex, Iterator<Bytes> pieces) {
-            state.restore(pieces);
+            throw new UnsupportedOperationException("a replica needs the metadata of a snapshot");
         }
 
         @Override

@@ -21,6 +21,15 @@ public interface ReplicatedState<R extends @Nullable Object> {
     R apply(Bytes command);
 
     /**
+     * Applies a committed command with its log index. The replica calls this method, which by default calls
+     * {@link #apply(Bytes)}. The index of a command is the same on all nodes. Indexes increase, with gaps, even after a
+     * backup has been restored, so they can serve as fencing tokens.
+     */
+    default R apply(long index, Bytes command) {
+        return apply(command);
+    }
+
+    /**
      * Returns an immutable copy or view of the state, which another thread reads while commands continue. Equal states
      * must produce equal bytes. A piece should not be much larger than 64 KiB.
      */

@@ -41,6 +41,9 @@ final class Requests {
     /** The pending requests that the loop has not started yet, with the action that starts each of them. */
     private final Map<Request<?>, LongConsumer> queued = new LinkedHashMap<>();
 
+    /** Like {@link #queued}, for the requests that do not need a leader. */
+    private final Map<Request<?>, LongConsumer> queuedLocal = new LinkedHashMap<>();
+
     private long pendingBytes;
 
     /** The reason for rejecting new requests, or null while the replica runs. */
@@ -71,7 +74,17 @@ final class Requests {
      *
      * @param start runs on the loop, and receives the loop's time
      */
-    synchronized <T extends @Nullable Object> CompletableFuture<T> add(int bytes, ObjLongConsumer<Request<T>> start) {
+    <T extends @Nullable Object> CompletableFuture<T> add(int bytes, ObjLongConsumer<Request<T>> start) {
+        return add(queued, bytes, start);
+    }
+
+    /** Like {@link #add}, for a request that starts even if there is no leader. */
+    <T extends @Nullable Object> CompletableFuture<T> addLocal(ObjLongConsumer<Request<T>> start) {
+        return add(queuedLocal, 0, start);
+    }
+
+    private synchronized <T extends @Nullable Object> CompletableFuture<T> add(
+            Map<Request<?>, LongConsumer> queue, int bytes, ObjLongConsumer<Request<T>> start) {
         if (stop != null) {
             return rejected(Reason.STOPPED, stop.detail(), stop.cause());
         }
@@ -84,8 +97,8 @@ final class Requests {
         Request<T> request = new Request<>(bytes);
         pending.add(request);
         pendingBytes += bytes;
-        queued.put(request, now -> start.accept(request, now));
-        if (queued.size() == 1) {
+        queue.put(request, now -> start.accept(request, now));
+        if (queue.size() == 1) {
             wakeLoop.run();
         }
         return request.future;
@@ -96,13 +109,18 @@ final class Requests {
         return CompletableFuture.failedFuture(new ReplicaException(reason, detail, false, leader(), cause));
     }
 
+    synchronized int count() {
+        return pending.size();
+    }
+
     synchronized boolean hasQueued() {
         return !queued.isEmpty();
     }
 
-    /** Dequeues the oldest requests, and returns the actions that start them. */
+    /** Dequeues the local requests and the oldest other requests, and returns the actions that start them. */
     synchronized List<LongConsumer> take(int max) {
-        List<LongConsumer> taken = new ArrayList<>();
+        List<LongConsumer> taken = new ArrayList<>(queuedLocal.values());
+        queuedLocal.clear();
         for (Iterator<LongConsumer> each = queued.values().iterator();
                 each.hasNext() && taken.size() < max;
                 each.remove()) {
@@ -153,6 +171,7 @@ final class Requests {
             return false;
         }
         queued.remove(request);
+        queuedLocal.remove(request);
         pendingBytes -= request.bytes;
         if (stop != null && pending.isEmpty()) {
             notifyAll();
@@ -166,7 +185,7 @@ final class Requests {
         private final long created = System.nanoTime();
         private final int bytes;
 
-        /** Whether the request may be in the log. It changes only under the lock, while the request is pending. */
+        /** Whether the request may take effect. It changes only under the lock, while the request is pending. */
         private boolean proposed;
 
         private Request(int bytes) {

@@ -70,6 +70,10 @@ public record HostConfig(
 
     /** Returns the initial members. Their incarnations are unknown until the nodes first connect. */
     public AddressBook firstMembers() {
+        return firstMembers(cluster);
+    }
+
+    static AddressBook firstMembers(List<Address> cluster) {
         AddressBook first = AddressBook.EMPTY;
         for (int i = 1; i <= cluster.size(); i++) {
             first = first.with(NodeId.of(i), new Contact(cluster.get(i - 1).toString(), 0));

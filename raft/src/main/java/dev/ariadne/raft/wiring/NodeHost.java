@@ -221,14 +221,19 @@ public final class NodeHost implements Closeable {
     /** If this node is the leader, starts a transfer to the most up-to-date active voter. Returns whether it did. */
     private boolean startTransfer(long now) {
         RaftNode node = storage().node();
-        Optional<NodeId> successor = node.status().progress().entrySet().stream()
+        Optional<NodeId> successor = successor(node);
+        successor.ifPresent(to -> node.transferLeadership(now, to));
+        return node.isLeader() && successor.isPresent();
+    }
+
+    /** Returns the most up-to-date voter that has recently responded to this leader. */
+    public static Optional<NodeId> successor(RaftNode node) {
+        return node.status().progress().entrySet().stream()
                 .filter(peer -> !peer.getKey().equals(node.id())
                         && peer.getValue().active()
                         && node.configuration().isVoter(peer.getKey()))
                 .max(Comparator.comparingLong(peer -> peer.getValue().match()))
                 .map(Map.Entry::getKey);
-        successor.ifPresent(to -> node.transferLeadership(now, to));
-        return node.isLeader() && successor.isPresent();
     }
 
     /**

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.ariadne.raft.node.RaftNodeConfig;
+import dev.ariadne.raft.replica.LeaderChange;
 import dev.ariadne.raft.replica.Member;
 import dev.ariadne.raft.replica.Replica;
 import dev.ariadne.raft.replica.ReplicaException;
 import dev.ariadne.raft.replica.ReplicaException.Reason;
+import dev.ariadne.raft.replica.ReplicaStatus;
 import dev.ariadne.sim.disk.DiskFaults;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
@@ -30,6 +32,8 @@ final class ReplicaMachine {
 
     final int id;
     final Machine machine;
+    final RecordingLogger log = new RecordingLogger();
+    final Queue<LeaderChange> leaderChanges = new ConcurrentLinkedQueue<>();
     private final Sim sim;
     private final Queue<Runnable> calls = new ConcurrentLinkedQueue<>();
     private Replica<Tally, Integer> replica;
@@ -66,12 +70,26 @@ final class ReplicaMachine {
     }
 
     ReplicaMachine start(int members, UnaryOperator<Replica.Builder<Tally, Integer>> settings) {
-        List<String> addresses = IntStream.rangeClosed(1, members)
-                .mapToObj(member -> "n" + member + ":7000")
-                .toList();
-        replica = call(none -> settings.apply(Replica.builder(new Tally(), Path.of(directory), id, addresses))
+        replica = call(none -> settings.apply(Replica.builder(new Tally(), directory(), id, addresses(members))
+                        .logger(log)
+                        .onLeaderChange(leaderChanges::add))
                 .start());
         return this;
+    }
+
+    static List<String> addresses(int members) {
+        return IntStream.rangeClosed(1, members)
+                .mapToObj(member -> "n" + member + ":7000")
+                .toList();
+    }
+
+    /** Returns the data directory. Only code on the machine may call this. */
+    Path directory() {
+        return Path.of(directory);
+    }
+
+    ReplicaStatus status() {
+        return call(Replica::status);
     }
 
     void replaceDisk() {

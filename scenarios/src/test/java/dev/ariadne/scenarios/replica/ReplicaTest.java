@@ -50,6 +50,13 @@ class ReplicaTest {
         nodes.subList(1, 3).forEach(other -> leader.machine.reconnect(other.machine));
         sim.runFor(ofSeconds(3));
         assertThat(leader.count()).isEqualTo(12);
+
+        assertThat(leader.log.text())
+                .containsSubsequence(
+                        "became leader", "stepped down", "no leader", "became follower", "snapshot installed");
+        assertThat(successor.log.text())
+                .containsSubsequence("snapshot taken", "sending a snapshot peer=" + leader.id)
+                .containsSubsequence("peer does not answer", "peer answers again");
     }
 
     @SimTest(seeds = 1)
@@ -179,6 +186,9 @@ class ReplicaTest {
         sim.runFor(ofSeconds(1));
         assertThat(only.rejects(Reason.DISK_UNAVAILABLE, node -> node.submit(Tally.ONE)))
                 .hasMessageContaining("is hung");
+        assertThat(only.status().diskHung()).isTrue();
+        only.rejects(Reason.DISK_UNAVAILABLE, Replica::snapshot);
+        assertThat(only.log.text()).containsSubsequence("disk full", "disk has free space again", "disk hung");
         assertThat(catchThrowable(only::close)).hasMessageContaining("has not responded for 10 s");
         only.rejects(Reason.STOPPED, node -> node.submit(Tally.ONE));
     }

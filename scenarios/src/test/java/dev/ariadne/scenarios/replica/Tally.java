@@ -12,8 +12,21 @@ final class Tally implements ReplicatedState<Integer> {
 
     private int count;
 
+    /** The log index of the last command that this instance applied. It is not part of snapshots. */
+    private long lastIndex;
+
     int count() {
         return count;
+    }
+
+    long lastIndex() {
+        return lastIndex;
+    }
+
+    @Override
+    public Integer apply(long index, Bytes command) {
+        lastIndex = index;
+        return apply(command);
     }
 
     @Override

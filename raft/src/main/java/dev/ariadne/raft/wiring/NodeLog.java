@@ -1,27 +1,32 @@
-package dev.ariadne.kvstore.host;
+package dev.ariadne.raft.wiring;
 
 import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.storage.Identity;
+import java.lang.System.Logger.Level;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.spi.LoggingEventBuilder;
 
 /** Writes a node's operational log: the few events that matter to an operator. */
-final class NodeLog implements OutageDetector.Listener {
-    private static final Logger LOG = LoggerFactory.getLogger("ariadne");
+public final class NodeLog implements OutageDetector.Listener {
+    /** Writes the lines. Any thread may call it, including the node loop. */
+    public interface Sink {
+        /** @param fields the names and values that accompany the message, in order */
+        void write(Level level, String message, Map<String, Object> fields);
+    }
 
     private static final long SLOW_SYNC_NANOS = 500_000_000;
 
     /** The minimum interval between two warnings about slow syncs. */
     private static final long SLOW_SYNC_PAUSE_NANOS = 10_000_000_000L;
 
-    private final long node;
+    private final Sink sink;
     private @Nullable NodeId leader;
     private boolean leads;
     private boolean diskFull;
@@ -38,30 +43,41 @@ final class NodeLog implements OutageDetector.Listener {
     /** The time of the last warning about a slow sync. Used only on the syncing thread. */
     private long slowSyncTold = System.nanoTime() - SLOW_SYNC_PAUSE_NANOS;
 
-    NodeLog(long node) {
-        this.node = node;
+    /** The index of the newest snapshot that has been logged. Used only on the node loop. */
+    private long snapshotIndex;
+
+    public NodeLog(Sink sink) {
+        this.sink = sink;
     }
 
-    void started(Identity self, Object clients, Object peers, Object data) {
-        info().addKeyValue("incarnation", self.incarnation())
-                .addKeyValue("cluster", self.clusterId())
-                .addKeyValue("clients", clients)
-                .addKeyValue("peers", peers)
-                .addKeyValue("data", data)
-                .log("started");
+    /** Notes the state of the recovered node, which is not logged as a change. */
+    public void recovered(RaftNode node) {
+        snapshotIndex = node.snapshotIndex();
+    }
+
+    /** @param clients the address for clients, or null if the node has none */
+    public void started(Identity self, @Nullable Object clients, Object peers, Object data) {
+        Line line = info().with("incarnation", self.incarnation()).with("cluster", self.clusterId());
+        if (clients != null) {
+            line.with("clients", clients);
+        }
+        line.with("peers", peers).with("data", data).log("started");
         started = true;
     }
 
-    void stopping() {
+    public void stopping() {
         info().log("stopping");
     }
 
-    void handedOver(boolean done) {
-        info().addKeyValue("done", done).log("leadership transfer finished");
+    /** Logs the result of the leadership transfer during a shutdown. */
+    public void handedOver(NodeHost.Transfer transfer) {
+        if (transfer != NodeHost.Transfer.NOT_ATTEMPTED) {
+            info().with("done", transfer == NodeHost.Transfer.DONE).log("leadership transfer finished");
+        }
     }
 
     /** Logs a Raft event if it is relevant to operators. Calls must not be concurrent. */
-    void happened(RaftEvent event) {
+    public void happened(RaftEvent event) {
         if (event instanceof RaftEvent.RoleChanged changed && changed.role() == Role.PRE_CANDIDATE) {
             loseLeader(changed.term());
         } else if (event instanceof RaftEvent.RoleChanged changed) {
@@ -69,15 +85,14 @@ final class NodeLog implements OutageDetector.Listener {
         } else if (event instanceof RaftEvent.LeaderChanged changed) {
             follow(false, changed.leader(), changed.term());
         } else if (event instanceof RaftEvent.QuorumLost lost) {
-            warn().addKeyValue("term", lost.term()).log("stepped down: no response from a majority");
+            warn().with("term", lost.term()).log("stepped down: no response from a majority");
         } else if (event instanceof RaftEvent.ConfigurationChanged changed) {
             meet(changed.configuration());
         } else if (event instanceof RaftEvent.Restored restored) {
-            info().addKeyValue("entry", restored.snapshot().last()).log("snapshot installed");
+            snapshotIndex = restored.snapshot().index();
+            info().with("entry", restored.snapshot().last()).log("snapshot installed");
         } else if (event instanceof RaftEvent.SnapshotSent sent) {
-            info().addKeyValue("peer", sent.to())
-                    .addKeyValue("entry", sent.snapshot().last())
-                    .log("sending a snapshot");
+            info().with("peer", sent.to()).with("entry", sent.snapshot().last()).log("sending a snapshot");
         }
     }
 
@@ -85,56 +100,62 @@ final class NodeLog implements OutageDetector.Listener {
         boolean isNews = started && !now.equals(members);
         members = now;
         if (isNews) {
-            info().addKeyValue("voters", now.voters())
-                    .addKeyValue("outgoing", now.votersOutgoing())
-                    .addKeyValue("learners", now.learners())
+            info().with("voters", now.voters())
+                    .with("outgoing", now.votersOutgoing())
+                    .with("learners", now.learners())
                     .log("members changed");
         }
     }
 
     private void loseLeader(long term) {
         if (leader != null && !leads) {
-            warn().addKeyValue("term", term)
-                    .addKeyValue("leader", leader)
-                    .log("leader lost: no message for an election timeout");
+            warn().with("term", term).with("leader", leader).log("leader lost: no message for an election timeout");
             leader = null;
         }
     }
 
     @Override
     public void doesNotAnswer(NodeId member, @Nullable String trouble) {
-        warn().addKeyValue("peer", member)
+        warn().with("peer", member)
                 .log("peer does not answer: " + (trouble == null ? "connected, but not responding" : trouble));
     }
 
     @Override
     public void answersAgain(NodeId member, long seconds) {
-        info().addKeyValue("peer", member).addKeyValue("seconds", seconds).log("peer answers again");
+        info().with("peer", member).with("seconds", seconds).log("peer answers again");
     }
 
     @Override
     public void hasNoLeader(long seconds, List<String> reasons) {
         String known = reasons.isEmpty() ? "all voters are reachable from this node" : String.join("; ", reasons);
-        warn().addKeyValue("seconds", seconds)
+        warn().with("seconds", seconds)
                 .log("no leader; reads and writes are unavailable until a majority of the voters is connected: "
                         + known);
     }
 
     private void follow(boolean nowLeads, @Nullable NodeId nowLeader, long term) {
         if (nowLeads && !leads) {
-            info().addKeyValue("term", term).log("became leader");
+            info().with("term", term).log("became leader");
         } else if (!nowLeads && nowLeader != null && !Objects.equals(nowLeader, leader)) {
-            info().addKeyValue("term", term).addKeyValue("leader", nowLeader).log("became follower");
+            info().with("term", term).with("leader", nowLeader).log("became follower");
         }
         leads = nowLeads;
         leader = nowLeader == null && !nowLeads ? leader : nowLeader;
     }
 
-    void snapshotTaken(long index) {
-        info().addKeyValue("entry", index).log("snapshot taken");
+    /** Logs the changes of the disk's state and of the snapshot. Returns whether the node has taken a new snapshot. */
+    public boolean flushed(RaftNode node) {
+        diskIsFull(node.isDiskFull());
+        diskIsHung(node.isDiskHung());
+        if (node.snapshotIndex() <= snapshotIndex) {
+            return false;
+        }
+        snapshotIndex = node.snapshotIndex();
+        info().with("entry", snapshotIndex).log("snapshot taken");
+        return true;
     }
 
-    void diskIsFull(boolean now) {
+    private void diskIsFull(boolean now) {
         if (now != diskFull) {
             diskFull = now;
             if (now) {
@@ -145,7 +166,7 @@ final class NodeLog implements OutageDetector.Listener {
         }
     }
 
-    void diskIsHung(boolean now) {
+    private void diskIsHung(boolean now) {
         if (now && !diskHung) {
             warn().log("disk hung: a disk operation has exceeded the disk timeout");
         } else if (!now && diskHung) {
@@ -159,23 +180,43 @@ final class NodeLog implements OutageDetector.Listener {
     }
 
     /** Logs a problem that an operator should investigate. */
-    void refused(String line) {
+    public void refused(String line) {
         warn().log(line);
     }
 
-    void synced(long nanos) {
+    public void synced(long nanos) {
         long now = System.nanoTime();
         if (nanos >= SLOW_SYNC_NANOS && now - slowSyncTold >= SLOW_SYNC_PAUSE_NANOS) {
             slowSyncTold = now;
-            warn().addKeyValue("millis", nanos / 1_000_000).log("slow sync");
+            warn().with("millis", nanos / 1_000_000).log("slow sync");
         }
     }
 
-    private LoggingEventBuilder info() {
-        return LOG.atInfo().addKeyValue("node", node);
+    /** Starts a line about a normal event. */
+    public Line info() {
+        return new Line(Level.INFO);
     }
 
-    private LoggingEventBuilder warn() {
-        return LOG.atWarn().addKeyValue("node", node);
+    private Line warn() {
+        return new Line(Level.WARNING);
+    }
+
+    /** A line under construction. */
+    public final class Line {
+        private final Level level;
+        private final Map<String, Object> fields = new LinkedHashMap<>();
+
+        private Line(Level level) {
+            this.level = level;
+        }
+
+        public Line with(String name, Object value) {
+            fields.put(name, value);
+            return this;
+        }
+
+        public void log(String message) {
+            sink.write(level, message, fields);
+        }
     }
 }

@@ -1,4 +1,4 @@
-package dev.ariadne.kvstore.host;
+package dev.ariadne.raft.wiring;
 
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.ProgressView;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * timeouts, and reports again when the member recovers. It also reports when this node has had no leader for four
  * election timeouts. Only the node loop may use this class.
  */
-final class OutageDetector {
+public final class OutageDetector {
     /** Receives the reports. */
-    interface Listener {
+    public interface Listener {
         /** @param trouble why the member is unreachable, including its ID and address; null if it is connected */
         void doesNotAnswer(NodeId member, @Nullable String trouble);
 
@@ -59,7 +59,7 @@ final class OutageDetector {
     /**
      * @param troubles returns why a member is unreachable, or null if it is connected or no connection was attempted
      */
-    OutageDetector(Listener log, RaftNodeConfig raft, Function<NodeId, @Nullable String> troubles) {
+    public OutageDetector(Listener log, RaftNodeConfig raft, Function<NodeId, @Nullable String> troubles) {
         this.log = log;
         this.troubles = troubles;
         pauseNanos = raft.tickNanos();
@@ -67,17 +67,17 @@ final class OutageDetector {
     }
 
     /** Returns whether it is time to call {@link #look} again. */
-    boolean isDue(long now) {
+    public boolean isDue(long now) {
         return now - looked >= pauseNanos;
     }
 
-    void heard(long now, Message message) {
+    public void heard(long now, Message message) {
         if (leaderlessSince >= 0 && message.isResponse()) {
             responded.put(message.from(), now);
         }
     }
 
-    void look(long now, Status status) {
+    public void look(long now, Status status) {
         if (now - looked > patienceNanos) { // this node was paused, so its observations are out of date
             silentSince.clear();
             leaderlessSince = -1;

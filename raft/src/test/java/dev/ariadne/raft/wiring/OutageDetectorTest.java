@@ -1,4 +1,4 @@
-package dev.ariadne.kvstore.host;
+package dev.ariadne.raft.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

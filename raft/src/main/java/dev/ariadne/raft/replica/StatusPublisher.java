@@ -1,0 +1,124 @@
+package dev.ariadne.raft.replica;
+
+import com.google.common.util.concurrent.MoreExecutors;
+import dev.ariadne.raft.core.Message;
+import dev.ariadne.raft.core.ProgressState;
+import dev.ariadne.raft.core.ProgressView;
+import dev.ariadne.raft.core.Role;
+import dev.ariadne.raft.core.Status;
+import dev.ariadne.raft.membership.AddressBook;
+import dev.ariadne.raft.membership.Configuration;
+import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.raft.replica.ReplicaStatus.Follower;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the state of a node available to other threads, even while the node loop is blocked, and reports changes of the
+ * leader. Any thread may call {@link #status}. Only the node loop may call the other methods.
+ */
+final class StatusPublisher {
+    private record Sample(Status core, AddressBook addresses, long snapshotIndex, boolean diskFull, boolean diskHung) {}
+
+    private final RaftNode node;
+    private final Consumer<LeaderChange> listener;
+    private final Executor inOrder;
+    private final long startedNanos = System.nanoTime();
+    private final Map<NodeId, Long> respondedNanos = new ConcurrentHashMap<>();
+    private volatile Sample sample;
+    private volatile boolean stopped;
+    private @Nullable NodeId reportedLeader;
+    private long reportedTerm;
+
+    StatusPublisher(RaftNode node, Consumer<LeaderChange> listener, Executor callbacks) {
+        this.node = node;
+        this.listener = listener;
+        inOrder = MoreExecutors.newSequentialExecutor(callbacks);
+        sample = sample();
+    }
+
+    private Sample sample() {
+        return new Sample(node.status(), node.addresses(), node.snapshotIndex(), node.isDiskFull(), node.isDiskHung());
+    }
+
+    void received(Message message) {
+        if (message.isResponse() && node.isLeader()) {
+            respondedNanos.put(message.from(), System.nanoTime());
+        }
+    }
+
+    void publish() {
+        sample = sample();
+        report(node.leader());
+    }
+
+    void stop() {
+        stopped = true;
+        report(null);
+    }
+
+    private void report(@Nullable NodeId leader) {
+        if (!Objects.equals(leader, reportedLeader) || (leader != null && node.term() != reportedTerm)) {
+            reportedLeader = leader;
+            reportedTerm = node.term();
+            LeaderChange change =
+                    new LeaderChange(reportedTerm, id(leader), node.id().equals(leader));
+            inOrder.execute(() -> listener.accept(change));
+        }
+    }
+
+    ReplicaStatus status(int pendingRequests) {
+        Sample now = sample;
+        Status core = now.core();
+        boolean isRunning = !stopped;
+        return new ReplicaStatus(
+                (int) core.id().value(),
+                isRunning ? core.role() : Role.FOLLOWER,
+                core.hardState().term(),
+                id(isRunning ? core.leader() : null),
+                core.hardState().commit(),
+                core.applied(),
+                core.last().index(),
+                now.snapshotIndex(),
+                now.diskFull(),
+                now.diskHung(),
+                pendingRequests,
+                members(core.configuration(), now.addresses()),
+                core.progress().entrySet().stream()
+                        .filter(peer -> isRunning && !peer.getKey().equals(core.id()))
+                        .map(peer -> follower(
+                                peer.getKey(), peer.getValue(), core.last().index()))
+                        .toList());
+    }
+
+    private Follower follower(NodeId id, ProgressView progress, long lastIndex) {
+        long responded = respondedNanos.getOrDefault(id, startedNanos);
+        return new Follower(
+                (int) id.value(),
+                progress.match(),
+                lastIndex - progress.match(),
+                progress.state() == ProgressState.SNAPSHOT,
+                Duration.ofNanos(System.nanoTime() - responded));
+    }
+
+    static List<Member> members(Configuration configuration, AddressBook addresses) {
+        return addresses.contacts().entrySet().stream()
+                .map(member -> new Member(
+                        (int) member.getKey().value(),
+                        member.getValue().address(),
+                        configuration.isVoter(member.getKey())))
+                .toList();
+    }
+
+    static OptionalInt id(@Nullable NodeId node) {
+        return node == null ? OptionalInt.empty() : OptionalInt.of((int) node.value());
+    }
+}

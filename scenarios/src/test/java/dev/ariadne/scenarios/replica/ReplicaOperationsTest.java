@@ -1,0 +1,108 @@
+package dev.ariadne.scenarios.replica;
+
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.ariadne.raft.core.Role;
+import dev.ariadne.raft.replica.Backups;
+import dev.ariadne.raft.replica.LeaderChange;
+import dev.ariadne.raft.replica.Replica;
+import dev.ariadne.raft.replica.ReplicaException.Reason;
+import dev.ariadne.raft.replica.ReplicaStatus;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalInt;
+
+/** Checks the methods with which an operator observes, moves, backs up and recovers a cluster. */
+class ReplicaOperationsTest {
+    @SimTest(seeds = 1)
+    void status_shows_the_lag_and_a_transfer_reports_its_outcome(Sim sim) {
+        List<ReplicaMachine> nodes = ReplicaMachine.cluster(sim, 3);
+        ReplicaMachine leader = nodes.get(0);
+        ReplicaMachine healthy = nodes.get(1);
+        ReplicaMachine isolated = nodes.get(2);
+        leader.machine.disconnect(isolated.machine);
+        leader.add();
+        leader.add();
+        healthy.rejects(Reason.NOT_LEADER, Replica::transferLeadership);
+        leader.rejects(Reason.INVALID, node -> node.transferLeadership(4));
+        var hopeless = leader.call(node -> node.transferLeadership(isolated.id));
+        leader.rejects(Reason.BUSY, Replica::transferLeadership);
+        leader.fails(Reason.TRANSFER_FAILED, true, hopeless);
+
+        ReplicaStatus status = leader.status();
+        assertThat(status.role()).isEqualTo(Role.LEADER);
+        assertThat(status.appliedIndex()).isEqualTo(healthy.get(node -> node.read(Tally::lastIndex)));
+        assertThat(status.followers()).hasSize(2).allSatisfy(follower -> {
+            boolean isIsolated = follower.id() == isolated.id;
+            assertThat(follower.lag()).isEqualTo(isIsolated ? 2 : 0);
+            assertThat(follower.silence().compareTo(ofMillis(500)) > 0).isEqualTo(isIsolated);
+        });
+        assertThat(healthy.status().leaderAddress()).hasValue("n" + leader.id + ":7000");
+
+        assertThat(leader.<Integer>get(Replica::transferLeadership)).isEqualTo(healthy.id);
+        assertThat(healthy.add()).isEqualTo(3);
+        long term = status.term();
+        assertThat(leader.leaderChanges)
+                .containsSubsequence(
+                        new LeaderChange(term, OptionalInt.of(leader.id), true),
+                        new LeaderChange(term + 1, OptionalInt.of(healthy.id), false));
+        assertThat(healthy.leaderChanges)
+                .last()
+                .isEqualTo(new LeaderChange(term + 1, OptionalInt.of(healthy.id), true));
+    }
+
+    @SimTest(seeds = 1)
+    void survivor_of_a_lost_majority_becomes_a_new_cluster(Sim sim) {
+        ReplicaMachine survivor = new ReplicaMachine(sim, 1).start(2, builder -> builder);
+        ReplicaMachine lost = new ReplicaMachine(sim, 2).start(2, builder -> builder);
+        survivor.count();
+        (survivor.leader() == 1 ? survivor : lost).get(node -> node.transferLeadership(1));
+        survivor.add();
+        long backedUp = survivor.get(node -> node.backup(Path.of("/first")));
+        assertThat(catchThrowable(() -> survivor.get(node -> node.backup(Path.of("/first")))))
+                .hasMessageContaining("/first already exists");
+        survivor.rejects(
+                Reason.INVALID, node -> node.backup(survivor.directory().resolve("backup")));
+        survivor.add();
+
+        survivor.machine.disconnect(lost.machine);
+        survivor.fails(Reason.LEADERSHIP_LOST, true, survivor.call(node -> node.submit(Tally.ONE)));
+        long snapshot = survivor.get(Replica::snapshot);
+        assertThat(snapshot).isGreaterThan(backedUp).isEqualTo(survivor.status().snapshotIndex());
+        assertThat(catchThrowable(() -> salvage(survivor))).hasMessageContaining("stop the node first");
+        survivor.close();
+        assertThat(salvage(survivor)).as("the uncommitted entry is included").isEqualTo(snapshot + 1);
+
+        assertThat(catchThrowable(() -> restore(survivor, "/second"))).hasMessageContaining("is not empty");
+        survivor.replaceDisk();
+        assertThat(restore(survivor, "/second").add()).isEqualTo(4);
+        assertThat(survivor.<Long>get(node -> node.read(Tally::lastIndex))).isGreaterThan(1L << 40);
+        survivor.close();
+        assertThat(survivor.status().leader()).isEmpty();
+        assertThat(survivor.leaderChanges)
+                .last()
+                .matches(change -> change.leader().isEmpty());
+
+        survivor.replaceDisk();
+        survivor.call(none -> Files.write(Path.of("/torn"), List.of("not a backup")));
+        assertThat(catchThrowable(() -> restore(survivor, "/torn"))).hasMessageContaining("is damaged");
+        assertThat(restore(survivor, "/first").count()).isOne();
+    }
+
+    private static long salvage(ReplicaMachine node) {
+        return node.call(none -> Backups.fromDirectory(new Tally(), node.directory(), Path.of("/second")));
+    }
+
+    private static ReplicaMachine restore(ReplicaMachine node, String backup) {
+        node.call(none -> {
+            Backups.restore(Path.of(backup), node.directory(), 1, ReplicaMachine.addresses(1));
+            return null;
+        });
+        return node.start(1, builder -> builder);
+    }
+}
