@@ -1,40 +1,106 @@
 package dev.ariadne.raft.replica;
 
+import com.google.common.collect.Iterables;
+import dev.ariadne.raft.codec.CodecException;
+import dev.ariadne.raft.codec.RecordCodec;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.AddressBook;
+import dev.ariadne.raft.membership.ConfChange;
 import dev.ariadne.raft.membership.Configuration;
+import dev.ariadne.raft.replica.Sessions.Verdict;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** Applies log entries and snapshots to the user's state machine. */
+/**
+ * The replicated state of a replica: the user's state machine and the {@link Sessions}. In format 0, entries and
+ * snapshots contain only the user's bytes. In {@linkplain FormatUpgrade format 1}, an entry may be an {@link Envelope},
+ * and a snapshot starts with the sessions.
+ */
 final class AppliedState<R extends @Nullable Object> {
+    /**
+     * The effect of an entry.
+     *
+     * @param header null if the entry has no request ID
+     * @param result the result if the entry applied a command
+     */
+    record Outcome<R>(
+            Envelope.@Nullable Header header,
+            Verdict verdict,
+            @Nullable R result) {}
+
     private final ReplicatedState<R> state;
+    private final ResultCodec<R> results;
+    private Sessions sessions = new Sessions();
     private EntryId last = EntryId.ZERO;
+    private int format;
 
     AppliedState(ReplicatedState<R> state) {
         this.state = state;
+        results = state.resultCodec();
     }
 
-    /** Applies an entry, and returns its result, or null if the entry has no command. */
-    @Nullable
-    R apply(Entry entry) {
+    boolean hasSessions() {
+        return format >= FormatUpgrade.SESSIONS;
+    }
+
+    Sessions sessions() {
+        return sessions;
+    }
+
+    ResultCodec<R> results() {
+        return results;
+    }
+
+    Outcome<R> apply(Entry entry) {
         last = entry.id();
-        return entry.data().isEmpty() ? null : state.apply(entry.index(), entry.data());
+        ConfChange change = entry.change();
+        try {
+            if (change != null) {
+                AddressBook contacts = RecordCodec.decodeAddressBook(Bytes.copyOf(change.context()));
+                format = Math.max(format, contacts.format());
+            }
+            if (entry.data().isEmpty()) {
+                return new Outcome<>(null, Verdict.NEW, null);
+            }
+            return apply(hasSessions() ? Envelope.decode(entry.data()) : new Envelope(null, entry.data()));
+        } catch (CodecException e) {
+            throw new IllegalStateException("entry " + entry.id() + " is malformed: " + e.getMessage(), e);
+        }
+    }
+
+    private Outcome<R> apply(Envelope envelope) {
+        Envelope.Header header = envelope.header();
+        Verdict verdict = header == null ? Verdict.NEW : sessions.check(header);
+        if (verdict != Verdict.NEW) {
+            return new Outcome<>(header, verdict, null);
+        }
+        R result = state.apply(last.index(), envelope.command());
+        if (header != null) {
+            sessions.record(header, results.encode(result));
+        }
+        return new Outcome<>(header, verdict, result);
     }
 
     Iterable<Bytes> snapshot() {
-        return state.snapshot();
+        return hasSessions() ? Iterables.concat(sessions.snapshot(), state.snapshot()) : state.snapshot();
     }
 
     void restore(Snapshot snapshot, Iterator<Bytes> pieces) {
         last = snapshot.last();
+        format = snapshot.addresses().format();
+        try {
+            sessions = hasSessions() ? Sessions.read(pieces) : new Sessions();
+        } catch (CodecException e) {
+            throw new IllegalStateException("snapshot " + last + " is malformed: " + e.getMessage(), e);
+        }
         state.restore(pieces);
     }
 
     Backups.Contents backup(long clusterId, Configuration configuration, AddressBook addresses) {
-        return new Backups.Contents(clusterId, new Snapshot(last, configuration, addresses), snapshot());
+        Snapshot metadata = new Snapshot(last, configuration, new AddressBook(addresses.contacts(), format));
+        return new Backups.Contents(clusterId, metadata, snapshot());
     }
 }

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result of a command
  */
 public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Object> implements Closeable {
+    /** Sessions from the future are evicted last, so they could displace the sessions of all clients with correct clocks. */
+    private static final long CLOCK_LEAD_MILLIS_MAX = Duration.ofHours(1).toMillis();
+
     private final S state;
     private final HostConfig config;
     private final FailureListener failures;
@@ -98,7 +102,8 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         try {
             var listeners = new ReplicaService.Listeners(
                     log, settings.leaderChanges, callbacks, () -> stop("was removed from the cluster"));
-            service = new ReplicaService<>(new AppliedState<>(state), host, config, requests, listeners);
+            service = new ReplicaService<>(
+                    new AppliedState<>(state), host, config, settings.maxSessions, requests, listeners);
             host.start(service, 0);
         } catch (Throwable e) {
             host.closeAfter(e);
@@ -113,12 +118,45 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
      * thread that take effect do so in the order of the calls.
      */
     public CompletableFuture<R> submit(Bytes command) {
-        if (command.isEmpty() || command.length() > RaftNode.PROPOSAL_BYTES_MAX) {
-            String detail =
-                    "a command must have 1 to " + RaftNode.PROPOSAL_BYTES_MAX + " bytes, not " + command.length();
+        return ifSizeIsValid(command, RaftNode.PROPOSAL_BYTES_MAX, () -> service.submit(command));
+    }
+
+    /**
+     * Replicates a command from any member, and returns the result of applying it. This node forwards the command to the
+     * leader, and repeats it after elections and lost connections until the timeout. The command is applied at most
+     * once. Concurrent commands take effect in any order.
+     *
+     * <p>The first call in a cluster changes the format of its log and snapshots. That call fails with
+     * {@link Reason#UPGRADE_REQUIRED} while a member runs a version without this method. Afterwards, such a version
+     * cannot be a member.
+     */
+    public CompletableFuture<R> execute(Bytes command) {
+        return ifSizeIsValid(command, Envelope.COMMAND_BYTES_MAX, () -> service.execute(null, command));
+    }
+
+    /**
+     * Like {@link #execute(Bytes)}, but the caller may retry after any failure, on any member. All calls with the same ID
+     * together apply the command at most once, and return the same result.
+     *
+     * <p>The cluster keeps the last request of each client, up to {@link Builder#maxSessions}. A retry of an older request
+     * fails with {@link Reason#EXPIRED}. A retry fails with {@link Reason#RESULT_UNAVAILABLE} if the
+     * {@linkplain ReplicatedState#resultCodec codec} does not encode the result, if the result exceeds 1 MiB, or if the
+     * results of newer requests exceed 16 MiB.
+     */
+    public CompletableFuture<R> execute(RequestId id, Bytes command) {
+        if (id.createdMillis() > System.currentTimeMillis() + CLOCK_LEAD_MILLIS_MAX) {
+            String detail = "request " + id + " was created more than an hour in the future, so check the clocks";
+            return requests.rejected(Reason.INVALID, detail, null);
+        }
+        return ifSizeIsValid(command, Envelope.COMMAND_BYTES_MAX, () -> service.execute(id, command));
+    }
+
+    private CompletableFuture<R> ifSizeIsValid(Bytes command, int bytesMax, Supplier<CompletableFuture<R>> request) {
+        if (command.isEmpty() || command.length() > bytesMax) {
+            String detail = "a command must have 1 to " + bytesMax + " bytes, not " + command.length();
             return requests.rejected(command.isEmpty() ? Reason.INVALID : Reason.TOO_LARGE, detail, null);
         }
-        return service.submit(command);
+        return request.get();
     }
 
     /**
@@ -321,6 +359,7 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         private Wire wire = Wire.PLAIN;
         private Duration timeout = Duration.ofSeconds(5);
         private int maxPending = 10_000;
+        private int maxSessions = 50_000;
         private System.Logger logger = System.getLogger(Replica.class.getName());
         private FailureListener failures;
         private Consumer<LeaderChange> leaderChanges = change -> {};
@@ -372,6 +411,17 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         public Builder<S, R> maxPending(int requests) {
             checkArgument(requests > 0, "maxPending must be positive, not %s", requests);
             maxPending = requests;
+            return this;
+        }
+
+        /**
+         * Sets the number of clients whose last request the cluster remembers. The default is 50,000. Each concurrent
+         * call of {@link Replica#execute(Bytes)} counts as a client. Give all members the same value, because each
+         * command enforces the limit of the member that received it.
+         */
+        public Builder<S, R> maxSessions(int clients) {
+            checkArgument(clients > 0, "maxSessions must be positive, not %s", clients);
+            maxSessions = clients;
             return this;
         }
 

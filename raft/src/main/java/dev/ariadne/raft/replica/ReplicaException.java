@@ -21,7 +21,7 @@ public final class ReplicaException extends IOException {
         BUSY,
         /** The command is too large for a message between nodes. */
         TOO_LARGE,
-        /** The command is empty, or the membership change is invalid or would leave no responsive majority. */
+        /** The request is invalid, or the membership change would leave no responsive majority. */
         INVALID,
         /** The node's disk is full or hung. */
         DISK_UNAVAILABLE,
@@ -30,7 +30,13 @@ public final class ReplicaException extends IOException {
         /** The replica was closed, was removed from the cluster, or has failed. */
         STOPPED,
         /** The requested node did not become the leader. */
-        TRANSFER_FAILED
+        TRANSFER_FAILED,
+        /** The request ID is too old to tell whether its command was applied. This attempt did not apply it. */
+        EXPIRED,
+        /** An earlier attempt applied the command, but its result is not available. */
+        RESULT_UNAVAILABLE,
+        /** A member runs a version without {@link Replica#execute}, or is unreachable and its version is unknown. */
+        UPGRADE_REQUIRED
     }
 
     private final Reason reason;
@@ -41,14 +47,17 @@ public final class ReplicaException extends IOException {
 
     ReplicaException(
             Reason reason, String detail, boolean mayHaveEffect, @Nullable NodeId leader, @Nullable Throwable cause) {
-        super(
-                detail
-                        + (mayHaveEffect ? "; the request may or may not take effect" : "; the request had no effect")
-                        + (leader == null ? "" : "; the leader is node " + leader),
-                cause);
+        super(detail + effect(reason, mayHaveEffect) + (leader == null ? "" : "; the leader is node " + leader), cause);
         this.reason = reason;
         this.mayHaveEffect = mayHaveEffect;
         this.leader = leader == null ? 0 : (int) leader.value();
+    }
+
+    private static String effect(Reason reason, boolean mayHaveEffect) {
+        if (reason == Reason.RESULT_UNAVAILABLE) {
+            return "";
+        }
+        return mayHaveEffect ? "; the request may or may not take effect" : "; the request had no effect";
     }
 
     public Reason reason() {
@@ -57,7 +66,8 @@ public final class ReplicaException extends IOException {
 
     /**
      * Returns true if the request may have taken effect or may still do so. If this is false, the request certainly has
-     * no effect, and a retry cannot apply it twice.
+     * no effect, and a retry cannot apply it twice. The result says nothing about other calls with the same
+     * {@link RequestId}.
      */
     public boolean mayHaveEffect() {
         return mayHaveEffect;

@@ -13,6 +13,7 @@ import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.node.StateMachine;
+import dev.ariadne.raft.replica.ReplicaException.Reason;
 import dev.ariadne.raft.replica.Requests.Request;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.wiring.Discovery;
@@ -49,10 +50,14 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     private final Reads reads = new Reads();
     private final RaftNode node;
     private final MemberChanges changes;
+    private final Executions<R> executions;
     private final Transfers transfers;
     private final SnapshotRequests snapshots;
     private final OutageDetector outages;
     private final StatusPublisher publisher;
+
+    /** Whether a snapshot has been restored since the last flush. It may include commands that requests wait for. */
+    private boolean restored;
 
     private boolean stopped;
     private volatile @Nullable Thread loopThread;
@@ -60,11 +65,17 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     /**
      * The receivers of a service's events.
      *
-     * @param callbacks runs the calls of {@code onLeaderChange}
+     * @param callbacks runs the calls of {@code onLeaderChange}, and other tasks that may block
      */
     record Listeners(NodeLog log, Consumer<LeaderChange> onLeaderChange, Executor callbacks, Runnable onRemoval) {}
 
-    ReplicaService(AppliedState<R> state, NodeHost host, HostConfig config, Requests requests, Listeners listeners)
+    ReplicaService(
+            AppliedState<R> state,
+            NodeHost host,
+            HostConfig config,
+            int sessionsMax,
+            Requests requests,
+            Listeners listeners)
             throws IOException {
         this.state = state;
         this.requests = requests;
@@ -75,6 +86,8 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         node = host.recover(new Applier(), host.transport(), log::happened, log::synced);
         log.recovered(node);
         changes = new MemberChanges(node);
+        FormatUpgrade upgrade = new FormatUpgrade(node, host.transport(), wire, listeners.callbacks());
+        executions = new Executions<>(node, host.transport(), state, upgrade, sessionsMax);
         transfers = new Transfers(node);
         snapshots = new SnapshotRequests(node);
         outages = new OutageDetector(log, config.raft(), host.transport()::trouble);
@@ -90,8 +103,21 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     }
 
     CompletableFuture<R> submit(Bytes command) {
-        return add(
-                command.length(), (request, now) -> commands.propose(node, request, () -> node.propose(now, command)));
+        return add(command.length(), (request, now) -> {
+            boolean isAmbiguous = Envelope.hasMagic(command);
+            if (isAmbiguous && !state.hasSessions() && node.isChanging()) { // the change may raise the format
+                request.reject(Reason.BUSY, "a membership change is in progress, so retry later", node.leader());
+            } else {
+                Bytes entry = isAmbiguous && state.hasSessions() ? new Envelope(null, command).encode() : command;
+                commands.propose(node, request, () -> node.propose(now, entry));
+            }
+        });
+    }
+
+    /** @param id the caller's ID, or null to generate one */
+    CompletableFuture<R> execute(@Nullable RequestId id, Bytes command) {
+        int hash = command.hashCode();
+        return add(command.length(), (request, now) -> executions.add(request, id, command, hash));
     }
 
     <T extends @Nullable Object> CompletableFuture<T> read(Supplier<T> query) {
@@ -146,6 +172,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         if (node.nextWake() != tick) {
             reads.tick();
             changes.tick(now);
+            executions.tick(now);
         }
         if (outages.isDue(now)) {
             outages.look(now, node.status());
@@ -169,6 +196,11 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         long now = loop.now(); // a lease must be checked against a time after the arrival of the reads
         batch.forEach(start -> start.accept(now));
         reads.startRoundIfDue(now, node);
+        if (restored) {
+            restored = false;
+            executions.retrySoon();
+        }
+        executions.send(now);
         changes.advance(now);
         transfers.startIfDue(now);
         node.flush();
@@ -206,6 +238,9 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     @Override
     public void disconnected(long now, NodeId peer) {
         node.disconnected(now, peer);
+        if (peer.equals(node.leader())) {
+            executions.retrySoon();
+        }
     }
 
     @Override
@@ -241,14 +276,16 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     private final class Applier implements StateMachine {
         @Override
         public void apply(Entry entry) {
-            R result = state.apply(entry);
+            AppliedState.Outcome<R> outcome = state.apply(entry);
             if (entry.data().isEmpty()) {
                 changes.applied(entry);
-                return;
-            }
-            Request<R> request = commands.take(entry.id());
-            if (request != null) {
-                request.complete(result);
+            } else if (outcome.header() != null) {
+                executions.applied(outcome.header(), outcome);
+            } else {
+                Request<R> request = commands.take(entry.id());
+                if (request != null) {
+                    request.complete(outcome.result());
+                }
             }
         }
 
@@ -260,6 +297,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         @Override
         public void restore(Snapshot snapshot, Iterator<Bytes> pieces) {
             state.restore(snapshot, pieces);
+            restored = true;
         }
 
         @Override

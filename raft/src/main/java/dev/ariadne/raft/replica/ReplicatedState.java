@@ -37,4 +37,12 @@ public interface ReplicatedState<R extends @Nullable Object> {
 
     /** Replaces the whole state with the pieces that {@link #snapshot} returned. */
     void restore(Iterator<Bytes> pieces);
+
+    /**
+     * Returns the codec for the results that {@link Replica#execute} keeps for retries. The default codec keeps null,
+     * {@code Boolean}, {@code Integer}, {@code Long}, {@code String} and {@code Bytes}, and no other results.
+     */
+    default ResultCodec<R> resultCodec() {
+        return new SimpleResults<>();
+    }
 }

@@ -198,11 +198,11 @@ final class Requests {
             }
         }
 
-        /** Returns false if the request must not be proposed, because it has already failed with no effect. */
+        /** Returns false if the request must not be proposed, because it has already completed. */
         boolean beginProposal() {
             synchronized (Requests.this) {
-                proposed = isPending();
-                return proposed;
+                proposed |= isPending();
+                return isPending();
             }
         }
 

@@ -11,6 +11,7 @@ import dev.ariadne.raft.replica.Replica;
 import dev.ariadne.raft.replica.ReplicaException;
 import dev.ariadne.raft.replica.ReplicaException.Reason;
 import dev.ariadne.raft.replica.ReplicaStatus;
+import dev.ariadne.raft.replica.RequestId;
 import dev.ariadne.sim.disk.DiskFaults;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
@@ -119,6 +120,10 @@ final class ReplicaMachine {
 
     int add() {
         return get(node -> node.submit(Tally.ONE));
+    }
+
+    int execute(RequestId request) {
+        return get(node -> node.execute(request, Tally.ONE));
     }
 
     int count() {

@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.replica;
 
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.replica.ReplicatedState;
+import dev.ariadne.raft.replica.ResultCodec;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -9,6 +10,9 @@ import java.util.NoSuchElementException;
 /** Counts commands. The command "throw" throws an exception. */
 final class Tally implements ReplicatedState<Integer> {
     static final Bytes ONE = Bytes.utf8("1");
+
+    /** A command whose result is negated. The codec does not keep negative results. */
+    static final Bytes UNKEPT = Bytes.utf8("unkept");
 
     private int count;
 
@@ -34,7 +38,23 @@ final class Tally implements ReplicatedState<Integer> {
         if (command.equals(Bytes.utf8("throw"))) {
             throw new NoSuchElementException();
         }
-        return ++count;
+        count++;
+        return command.equals(UNKEPT) ? -count : count;
+    }
+
+    @Override
+    public ResultCodec<Integer> resultCodec() {
+        return new ResultCodec<>() {
+            @Override
+            public Bytes encode(Integer result) {
+                return result < 0 ? null : Bytes.utf8(result.toString());
+            }
+
+            @Override
+            public Integer decode(Bytes bytes) {
+                return Integer.valueOf(bytes.toUtf8());
+            }
+        };
     }
 
     @Override

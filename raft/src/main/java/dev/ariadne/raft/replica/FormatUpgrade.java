@@ -1,0 +1,167 @@
+package dev.ariadne.raft.replica;
+
+import dev.ariadne.raft.codec.RecordCodec;
+import dev.ariadne.raft.core.Message;
+import dev.ariadne.raft.core.Proposal;
+import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.host.FormatQuery;
+import dev.ariadne.raft.host.Wire;
+import dev.ariadne.raft.membership.AddressBook;
+import dev.ariadne.raft.membership.ConfChange;
+import dev.ariadne.raft.membership.ConfChange.Kind;
+import dev.ariadne.raft.membership.ConfChange.Single;
+import dev.ariadne.raft.membership.ConfChange.Transition;
+import dev.ariadne.raft.membership.Contact;
+import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.Outbox;
+import dev.ariadne.raft.node.RaftNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Raises the cluster's {@linkplain AddressBook#format format} when the first request needs sessions. Until then, the log
+ * and the snapshots stay readable for versions without sessions, so a rolling upgrade can be reverted.
+ *
+ * <p>Safety does not depend on this class, because an older version stops at the entry that raises the format. To avoid
+ * stopping a member, this class first queries all members for their formats. For a member that is down, it uses an
+ * earlier response, which it collects in advance. It ignores a member that has never joined.
+ *
+ * <p>Only the node loop may call the methods.
+ */
+final class FormatUpgrade {
+    /** The first format that has sessions. */
+    static final int SESSIONS = 1;
+
+    private static final int QUERY_MILLIS_MAX = 500;
+    private static final List<Single> NO_CHANGE = List.of(new Single(Kind.UPDATE, null));
+    private static final AddressBook RAISED = new AddressBook(AddressBook.EMPTY.contacts(), SESSIONS);
+
+    private final RaftNode node;
+    private final Outbox outbox;
+    private final Wire wire;
+    private final Executor background;
+    private final Map<NodeId, FormatQuery.Response> responses = new ConcurrentHashMap<>();
+    private final AtomicInteger runningQueries = new AtomicInteger();
+
+    /** The number of ticks until the next queries that no request is waiting for. */
+    private int pauseTicks;
+
+    /** Whether the members have been queried since the waiting requests arrived. */
+    private boolean isFresh;
+
+    FormatUpgrade(RaftNode node, Outbox outbox, Wire wire, Executor background) {
+        this.node = node;
+        this.outbox = outbox;
+        this.wire = wire;
+        this.background = background;
+    }
+
+    /**
+     * Takes the next step. Call this on each tick until the format has been raised.
+     *
+     * @param isNeeded whether requests are waiting for the new format
+     * @return the reason why the format cannot be raised, or null if the requests should continue to wait
+     */
+    @Nullable
+    String tick(long now, boolean isNeeded) {
+        NodeId leader = node.leader();
+        isFresh &= isNeeded;
+        pauseTicks = Math.max(0, pauseTicks - 1);
+        boolean knowsMembers = node.termAt(node.applied()) == node.term();
+        if (leader == null || !knowsMembers || runningQueries.get() > 0) {
+            return null;
+        }
+        if (!isFresh) {
+            if (isNeeded || (pauseTicks == 0 && !others().stream().allMatch(this::hasSessions))) {
+                isFresh = isNeeded;
+                queryMembers();
+            }
+            return null;
+        }
+        for (NodeId member : others()) {
+            String objection = objection(member);
+            if (objection != null) {
+                isFresh = false;
+                return objection;
+            }
+        }
+        propose(now, leader);
+        return null;
+    }
+
+    private List<NodeId> others() {
+        return node.addresses().contacts().keySet().stream()
+                .filter(member -> !member.equals(node.id()))
+                .toList();
+    }
+
+    private void queryMembers() {
+        pauseTicks = 2 * node.electionTicks();
+        long clusterId = node.identity().clusterId();
+        node.addresses().contacts().forEach((member, contact) -> {
+            if (!member.equals(node.id())) {
+                runningQueries.incrementAndGet();
+                background.execute(() -> query(clusterId, member, contact.address()));
+            }
+        });
+    }
+
+    private void query(long clusterId, NodeId member, String address) {
+        try {
+            FormatQuery.Response response = FormatQuery.ask(Address.parse(address), wire, QUERY_MILLIS_MAX);
+            if (response.from().clusterId() == clusterId
+                    && response.from().nodeId().equals(member)) {
+                responses.put(member, response);
+            }
+        } catch (IOException unreachable) {
+            // The member's previous response remains valid.
+        } finally {
+            runningQueries.decrementAndGet();
+        }
+    }
+
+    private long incarnation(NodeId member) {
+        Contact contact = node.addresses().get(member);
+        return contact == null ? 0 : contact.incarnation();
+    }
+
+    /** Returns the last response of the member's current incarnation, or null. */
+    private FormatQuery.@Nullable Response response(NodeId member) {
+        FormatQuery.Response response = responses.get(member);
+        long expected = incarnation(member);
+        return response != null && (expected == 0 || expected == response.from().incarnation()) ? response : null;
+    }
+
+    private boolean hasSessions(NodeId member) {
+        FormatQuery.Response response = response(member);
+        return response != null && response.format() >= SESSIONS;
+    }
+
+    private @Nullable String objection(NodeId member) {
+        if (response(member) != null) {
+            return hasSessions(member)
+                    ? null
+                    : "node " + member + " runs a version without execute, so upgrade or remove it, or use submit";
+        }
+        return incarnation(member) == 0
+                ? null
+                : "the first call of execute must know that every member supports it, but node " + member
+                        + " is unreachable, so start or remove it";
+    }
+
+    /** Proposes the new format. The leader ignores the proposal during another membership change. */
+    private void propose(long now, NodeId leader) {
+        if (!node.isLeader()) {
+            ConfChange change = new ConfChange.V2(
+                    Transition.AUTO, NO_CHANGE, RecordCodec.encode(RAISED).buffer());
+            outbox.send(new Message.Propose(node.id(), leader, List.of(Proposal.of(change))));
+        } else if (!node.isChanging()) {
+            node.propose(now, Transition.AUTO, NO_CHANGE, RAISED);
+        }
+    }
+}
