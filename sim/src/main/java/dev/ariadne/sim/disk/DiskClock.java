@@ -108,7 +108,7 @@ final class DiskClock {
             return start;
         }
         long nanos = timing.draw(call, bytes, latency);
-        cursor.advance(faults.isQuiet(start) ? nanos : faults.end(start, cursor.begun(), nanos) - start);
+        cursor.advance(faults.isQuiet(start) ? nanos : faults.end(call, start, cursor.begun(), nanos) - start);
         if (isShared && call == DiskCall.SYNC) {
             cursor.advance(Math.max(0, lastSyncEnd - cursor.now()));
             lastSyncEnd = cursor.now();

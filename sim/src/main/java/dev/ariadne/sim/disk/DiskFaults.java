@@ -2,6 +2,7 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,13 @@ public final class DiskFaults {
     public DiskFault slow(long from, long until, int factor) {
         checkArgument(factor >= 1, "factor %s is less than 1", factor);
         return add(new FaultWindow.Slow(from, until, factor));
+    }
+
+    /** Adds a fixed time to each sync that starts in a window. Unlike {@link #slow}, this fault does not multiply the rare long syncs. */
+    @Internal
+    public DiskFault delaySyncs(long from, long until, long nanos) {
+        checkArgument(nanos >= 0, "the delay must not be negative, but is %s ns", nanos);
+        return add(new FaultWindow.SlowSync(from, until, nanos));
     }
 
     /** Blocks every call that starts in a window until the window ends. */
@@ -164,19 +172,25 @@ public final class DiskFaults {
     }
 
     /** Returns the end time of a call that would take the given duration without faults. */
-    long end(long start, long begun, long nanos) {
+    long end(DiskCall call, long start, long begun, long nanos) {
         long factor = 1;
+        long delay = 0;
         long earliest = 0;
         for (FaultWindow window : windows) {
             if (window instanceof FaultWindow.Slow slow && slow.covers(start, begun)) {
                 slow.meet();
                 factor = Math.max(factor, slow.factor);
+            } else if (window instanceof FaultWindow.SlowSync slow
+                    && call == DiskCall.SYNC
+                    && slow.covers(start, begun)) {
+                slow.meet();
+                delay = Math.max(delay, slow.nanos);
             } else if (window instanceof FaultWindow.Stall stall && stall.covers(start, begun)) {
                 stall.meet();
                 earliest = Math.max(earliest, stall.until());
             }
         }
-        return Math.max(start + nanos * factor, earliest);
+        return Math.max(start + nanos * factor + delay, earliest);
     }
 
     /** Returns the free space in bytes, if it is limited. The number of bytes in use is computed only in that case. */

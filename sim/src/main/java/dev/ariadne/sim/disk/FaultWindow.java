@@ -123,6 +123,16 @@ abstract class FaultWindow implements DiskFault {
         }
     }
 
+    /** Adds a fixed time to each sync. */
+    static final class SlowSync extends FaultWindow {
+        final long nanos;
+
+        SlowSync(long from, long until, long nanos) {
+            super(from, until);
+            this.nanos = nanos;
+        }
+    }
+
     /** Blocks calls until the window ends. */
     static final class Stall extends FaultWindow {
         Stall(long from, long until) {

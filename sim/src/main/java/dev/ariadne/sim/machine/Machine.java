@@ -11,6 +11,7 @@ import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.socket.Routing;
 import dev.ariadne.sim.stack.NetworkStack;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -395,6 +396,12 @@ public final class Machine {
     /** Writes a file durably, and creates its parent directories. */
     public void write(String path, String text) {
         files().write(path, text);
+    }
+
+    /** Writes a binary file durably, and creates its parent directories. */
+    @Internal
+    public void writeBytes(String path, byte[] bytes) {
+        files().write(path, ByteBuffer.wrap(bytes), 0644);
     }
 
     /** Reads a UTF-8 file as the program would see it. */
