@@ -7,6 +7,7 @@ import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.cli.support.SeedRange;
 import dev.ariadne.scenarios.determinism.RunEnvironment.Seeds;
 import dev.ariadne.scenarios.node.NodeScenario;
+import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.sim.run.ProgressLine;
@@ -62,7 +63,7 @@ public final class ProveCommand extends BaseCommand implements Callable<Integer>
         ProgressLine progress = new ProgressLine(seeds * (jvm == null ? 4 : 5), err());
         Path home = Path.of(System.getProperty("java.home"));
         List<String> hashesAlike = new ArrayList<>(List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2"));
-        if (chosen instanceof NodeScenario) {
+        if (chosen instanceof NodeScenario || chosen instanceof ProductionScenario) {
             hashesAlike.addAll(Launcher.MACHINE_OPTIONS);
         }
         try (RunEnvironment here = here(chosen);

@@ -15,8 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Translates an operation into a request of the documented HTTP API, and the response into an outcome. */
-record HttpCall(String method, String target, Bytes body) {
-    static HttpCall of(KvOperation operation) {
+public record HttpCall(String method, String target, Bytes body) {
+    public static HttpCall of(KvOperation operation) {
         if (operation instanceof KvOperation.Get get) {
             return onKey("GET", get.key(), Bytes.EMPTY);
         } else if (operation instanceof KvOperation.Put put) {
@@ -61,7 +61,7 @@ record HttpCall(String method, String target, Bytes body) {
     }
 
     /** Returns null if the API does not allow this response to the operation. */
-    static @Nullable Outcome outcome(KvOperation operation, Response response) {
+    public static @Nullable Outcome outcome(KvOperation operation, Response response) {
         return switch (response.status()) {
             case Response.NOT_SENT, 408, 503, 507 -> new Outcome.Refused(null);
             case Response.NONE, 504 -> new Outcome.Unknown();

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * Keeps large values out of plans and histories. There, the name {@code v1.7*4096} stands for a value of 4,096 bytes: the name itself, followed by
  * letters that depend on the name and on their position.
  */
-final class LargeValues {
+public final class LargeValues {
     private static final Pattern NAME = Pattern.compile("[\\w.]{1,20}\\*(\\d{2,7})");
     private static final int NAME_BYTES_MAX = 28;
 
     private LargeValues() {}
 
-    static String name(String value, int bytes) {
+    public static String name(String value, int bytes) {
         return value + "*" + bytes;
     }
 
@@ -36,7 +36,7 @@ final class LargeValues {
         return operation;
     }
 
-    static Bytes expand(Bytes name) {
+    public static Bytes expand(Bytes name) {
         Matcher large = NAME.matcher(name.toUtf8());
         if (!large.matches()) {
             return name;

@@ -132,10 +132,7 @@ final class NodeOperator {
     }
 
     private void awaitPromotion(int machine, int id) {
-        Predicate<Response> isVoter = response -> response.status() == 200
-                && Response.objects(response.json(), "members")
-                        .anyMatch(member -> Response.number(member, "id") == id && "voter".equals(member.get("role")));
-        request(machine, "GET", "/v1/members", "", isVoter, () -> {
+        request(machine, "GET", "/v1/members", "", response -> response.listsVoter(id), () -> {
             counts.add(Count.MEMBERSHIP_CHANGES, 1);
             counts.add(Count.MACHINES_REPLACED, 1);
             servers.on(machine).become(NodeServers.Membership.VOTER);

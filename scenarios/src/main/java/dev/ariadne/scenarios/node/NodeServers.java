@@ -18,11 +18,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Starts the nodes as {@code ./ariadne node} does, restarts a node that fails as a service manager would, and reads the nodes' logs. */
-final class NodeServers {
-    static final int CLIENT_PORT = 9121;
+/** Runs the nodes of a cluster on machines, restarts a node that fails as a service manager would, and reads the nodes' logs. */
+public final class NodeServers {
+    public static final int CLIENT_PORT = 9121;
 
-    private static final int PEER_PORT = 9021;
+    public static final int PEER_PORT = 9021;
+
+    /** The interval at which a run must call {@link #supervise}. */
+    public static final Duration POLL = Duration.ofMillis(100);
+
     private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
     private static final Pattern ELECTED = Pattern.compile("term=(\\d+) became leader");
 
@@ -35,15 +39,25 @@ final class NodeServers {
     private final TreeMap<Long, Server> leaders = new TreeMap<>();
 
     /** The nodes must be the first machines of the run. */
-    NodeServers(Sim sim, NodeSettings settings, FaultTimeline faults, Counts counts) {
+    public NodeServers(Sim sim, FaultTimeline faults, Counts counts) {
         this.sim = sim;
         this.faults = faults;
         this.counts = counts;
+    }
+
+    /** Adds an idle machine. Its node is configured as a founder whose ID is that of the machine. */
+    public Server add() {
+        Server server = new Server(Simulator.of(sim).machine(host(servers.size() + 1)));
+        servers.add(server);
+        return server;
+    }
+
+    /** Starts the nodes of the scenario {@code node} as {@code ./ariadne node} does. */
+    void startStore(NodeSettings settings) {
         String cluster =
                 settings.machines().stream().map(NodeServers::peerAddress).collect(Collectors.joining(","));
         for (int number : settings.machines()) {
-            Server server = new Server(Simulator.of(sim).machine(host(number)));
-            servers.add(server);
+            Server server = add();
             if (number == settings.nodes() && settings.quotaKib() > 0) {
                 server.machine.environment("ARIADNE_QUOTA_MIB", Double.toString(settings.quotaKib() / 1024.0));
             }
@@ -66,7 +80,7 @@ final class NodeServers {
         return host(machine) + ":" + PEER_PORT;
     }
 
-    Server on(int machine) {
+    public Server on(int machine) {
         return servers.get(machine - 1);
     }
 
@@ -78,26 +92,35 @@ final class NodeServers {
     }
 
     /** Returns the machine that won the latest election. */
-    OptionalInt leader() {
+    public OptionalInt leader() {
         return leaders.isEmpty()
                 ? OptionalInt.empty()
                 : OptionalInt.of(leaders.lastEntry().getValue().machine.id());
     }
 
+    /** Forgets the elections so far, because a new cluster counts its own terms. */
+    public void forgetElections() {
+        leaders.clear();
+    }
+
     /** Notices the processes that have started or exited. The run calls this method periodically. */
-    void supervise() {
+    public void supervise() {
         servers.forEach(Server::supervise);
     }
 
-    /** The progress of a replacement, as far as the operator knows it. */
-    enum Membership {
+    /** A node's relation to the cluster, as far as the operator knows it. */
+    public enum Membership {
         VOTER,
         LEAVING,
-        JOINING
+        JOINING,
+        /** The node has a wrong directory, so it may exit, and its elections are not those of the cluster. */
+        IMPOSTOR,
+        /** The operator has disabled the service, so a process that exits is not restarted. */
+        DISABLED
     }
 
     /** One machine, and the node that currently runs on it. */
-    final class Server {
+    public final class Server {
         private final Machine machine;
         private int id;
         private int directories;
@@ -119,17 +142,22 @@ final class NodeServers {
 
         private void configure(int nodeId) {
             id = nodeId;
+            directories++;
             machine.environment("ARIADNE_ID", Integer.toString(id))
-                    .environment("ARIADNE_JOIN", Boolean.toString(directories > 0))
-                    .environment("ARIADNE_DATA", "/data" + ++directories);
+                    .environment("ARIADNE_JOIN", Boolean.toString(directories > 1))
+                    .environment("ARIADNE_DATA", directory());
         }
 
         /** Returns the node's ID, which differs from the machine's ID after some replacements. */
-        int id() {
+        public int id() {
             return id;
         }
 
-        boolean isUp() {
+        public Machine machine() {
+            return machine;
+        }
+
+        public boolean isUp() {
             return machine.isUp();
         }
 
@@ -143,26 +171,31 @@ final class NodeServers {
             return runsSince(time) && replacedAt < time;
         }
 
-        String lastLine() {
+        public String lastLine() {
             return lastLine;
         }
 
-        void become(Membership next) {
+        public void become(Membership next) {
             membership = next;
         }
 
         /** Returns whether the node has reported that it was removed from the cluster. */
-        boolean knowsRemoval() {
+        public boolean knowsRemoval() {
             return knowsRemoval;
         }
 
         /** Makes every later process a joining node with an empty directory, so that the removed node cannot return. */
-        void replaceDirectory(int nodeId) {
+        public void replaceDirectory(int nodeId) {
             configure(nodeId);
         }
 
+        /** Returns the data directory of the next process. */
+        public String directory() {
+            return "/data" + directories;
+        }
+
         /** Starts the node that replaces the removed one. */
-        void rejoin() {
+        public void rejoin() {
             sim.supervisor().crash(machine.id(), Crash.PROCESS_KILL);
             knowsRemoval = false;
             membership = Membership.JOINING;
@@ -180,14 +213,14 @@ final class NodeServers {
                     () -> machine + " printed a stack trace: " + lastLine + " " + line.strip());
             lastLine = line.replaceFirst("^\\S+Z (\\w+) ariadne - ", "$1 ");
             Matcher elected = ELECTED.matcher(line);
-            if (elected.find()) {
+            if (elected.find() && membership != Membership.IMPOSTOR) {
                 Server other = leaders.put(Long.valueOf(elected.group(1)), this);
                 sim.always(
                         "ElectionSafety",
                         other == null,
                         () -> "term " + elected.group(1) + " has a second leader, on " + machine);
                 counts.add(Count.TERMS_WITH_LEADER, 1);
-            } else if (line.endsWith("snapshot installed")) {
+            } else if (line.contains("snapshot installed")) {
                 counts.add(Count.SNAPSHOTS_INSTALLED, 1);
             } else if (line.contains("serves clients at")) {
                 servingIncarnation = incarnation();
@@ -195,7 +228,7 @@ final class NodeServers {
                 knowsRemoval = true;
                 sim.always(
                         "NoCrash",
-                        membership == Membership.LEAVING,
+                        membership != Membership.VOTER && membership != Membership.JOINING,
                         () -> machine + " stops although it is a member: " + line);
             }
         }
@@ -210,24 +243,30 @@ final class NodeServers {
             }
             if (incarnation != incarnation()) {
                 incarnation = incarnation();
-                startedAt = now - NodeRun.POLL.toNanos();
+                startedAt = now - POLL.toNanos();
             }
             int status = machine.exitStatus().orElse(0);
-            if (status > 0 && status < 128 && exitedIncarnation != incarnation) { // a higher status is that of a signal
+            boolean hasFailed = status > 0 && status < 128; // a higher status is that of a signal
+            if (hasFailed && exitedIncarnation != incarnation && membership != Membership.DISABLED) {
                 exitedIncarnation = incarnation;
                 sim.always(
                         "NoCrash",
                         mayFail(),
                         () -> machine + " exited with status " + status + " without a disk error: " + lastLine);
                 counts.add(Count.FAIL_STOPS, 1);
-                sim.after(RESTART_DELAY, machine::start);
+                sim.after(RESTART_DELAY, () -> {
+                    if (membership != Membership.DISABLED) {
+                        machine.start();
+                    }
+                });
             }
         }
 
         /** A node may exit after an I/O error. It may also fail to start if its disk is full, or if it cannot join yet. */
         private boolean mayFail() {
             boolean isStarting = servingIncarnation != incarnation;
-            return (isStarting && membership != Membership.VOTER)
+            return membership == Membership.IMPOSTOR
+                    || (isStarting && membership != Membership.VOTER)
                     || faults.during(startedAt, sim.world().now())
                             .filter(outage -> outage.touches(machine.id()))
                             .map(FaultTimeline.Outage::fault)

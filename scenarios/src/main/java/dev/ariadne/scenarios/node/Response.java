@@ -15,19 +15,26 @@ import java.util.stream.Stream;
  * @param revision the header {@code Revision}, or zero
  * @param body the body, or the client's error message if no response arrived
  */
-record Response(int status, long revision, Bytes body) {
+public record Response(int status, long revision, Bytes body) {
     /** The client could not connect. */
-    static final int NOT_SENT = 0;
+    public static final int NOT_SENT = 0;
 
     /** The request may have arrived, but no complete response did. */
-    static final int NONE = -1;
+    public static final int NONE = -1;
 
-    Map<?, ?> json() {
+    public Map<?, ?> json() {
         return (Map<?, ?>) Objects.requireNonNull(new JsonParser(TextSource.of("response", body.toUtf8())).next());
     }
 
-    static long number(Map<?, ?> object, String field) {
+    public static long number(Map<?, ?> object, String field) {
         return object.get(field) instanceof Long number ? number : 0;
+    }
+
+    /** Returns whether the response is a list of members that includes the given voter. */
+    public boolean listsVoter(int id) {
+        return status == 200
+                && objects(json(), "members")
+                        .anyMatch(member -> number(member, "id") == id && "voter".equals(member.get("role")));
     }
 
     /** Returns the objects in a field that holds an array. */

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Checks that the revisions in all responses describe one sequence of changes. This covers watches and stale reads, which the history omits. */
-final class RevisionCheck {
+public final class RevisionCheck {
     /** The changes that any response has shown, by revision. */
     private final TreeMap<Long, Result.Change> changes = new TreeMap<>();
 
@@ -21,17 +21,17 @@ final class RevisionCheck {
     private final Consumer<String> report;
 
     /** @param report receives the message of a violation */
-    RevisionCheck(Consumer<String> report) {
+    public RevisionCheck(Consumer<String> report) {
         this.report = report;
     }
 
     /** Returns the highest revision that a response has shown. */
-    long newest() {
+    public long newest() {
         return changes.isEmpty() ? 0 : changes.lastKey();
     }
 
     /** @param newest the value of {@link #newest} when the operation started */
-    void check(KvOperation operation, Result result, long newest) {
+    public void check(KvOperation operation, Result result, long newest) {
         if (operation instanceof KvOperation.IfRevision condition) {
             check(condition.then(), result, newest);
         } else if (operation instanceof KvOperation.Put put && result instanceof Result.Written written) {

@@ -5,7 +5,6 @@ import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.zookeeper.ZooKeeperRun;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,7 @@ record FinishedRun(Sim sim, RunReport report, @Nullable Throwable cause) {
                 sim.world().trace().hashText(),
                 Violation.firstOf(sim),
                 run.counts(),
-                new TreeMap<>(),
+                sim.checks().reached(),
                 sim.nemesis().effects(),
                 run.history());
         return new FinishedRun(sim, report, null);

@@ -8,6 +8,8 @@ import dev.ariadne.scenarios.etcd.Etcd;
 import dev.ariadne.scenarios.etcd.EtcdRun;
 import dev.ariadne.scenarios.node.NodeRun;
 import dev.ariadne.scenarios.node.NodeScenario;
+import dev.ariadne.scenarios.production.ProductionRun;
+import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.scenarios.zookeeper.Release;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.scenarios.zookeeper.ZooKeeperRun;
@@ -29,6 +31,8 @@ public enum TestedSystem {
     STORE,
     /** The production node of the store, on machines. */
     NODE,
+    /** The production node of the store, or a service on {@code Replica}, under load and in the hands of an operator. */
+    PRODUCTION,
     ZOOKEEPER,
     /** The etcd that is installed on this computer. */
     ETCD;
@@ -40,6 +44,7 @@ public enum TestedSystem {
     public static TestedSystem of(String scenario) {
         return switch (scenario) {
             case NodeScenario.NAME -> NODE;
+            case ProductionScenario.STORE_NAME, ProductionScenario.REPLICA_NAME -> PRODUCTION;
             case ZooKeeper.NAME -> ZOOKEEPER;
             case Etcd.NAME, Etcd.SERIALIZABLE_NAME -> ETCD;
             default -> STORE;
@@ -61,6 +66,7 @@ public enum TestedSystem {
         return switch (this) {
             case STORE -> storeScenario(name);
             case NODE -> new NodeScenario();
+            case PRODUCTION -> new ProductionScenario(name);
             case ZOOKEEPER -> new ZooKeeper(version == null ? ZooKeeper.USUAL_VERSION : version, known);
             case ETCD -> new Etcd(name.equals(Etcd.SERIALIZABLE_NAME));
         };
@@ -70,7 +76,14 @@ public enum TestedSystem {
         try {
             return Scenario.named(name);
         } catch (IllegalArgumentException unknown) {
-            String others = String.join(", ", NodeScenario.NAME, ZooKeeper.NAME, Etcd.NAME, Etcd.SERIALIZABLE_NAME);
+            String others = String.join(
+                    ", ",
+                    NodeScenario.NAME,
+                    ProductionScenario.STORE_NAME,
+                    ProductionScenario.REPLICA_NAME,
+                    ZooKeeper.NAME,
+                    Etcd.NAME,
+                    Etcd.SERIALIZABLE_NAME);
             throw new IllegalArgumentException(unknown.getMessage() + ", " + others, unknown);
         }
     }
@@ -97,6 +110,7 @@ public enum TestedSystem {
         return switch (this) {
             case STORE -> StoreRun.of(plan, trace, until);
             case NODE -> FinishedRun.of(plan, NodeRun.of(plan, trace, until));
+            case PRODUCTION -> FinishedRun.of(plan, ProductionRun.of(plan, trace, until));
             case ZOOKEEPER -> FinishedRun.of(plan, ZooKeeperRun.of(plan, trace, until));
             case ETCD -> FinishedRun.of(plan, EtcdRun.of(plan, trace, until));
         };

@@ -85,7 +85,8 @@ class PlantedBugTest {
                 "scenario: lease\n" + HEAD + CHANGE,
                 "unknown scenario 'lease'; the scenarios are "
                         + "calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, catastrophe, disk-and-crash, "
-                        + "reconfiguration, long-partition, short-reigns, overload, unrestricted, rewrites, node, zookeeper, etcd, etcd-serializable");
+                        + "reconfiguration, long-partition, short-reigns, overload, unrestricted, rewrites, node, "
+                        + "production, production-replica, zookeeper, etcd, etcd-serializable");
     }
 
     @Test

@@ -44,7 +44,9 @@ import picocli.CommandLine.Option;
             "Scenarios: calm, lossy, partitions, crashes, members, leases, slow, operators, swarm, "
                     + "catastrophe, disk-and-crash, reconfiguration, long-partition, short-reigns, overload, "
                     + "unrestricted and rewrites test the key-value store. The scenario node runs the store's production node, "
-                    + "with its threads, sockets and files. The scenario zookeeper runs unmodified "
+                    + "with its threads, sockets and files. The scenarios production and production-replica run that node, "
+                    + "or a service on Replica, under load with slow hardware and an operator, and check the service level. "
+                    + "The scenario zookeeper runs unmodified "
                     + "Apache ZooKeeper servers, which Maven downloads on first use. The scenarios etcd and "
                     + "etcd-serializable run three unmodified servers of the etcd on the PATH, with linearizable or "
                     + "with serializable reads.",
@@ -136,7 +138,7 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
             names = "--crash-at-every-disk-call",
             description =
                     "Run each seed without faults, and then again for each disk call of that run, with one kill"
-                            + " or power loss at that call. One seed takes thousands of runs. Not available for node, zookeeper and etcd.")
+                            + " or power loss at that call. One seed takes thousands of runs. Only for the event-driven scenarios of the store.")
     private boolean crashes;
 
     @Option(

@@ -1,0 +1,88 @@
+package dev.ariadne.scenarios.node;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.ariadne.raft.log.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP/1.1 request or response on a connection without pipelining.
+ *
+ * @param head the start line and the headers, each with its line end
+ */
+public record HttpMessage(String head, Bytes body) {
+    private static final String LINE_END = "\r\n";
+
+    /** Returns the words of the start line. */
+    public List<String> startLine() {
+        return List.of(head.substring(0, head.indexOf(LINE_END)).split(" ", 3));
+    }
+
+    /** Returns the value of a numeric header, or zero if the message lacks that header. */
+    long number(String lowerCaseName) {
+        int line = head.toLowerCase(Locale.ROOT).indexOf(LINE_END + lowerCaseName + ":");
+        int value = head.indexOf(':', line) + 1;
+        return line < 0
+                ? 0
+                : Long.parseLong(
+                        head.substring(value, head.indexOf(LINE_END, value)).strip());
+    }
+
+    /** Returns the bytes of the message, with a header for the length of the body. */
+    public byte[] encode() {
+        byte[] start = (head + "Content-Length: " + body.length() + LINE_END + LINE_END).getBytes(ISO_8859_1);
+        byte[] all = Arrays.copyOf(start, start.length + body.length());
+        body.buffer().get(all, start.length, body.length());
+        return all;
+    }
+
+    /** Collects the bytes of one message as they arrive. */
+    public static final class Parser {
+        private final StringBuilder unparsed = new StringBuilder();
+        private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+        private @Nullable HttpMessage headOnly;
+
+        /** Adds bytes, and returns the message if it is complete. */
+        public @Nullable HttpMessage add(byte[] bytes, int length) {
+            unparsed.append(new String(bytes, 0, length, ISO_8859_1));
+            if (headOnly == null) {
+                int end = unparsed.indexOf(LINE_END + LINE_END);
+                if (end < 0) {
+                    return null;
+                }
+                headOnly = new HttpMessage(unparsed.substring(0, end + LINE_END.length()), Bytes.EMPTY);
+                unparsed.delete(0, end + 2 * LINE_END.length());
+            }
+            boolean isComplete = headOnly.head.contains("transfer-encoding: chunked")
+                    ? takeChunks()
+                    : take(0, (int) headOnly.number("content-length"), 0);
+            return isComplete ? new HttpMessage(headOnly.head, Bytes.wrap(body.toByteArray())) : null;
+        }
+
+        /** Moves the complete chunks to the body, and returns whether the last chunk was among them. */
+        private boolean takeChunks() {
+            for (int sizeEnd = unparsed.indexOf(LINE_END); sizeEnd >= 0; sizeEnd = unparsed.indexOf(LINE_END)) {
+                int size = Integer.parseInt(unparsed, 0, sizeEnd, 16);
+                boolean isTaken = take(sizeEnd + LINE_END.length(), size, LINE_END.length());
+                if (!isTaken || size == 0) {
+                    return isTaken;
+                }
+            }
+            return false;
+        }
+
+        /** Moves bytes to the body and drops the framing around them, if all have arrived. */
+        private boolean take(int before, int length, int after) {
+            if (unparsed.length() < before + length + after) {
+                return false;
+            }
+            body.writeBytes(unparsed.substring(before, before + length).getBytes(ISO_8859_1));
+            unparsed.delete(0, before + length + after);
+            return true;
+        }
+    }
+}

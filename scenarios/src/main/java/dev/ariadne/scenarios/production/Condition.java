@@ -1,0 +1,33 @@
+package dev.ariadne.scenarios.production;
+
+/** The conditions that the seeds should reach. {@code --stats} counts them, which shows whether a check has passed vacuously. */
+enum Condition {
+    GROWN_FROM_ONE_NODE,
+    RECOVERED_FROM_BURST,
+    SICK_LEADER,
+    SICK_LEADER_REPLACED,
+    SICK_FOLLOWER,
+    THROUGHPUT_HALVED,
+    SLOW_CLUSTER,
+    SLOW_CLUSTER_HALVED,
+    CAUGHT_UP_FROM_LOG,
+    CAUGHT_UP_FROM_SNAPSHOT,
+    /** The load wrote enough entries for two newer snapshots while a follower received one. */
+    SNAPSHOT_OUTDATED,
+    CATCH_UP_INTERRUPTED,
+    /** A command took longer than the shortest election timeout. */
+    LONG_COMMAND,
+    LEADER_TRANSFERRED,
+    LEADER_REMOVED,
+    LEADER_SHUT_DOWN,
+    SOLE_FOUNDER_WIPED,
+    MEMBER_WIPED,
+    WIPED_AND_ISOLATED,
+    OLD_COPY_STARTED,
+    ALL_MEMBERS_REPLACED,
+    ALL_MEMBERS_MOVED,
+    REMOVED_NODE_RESTARTED,
+    BACKUP_RESTORED,
+    MAJORITY_LOST,
+    OLD_CLUSTER_RETURNED
+}

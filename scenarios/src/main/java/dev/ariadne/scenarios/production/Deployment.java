@@ -1,0 +1,298 @@
+package dev.ariadne.scenarios.production;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.kvstore.cli.StoreMain;
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.node.FaultTimeline;
+import dev.ariadne.scenarios.node.HttpCall;
+import dev.ariadne.scenarios.node.KeepAliveClient;
+import dev.ariadne.scenarios.node.NodeServers;
+import dev.ariadne.scenarios.node.NodeServers.Membership;
+import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.node.Response;
+import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.oracle.Counts;
+import dev.ariadne.sim.disk.Crash;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.machine.JavaProgram;
+import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.network.LinkQuality;
+import dev.ariadne.sim.world.Draws;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The machines of a run, their load, and the tools with which situations act on them. A method that waits advances simulated time, and the load
+ * and the supervision of the processes continue meanwhile.
+ */
+final class Deployment {
+    /** The time that a step without a tighter bound may take. */
+    static final Duration STEP_MAX = Duration.ofSeconds(30);
+
+    static final Duration RETRY_PAUSE = Duration.ofMillis(200);
+
+    /** Longer than the node's own timeout, so that few requests are abandoned. */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The number of the operator's client. The load's clients have lower numbers. */
+    private static final int OPERATOR = 50;
+
+    /** Enough for a plan that replaces all members three times. */
+    private static final int MACHINES_PER_NODE = 4;
+
+    final Sim sim;
+    final Draws draws;
+    final Counts counts;
+    final ProductionSettings settings;
+    final NodeServers servers;
+    final Load load;
+    final Recipes recipes = new Recipes(this);
+    final Ballast ballast = new Ballast(this);
+
+    /** The nodes that the operator regards as members, and to which the clients send requests. */
+    final List<Server> members = new ArrayList<>();
+
+    private final Queue<Server> unused = new ArrayDeque<>();
+    private final Class<?> program;
+    private final KeepAliveClient http;
+
+    Deployment(Sim sim, boolean runsStore, ProductionSettings settings, FaultTimeline faults, Counts counts) {
+        this.sim = sim;
+        this.settings = settings;
+        this.counts = counts;
+        program = runsStore ? StoreMain.class : ReplicaServer.class;
+        draws = sim.draws("production.operator");
+        servers = new NodeServers(sim, faults, counts);
+        // A machine's ID follows those of all processes, so the machines must exist before the clients.
+        for (int machine = 1; machine <= MACHINES_PER_NODE * settings.nodes(); machine++) {
+            unused.add(servers.add());
+            if (machine > settings.founders()) {
+                sim.supervisor().spare(machine); // a planned power loss must not start an unused machine
+            }
+        }
+        load = new Load(sim, () -> machinesOf(members), counts);
+        http = new KeepAliveClient(sim, OPERATOR, "operator");
+        sim.nemesis().resolveWith(word -> word.equals(KvCluster.LEADER) ? servers.leader() : OptionalInt.empty());
+        supervise();
+    }
+
+    private void supervise() {
+        servers.supervise();
+        load.check();
+        sim.after(NodeServers.POLL, this::supervise);
+    }
+
+    /** Returns a machine on which no node has run. */
+    Server newMachine() {
+        checkArgument(!unused.isEmpty(), "the plan needs too many machines; remove some of its operations");
+        return unused.remove();
+    }
+
+    static List<Integer> machinesOf(List<Server> nodes) {
+        return nodes.stream().map(node -> node.machine().id()).toList();
+    }
+
+    // Time and checks.
+
+    long now() {
+        return sim.world().now();
+    }
+
+    Duration since(long time) {
+        return Duration.ofNanos(now() - time);
+    }
+
+    /** Evaluates a condition at short intervals until it holds, and fails the run after {@link #STEP_MAX}. */
+    void await(BooleanSupplier condition, Supplier<String> failure) {
+        long start = now();
+        while (!condition.getAsBoolean()) {
+            check("Liveness", since(start).compareTo(STEP_MAX) < 0, failure);
+            sim.runFor(RETRY_PAUSE);
+        }
+    }
+
+    /** Fails the run unless the condition holds. The message ends with the last log line of each member. */
+    void check(String oracle, boolean condition, Supplier<String> failure) {
+        sim.always(
+                oracle,
+                condition,
+                () -> failure.get()
+                        + members.stream()
+                                .map(node -> "\n  " + node.machine() + (node.isUp() ? "" : " (down)") + ": "
+                                        + node.lastLine())
+                                .collect(Collectors.joining()));
+    }
+
+    void reached(Condition condition, boolean holds) {
+        sim.sometimes(Parameters.word(condition), holds);
+    }
+
+    /** Adds a step of the operator to the trace. */
+    void record(String step) {
+        sim.world().trace().record(now(), "operator", 0, 0, 0, step);
+    }
+
+    // Roles.
+
+    /** Returns the member that has won the latest election. */
+    Server leader() {
+        BooleanSupplier isKnown =
+                () -> machinesOf(members).contains(servers.leader().orElse(0));
+        await(isKnown, () -> "no member has become the leader");
+        return servers.on(servers.leader().orElseThrow());
+    }
+
+    List<Server> others(Server node) {
+        return members.stream().filter(member -> member != node).toList();
+    }
+
+    Server anyFollower() {
+        List<Server> followers = others(leader());
+        return followers.get(draws.nextInt(followers.size()));
+    }
+
+    long elections() {
+        return counts.get(Count.TERMS_WITH_LEADER);
+    }
+
+    // Requests.
+
+    /** Sends a request once, and waits for the response. */
+    Response send(Server node, String method, String target, Bytes body) {
+        return send(node, method, target, body, REQUEST_TIMEOUT);
+    }
+
+    Response send(Server node, String method, String target, Bytes body, Duration timeout) {
+        List<Response> received = new ArrayList<>();
+        http.send(node.machine().id(), new HttpCall(method, target, body), timeout, received::add);
+        Simulator.of(sim).runUntil(() -> !received.isEmpty(), STEP_MAX);
+        Response response = received.get(0);
+        check("Reply", response.status() != 500, () -> method + " " + target + " got " + response);
+        return response;
+    }
+
+    Response get(Server node, String target) {
+        return send(node, "GET", target, Bytes.EMPTY);
+    }
+
+    /** Repeats a request until it succeeds. It goes to the leader first, and then to the other members in turn. */
+    Response request(String method, String target, Bytes body, Predicate<Response> succeeds) {
+        List<Response> responses = new ArrayList<>();
+        int first = members.indexOf(leader());
+        await(
+                () -> {
+                    Server receiver = members.get((first + responses.size()) % members.size());
+                    responses.add(0, send(receiver, method, target, body));
+                    return succeeds.test(responses.get(0));
+                },
+                () -> "the operator is stuck: " + method + " " + target + " got " + responses.get(0));
+        return responses.get(0);
+    }
+
+    /** Returns whether a node has applied the entry with the given revision. */
+    boolean hasApplied(Server node, long revision) {
+        Response status = get(node, "/v1/status");
+        return status.status() == 200 && Response.number(status.json(), "applied") >= revision;
+    }
+
+    // Processes.
+
+    /** Starts a node with the settings in its machine's environment. */
+    void start(Server node, Membership membership) {
+        record("starts node " + node.id() + " on " + node.machine());
+        node.become(membership);
+        node.machine()
+                .environment("ARIADNE_SNAPSHOT_ENTRIES", Integer.toString(settings.snapshotEntries()))
+                .environment(ReplicaServer.CHUNK_KIB, Integer.toString(settings.chunkKib()));
+        // Busy polling is expensive to simulate.
+        launch(node, "node", "--insecure", "--poll-micros=0");
+    }
+
+    /** Runs a command of the program on the machine of a stopped node, and waits for its success. */
+    void runCommand(Server node, String... arguments) {
+        record("runs " + String.join(" ", arguments) + " on " + node.machine());
+        node.become(Membership.DISABLED);
+        launch(node, arguments);
+        await(() -> !node.isUp(), () -> arguments[0] + " does not end on " + node.machine());
+        check(
+                "Recipe",
+                node.machine().exitStatus().orElseThrow() == 0,
+                () -> arguments[0] + " has failed on " + node.machine() + ": " + node.lastLine());
+    }
+
+    private void launch(Server node, String... arguments) {
+        node.machine().restartWith(JavaProgram.of(program).withArguments(arguments));
+    }
+
+    /** Sends SIGTERM, and waits for the process to exit. */
+    void stop(Server node) {
+        record("stops " + node.machine());
+        node.become(Membership.DISABLED);
+        sim.supervisor().stop(node.machine().id());
+        await(() -> !node.isUp(), () -> node.machine() + " does not exit after SIGTERM");
+    }
+
+    void kill(Server node) {
+        record("kills " + node.machine());
+        node.become(Membership.DISABLED);
+        sim.supervisor().crash(node.machine().id(), Crash.PROCESS_KILL);
+    }
+
+    // Faults.
+
+    void inject(Fault fault) {
+        counts.add(Count.FAULTS, 1);
+        sim.nemesis().schedule(List.of(new TimedFault(now(), fault)));
+    }
+
+    /** Cuts a node off from the members, but not from the clients. */
+    void disconnect(Server node) {
+        record("disconnects " + node.machine());
+        linksOf(List.of(node)).forEach(link -> sim.network().cut(link.from(), link.to()));
+    }
+
+    void reconnect(Server node) {
+        record("reconnects " + node.machine());
+        linksOf(List.of(node)).forEach(link -> sim.network().mend(link.from(), link.to()));
+    }
+
+    /** Changes both directions of the links between some nodes and all members. */
+    void degradeLinks(List<Server> nodes, LinkQuality quality, Duration time) {
+        for (Fault.Direction link : linksOf(nodes)) {
+            inject(new Fault.BadLink(link.from(), link.to(), quality, time.toNanos()));
+        }
+    }
+
+    /** Ends {@link #degradeLinks} early. */
+    void restoreLinks(List<Server> nodes) {
+        linksOf(nodes).forEach(link -> sim.network().commonQuality(link.from(), link.to()));
+    }
+
+    private List<Fault.Direction> linksOf(List<Server> nodes) {
+        List<Fault.Direction> links = new ArrayList<>();
+        for (int node : machinesOf(nodes)) {
+            for (int member : machinesOf(members)) {
+                if (member != node) {
+                    links.addAll(List.of(new Fault.Direction(node, member), new Fault.Direction(member, node)));
+                }
+            }
+        }
+        return links.stream().distinct().toList();
+    }
+
+    static LinkQuality bandwidth(int kibPerSecond) {
+        return LinkQuality.GOOD.withOrder().withBandwidth(kibPerSecond * 1024L, 0);
+    }
+}

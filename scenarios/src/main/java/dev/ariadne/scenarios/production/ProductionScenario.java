@@ -1,0 +1,159 @@
+package dev.ariadne.scenarios.production;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.scenarios.catalog.PlanSource;
+import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.production.Situation.Kind;
+import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.FaultLimits;
+import dev.ariadne.sim.nemesis.FaultMix;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.schedule.Scheduling;
+import dev.ariadne.sim.world.Draws;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Generates the plans of the scenarios {@code production} and {@code production-replica}. Consecutive seeds cycle through the themes, so that a
+ * short batch has all of them. The parameters of a theme's situation are random, and some plans add a second situation.
+ */
+public record ProductionScenario(String text) implements PlanSource {
+    public static final String STORE_NAME = "production";
+    public static final String REPLICA_NAME = "production-replica";
+
+    private static final long SECOND = 1_000_000_000L;
+
+    /** The founders have usually elected a leader by this time. */
+    private static final long BURST_START = 2 * SECOND;
+
+    private static final long BURST_NANOS = 7 * SECOND;
+
+    private static final List<FaultKind> BURST_KINDS = List.of(
+            FaultKind.CRASH,
+            FaultKind.CRASH_IN_CALL,
+            FaultKind.POWER_LOSS,
+            FaultKind.PAUSE,
+            FaultKind.PARTITION,
+            FaultKind.PARTITION_SHAPE,
+            FaultKind.CUT_LINK,
+            FaultKind.CLOG,
+            FaultKind.RESET,
+            FaultKind.BAD_LINK,
+            FaultKind.SYNC_FAILURE,
+            FaultKind.DISK_FULL,
+            FaultKind.DISK_STALL);
+
+    /** The main subject of a seed. */
+    private enum Theme {
+        BURST,
+        CATCH_UP,
+        SICK_LEADER,
+        HANDOVER,
+        WRONG_DIRECTORY,
+        SICK_FOLLOWER,
+        LARGE_COMMAND,
+        MIGRATE,
+        SECOND_BURST,
+        SLOW_CLUSTER,
+        RESTORE
+    }
+
+    public ProductionScenario {
+        checkArgument(text.equals(STORE_NAME) || text.equals(REPLICA_NAME), "unknown scenario '%s'", text);
+    }
+
+    @Override
+    public boolean hasFaults() {
+        return true;
+    }
+
+    @Override
+    public List<Count> counts() {
+        return Count.ofMachines(
+                Count.OPERATIONS_REFUSED,
+                Count.SNAPSHOTS_INSTALLED,
+                Count.MEMBERSHIP_CHANGES,
+                Count.CLUSTERS_REPLACED,
+                Count.FAIL_STOPS);
+    }
+
+    @Override
+    public List<String> situations() {
+        return Stream.of(Condition.values()).map(Parameters::word).toList();
+    }
+
+    @Override
+    public Plan plan(long seed) {
+        Draws draws = Draws.of(seed, text + ".plan");
+        Theme theme = Theme.values()[Math.floorMod(seed - 1, Theme.values().length)];
+        boolean hasBurst = theme == Theme.BURST || theme == Theme.SECOND_BURST;
+        int nodes = draws.nextInt(10) == 0 ? 5 : 3;
+        boolean grows = !hasBurst && draws.nextInt(theme == Theme.WRONG_DIRECTORY ? 2 : 8) == 0;
+        ProductionSettings settings = new ProductionSettings(
+                nodes,
+                grows ? 1 : nodes,
+                !hasBurst && draws.nextInt(5) == 0 ? 10_000 : (theme == Theme.CATCH_UP ? 6 : 12) << draws.nextInt(3),
+                1024 >> (2 * draws.nextInt(3)),
+                DiskModel.defaultFor(Draws.of(seed, "disk.model")),
+                Scheduling.RANDOM);
+
+        List<String> situations = new ArrayList<>(situations(theme, draws));
+        if (draws.nextInt(4) == 0) {
+            situations.add((draws.nextBoolean() ? Kind.HANDOVER : Kind.WRONG_DIRECTORY).generate("", draws));
+        }
+        return new Plan(
+                text,
+                seed,
+                settings.toText(),
+                hasBurst ? burst(settings, draws) : List.of(),
+                situations.stream().map(line -> new TimedOperation(0, line)).toList());
+    }
+
+    private List<String> situations(Theme theme, Draws draws) {
+        return switch (theme) {
+            case BURST, SECOND_BURST -> List.of();
+            case SICK_LEADER -> List.of(Kind.SLOW.generate("nodes=leader", draws));
+            case SICK_FOLLOWER -> List.of(Kind.SLOW.generate("nodes=follower", draws));
+            case SLOW_CLUSTER -> List.of(Kind.SLOW.generate("nodes=all", draws));
+            case CATCH_UP -> List.of(Kind.CATCH_UP.generate("", draws));
+            case LARGE_COMMAND -> List.of(Kind.LARGE_COMMAND.generate("", draws));
+            case HANDOVER -> List.of(Kind.HANDOVER.generate("", draws), Kind.HANDOVER.generate("", draws));
+            case WRONG_DIRECTORY -> List.of(Kind.WRONG_DIRECTORY.generate("", draws));
+            case MIGRATE -> List.of(Kind.MIGRATE.generate(migration(draws), draws));
+            case RESTORE -> List.of(Kind.RESTORE.generate("", draws));
+        };
+    }
+
+    /** Replica has no recipe for moving a member. */
+    private String migration(Draws draws) {
+        return text.equals(STORE_NAME) ? "" : draws.nextBoolean() ? "by=add-then-remove" : "by=remove-then-add";
+    }
+
+    /** Returns short faults of the ordinary kinds. Some aim at the leader, whose pending requests are the hardest to get right. */
+    private static List<TimedFault> burst(ProductionSettings settings, Draws draws) {
+        FaultLimits limits =
+                new FaultLimits(BURST_KINDS, true, BURST_NANOS, 3 * SECOND, 15 * SECOND, 3 * SECOND, 0, List.of());
+        List<TimedFault> faults = new ArrayList<>(FaultMix.draw(draws.nextLong(), settings.machines(), limits));
+        for (int i = 0; i < 2; i++) {
+            long nanos = draws.nextLong(SECOND, 3 * SECOND);
+            Fault fault = switch (draws.nextInt(4)) {
+                case 0 -> new Fault.StopTarget(KvCluster.LEADER, nanos);
+                case 1 -> new Fault.Pause(1 + draws.nextInt(settings.nodes()), nanos);
+                default -> new Fault.Isolate(KvCluster.LEADER, nanos);
+            };
+            faults.add(new TimedFault(draws.nextLong(BURST_NANOS), fault));
+        }
+        return faults.stream()
+                .map(timed -> new TimedFault(BURST_START + timed.at(), timed.fault()))
+                .sorted(Comparator.comparingLong(TimedFault::at))
+                .toList();
+    }
+}

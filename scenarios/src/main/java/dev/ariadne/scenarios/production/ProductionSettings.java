@@ -1,0 +1,62 @@
+package dev.ariadne.scenarios.production;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.scenarios.catalog.PlanKnobs;
+import dev.ariadne.sim.disk.DiskModel;
+import dev.ariadne.sim.schedule.Scheduling;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * The settings of a run. All timeouts of the nodes have their default values.
+ *
+ * @param founders the size of the cluster at its first start; the operator then adds nodes
+ * @param chunkKib the size of a snapshot chunk on {@code Replica}; the store's chunks always have 1 MiB
+ */
+record ProductionSettings(
+        int nodes, int founders, int snapshotEntries, int chunkKib, DiskModel diskModel, Scheduling scheduling) {
+    ProductionSettings {
+        checkArgument(founders <= nodes, "knob founders must not exceed the %s nodes, but is %s", nodes, founders);
+    }
+
+    /** Returns the IDs of the founders' machines. */
+    List<Integer> machines() {
+        return IntStream.rangeClosed(1, founders).boxed().toList();
+    }
+
+    /** Returns the settings as the knobs of a plan. */
+    SortedMap<String, String> toText() {
+        return new TreeMap<>(Map.of(
+                "nodes",
+                Integer.toString(nodes),
+                "founders",
+                Integer.toString(founders),
+                "snapshot-entries",
+                Integer.toString(snapshotEntries),
+                "chunk-kib",
+                Integer.toString(chunkKib),
+                DiskModel.KNOB,
+                diskModel.label(),
+                Scheduling.KNOB,
+                scheduling.label()));
+    }
+
+    /** @throws IllegalArgumentException if a knob is unknown or has an invalid value */
+    static ProductionSettings fromText(Map<String, String> text) {
+        PlanKnobs knobs = new PlanKnobs(text);
+        int nodes = knobs.number("nodes", 3, 3, 7);
+        ProductionSettings settings = new ProductionSettings(
+                nodes,
+                knobs.number("founders", nodes, 1, 7),
+                knobs.number("snapshot-entries", 10_000, 1, Integer.MAX_VALUE),
+                knobs.number("chunk-kib", 1024, 1, 32 << 10),
+                knobs.diskModel(),
+                Scheduling.of(text));
+        knobs.allowOnly(settings.toText().keySet());
+        return settings;
+    }
+}

@@ -1,0 +1,134 @@
+package dev.ariadne.scenarios.production;
+
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.node.NodeServers;
+import dev.ariadne.scenarios.node.NodeServers.Membership;
+import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.oracle.Count;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The manual's recipes for creating a cluster and changing its members. */
+final class Recipes {
+    private final Deployment cluster;
+
+    /** The peer ports of the nodes that have moved. A simulated machine has one IP address, so a node moves to another port. */
+    private final Map<Server, Integer> ports = new LinkedHashMap<>();
+
+    private List<Server> founders = List.of();
+    private String founderAddresses = "";
+    private int lastId;
+
+    Recipes(Deployment cluster) {
+        this.cluster = cluster;
+    }
+
+    String address(Server node) {
+        return node.machine().name() + ":" + ports.getOrDefault(node, NodeServers.PEER_PORT);
+    }
+
+    String addresses(List<Server> nodes) {
+        return nodes.stream().map(this::address).collect(Collectors.joining(","));
+    }
+
+    List<Server> founders() {
+        return founders;
+    }
+
+    /** Starts a new cluster, whose nodes must have the IDs 1, 2, 3 and so on. */
+    void found(List<Server> nodes) {
+        founders = List.copyOf(nodes);
+        founderAddresses = addresses(nodes);
+        lastId = nodes.size();
+        cluster.members.clear();
+        cluster.members.addAll(nodes);
+        cluster.servers.forgetElections();
+        for (Server node : nodes) {
+            configure(node, founderAddresses);
+            node.machine().environment("ARIADNE_JOIN", "false");
+            cluster.start(node, Membership.VOTER);
+        }
+    }
+
+    private void configure(Server node, String members) {
+        node.machine().environment("ARIADNE_CLUSTER", members).environment("ARIADNE_LISTEN", address(node));
+    }
+
+    /** Adds nodes on new machines until the cluster has its intended size. */
+    void grow() {
+        while (cluster.members.size() < cluster.settings.nodes()) {
+            join(cluster.newMachine(), newId());
+        }
+    }
+
+    int newId() {
+        return ++lastId;
+    }
+
+    /** Adds a node with an empty directory, and waits for its promotion. */
+    void join(Server node, int id) {
+        add(node, id);
+        cluster.start(node, Membership.JOINING);
+        awaitPromotion(node);
+    }
+
+    /** Registers and configures a node with an empty directory, but does not start it. */
+    void add(Server node, int id) {
+        node.replaceDirectory(id);
+        // Operators often copy the founders' configuration, which suffices while one of its addresses belongs to a
+        // member.
+        List<Server> listed = new ArrayList<>(cluster.members);
+        boolean reachesMember =
+                listed.stream().map(this::address).anyMatch(List.of(founderAddresses.split(","))::contains);
+        listed.add(node);
+        configure(node, reachesMember && cluster.draws.nextBoolean() ? founderAddresses : addresses(listed));
+        register(node);
+    }
+
+    private void register(Server node) {
+        cluster.record("registers node " + node.id() + " at " + address(node));
+        cluster.request("PUT", path(node), Bytes.utf8(address(node)), response -> response.status() == 204);
+        cluster.counts.add(Count.MEMBERSHIP_CHANGES, 1);
+    }
+
+    /** Waits until a joining node reports that it is a voter, and then sends clients to it. */
+    void awaitPromotion(Server node) {
+        cluster.await(
+                () -> cluster.get(node, "/v1/members").listsVoter(node.id()),
+                () -> node.machine() + " does not become a voter: " + node.lastLine());
+        cluster.counts.add(Count.MEMBERSHIP_CHANGES, 1);
+        node.become(Membership.VOTER);
+        cluster.members.add(node);
+    }
+
+    /** Removes a member. A node that is running must then exit by itself. */
+    void remove(Server node) {
+        cluster.record("removes node " + node.id());
+        if (node.isUp()) {
+            node.become(Membership.LEAVING);
+        }
+        cluster.request(
+                "DELETE", path(node), Bytes.EMPTY, response -> response.status() == 204 || response.status() == 404);
+        cluster.counts.add(Count.MEMBERSHIP_CHANGES, 1);
+        cluster.members.remove(node);
+        cluster.await(
+                () -> !node.isUp(), () -> node.machine() + " does not exit after its removal: " + node.lastLine());
+        node.become(Membership.DISABLED);
+    }
+
+    /** Stops a node, registers a new address for it, and starts it there with its list of members unchanged. */
+    void move(Server node) {
+        cluster.stop(node);
+        ports.put(node, ports.getOrDefault(node, NodeServers.PEER_PORT) + 1);
+        register(node);
+        node.machine().environment("ARIADNE_LISTEN", address(node));
+        cluster.start(node, Membership.VOTER);
+    }
+
+    static String path(Server node) {
+        return "/v1/members/" + node.id();
+    }
+}

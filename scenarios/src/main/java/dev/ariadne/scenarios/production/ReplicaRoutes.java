@@ -1,0 +1,124 @@
+package dev.ariadne.scenarios.production;
+
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.replica.Member;
+import dev.ariadne.raft.replica.Replica;
+import dev.ariadne.raft.replica.ReplicaException;
+import dev.ariadne.scenarios.node.HttpMessage;
+import dev.ariadne.scenarios.production.Registers.Register;
+import dev.ariadne.scenarios.production.Registers.Stamp;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the routes of the store's HTTP API that the scenario uses, with the methods of a {@link Replica}. */
+final class ReplicaRoutes {
+    private final Replica<Registers, String> replica;
+    private final Registers state;
+    private final long process = new SecureRandom().nextLong();
+    private final AtomicInteger commands = new AtomicInteger();
+
+    ReplicaRoutes(Replica<Registers, String> replica, Registers state) {
+        this.replica = replica;
+        this.state = state;
+    }
+
+    /** Blocks until the replica has completed the request. */
+    HttpMessage handle(HttpMessage request) {
+        String method = request.startLine().get(0);
+        String[] target = request.startLine().get(1).split("\\?", 2);
+        List<String> path = List.of(target[0].substring("/v1/".length()).split("/"));
+        try {
+            return switch (path.get(0)) {
+                case "kv" -> key(method, path.get(1), target.length > 1 ? target[1] : "", request.body());
+                case "members" -> members(method, path, request.body());
+                case "status" -> text(200, "{\"applied\":" + state.revision() + "}");
+                case "snapshot" -> backup();
+                default -> text(500, "unknown route");
+            };
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof ReplicaException failure) {
+                return text(failure.mayHaveEffect() ? 504 : 503, String.valueOf(failure.getMessage()));
+            }
+            throw new AssertionError(e);
+        }
+    }
+
+    private HttpMessage key(String method, String key, String query, Bytes body) {
+        if (method.equals("GET")) {
+            return value(
+                    query.equals("consistency=stale")
+                            ? state.get(key)
+                            : replica.read(registers -> registers.get(key)).join());
+        }
+        String expected = query.isEmpty()
+                ? Registers.ANY
+                : query.equals("absent") ? Registers.ABSENT : query.substring("expect=".length());
+        Stamp stamp = new Stamp(process, commands.getAndIncrement());
+        String result;
+        try {
+            result =
+                    replica.submit(Registers.update(stamp, key, expected, body)).join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof ReplicaException failure && !failure.mayHaveEffect()) {
+                state.rejected(stamp);
+            }
+            throw e;
+        }
+        List<String> words = List.of(result.split(" "));
+        if (!words.get(0).equals(stamp.toString())) {
+            throw new AssertionError("the command " + stamp + " got the result of the command " + words.get(0));
+        }
+        return response(Integer.parseInt(words.get(1)), Long.parseLong(words.get(2)), Bytes.EMPTY);
+    }
+
+    private static HttpMessage value(@Nullable Register register) {
+        return register == null ? text(404, "") : response(200, register.revision(), register.value());
+    }
+
+    private HttpMessage members(String method, List<String> path, Bytes body) {
+        if (method.equals("GET")) {
+            return text(
+                    200,
+                    replica.members().join().stream()
+                            .map(ReplicaRoutes::json)
+                            .collect(Collectors.joining(",", "{\"members\":[", "]}")));
+        }
+        int id = Integer.parseInt(path.get(1));
+        switch (method) {
+            case "PUT" -> replica.addVoter(id, body.toUtf8()).join();
+            case "DELETE" -> replica.removeMember(id).join();
+            default -> replica.transferLeadership(id).join();
+        }
+        return text(204, "");
+    }
+
+    private HttpMessage backup() {
+        Path file = Path.of("/tmp/backup-" + UUID.randomUUID());
+        replica.backup(file).join();
+        try {
+            return response(200, 0, Bytes.wrap(Files.readAllBytes(file)));
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static String json(Member member) {
+        return "{\"id\":" + member.id() + ",\"role\":\"" + (member.voter() ? "voter" : "learner") + "\"}";
+    }
+
+    private static HttpMessage text(int status, String body) {
+        return response(status, 0, Bytes.utf8(body));
+    }
+
+    private static HttpMessage response(int status, long revision, Bytes body) {
+        return new HttpMessage("HTTP/1.1 " + status + " -\r\nRevision: " + revision + "\r\n", body);
+    }
+}

@@ -1,0 +1,178 @@
+package dev.ariadne.scenarios.production;
+
+import dev.ariadne.raft.node.RaftNodeConfig;
+import dev.ariadne.raft.replica.Backups;
+import dev.ariadne.raft.replica.Replica;
+import dev.ariadne.scenarios.node.HttpMessage;
+import dev.ariadne.scenarios.node.NodeServers;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.ResourceBundle;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A small service on {@link Replica}, as a user would write it. It takes the store's commands {@code node} and {@code restore}, reads the store's
+ * environment variables, and prints its log for {@link NodeServers}.
+ */
+public final class ReplicaServer {
+    static final String CHUNK_KIB = "CHUNK_KIB";
+
+    private ReplicaServer() {}
+
+    public static void main(String[] args) {
+        try {
+            if (args[0].equals("restore")) {
+                restore(args);
+            } else {
+                serve();
+            }
+        } catch (IOException | CompletionException e) {
+            System.out.println(e.getMessage());
+            System.exit(1);
+        }
+    }
+
+    /** @param args the command, the source, and the options for the members, the ID and the directory, in that order */
+    private static void restore(String[] args) throws IOException {
+        Path backup = Path.of(args[1]);
+        if (Files.isDirectory(backup)) {
+            backup = Path.of(args[1] + ".backup");
+            Backups.fromDirectory(new Registers(), Path.of(args[1]), backup);
+        }
+        Backups.restore(
+                backup,
+                Path.of(value(args[4])),
+                Integer.parseInt(value(args[3])),
+                List.of(value(args[2]).split(",")));
+    }
+
+    private static String value(String option) {
+        return option.substring(option.indexOf('=') + 1);
+    }
+
+    private static void serve() throws IOException {
+        Registers state = new Registers();
+        int id = Integer.parseInt(setting("ARIADNE_ID"));
+        Replica.Builder<Registers, String> builder = Replica.builder(
+                        state,
+                        Path.of(setting("ARIADNE_DATA")),
+                        id,
+                        List.of(setting("ARIADNE_CLUSTER").split(",")))
+                .listen(setting("ARIADNE_LISTEN"))
+                .config(config())
+                .logger(new ConsoleLogger())
+                .onLeaderChange(change -> {
+                    if (change.isLeader()) {
+                        System.out.println("term=" + change.term() + " became leader");
+                    }
+                })
+                .onFailure((reason, bug) -> {
+                    if (bug != null) {
+                        throw new AssertionError(reason, bug);
+                    }
+                });
+        Replica<Registers, String> replica =
+                (Boolean.parseBoolean(setting("ARIADNE_JOIN")) ? builder.join() : builder).start();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> close(replica)));
+        ReplicaRoutes routes = new ReplicaRoutes(replica, state);
+        ServerSocket listener = new ServerSocket(NodeServers.CLIENT_PORT);
+        startDaemon("accept", () -> accept(listener, routes));
+        System.out.println("node " + id + " serves clients at port " + NodeServers.CLIENT_PORT);
+        replica.stopped().join();
+    }
+
+    /** Prints each message on one line. */
+    private static final class ConsoleLogger implements System.Logger {
+        @Override
+        public String getName() {
+            return "replica";
+        }
+
+        @Override
+        public boolean isLoggable(Level level) {
+            return true;
+        }
+
+        @Override
+        public void log(Level level, @Nullable ResourceBundle bundle, String message, @Nullable Throwable thrown) {
+            System.out.println(level + " " + message);
+        }
+
+        @Override
+        public void log(Level level, @Nullable ResourceBundle bundle, String message, Object @Nullable ... parameters) {
+            System.out.println(level + " " + message);
+        }
+    }
+
+    private static String setting(String variable) {
+        return Objects.requireNonNull(System.getenv(variable), variable);
+    }
+
+    private static RaftNodeConfig config() {
+        RaftNodeConfig usual = RaftNodeConfig.DEFAULT;
+        int entries = Integer.parseInt(setting("ARIADNE_SNAPSHOT_ENTRIES"));
+        return new RaftNodeConfig(
+                usual.tickNanos(),
+                usual.electionTicks(),
+                usual.heartbeatTicks(),
+                usual.preVote(),
+                usual.checkQuorum(),
+                usual.readOption(),
+                usual.leaseDriftTicks(),
+                usual.forwardProposals(),
+                usual.limits(),
+                entries,
+                usual.snapshotEveryBytes(),
+                entries / 2,
+                Integer.parseInt(setting(CHUNK_KIB)) << 10,
+                usual.wal());
+    }
+
+    private static void close(Replica<?, ?> replica) {
+        try {
+            replica.close();
+        } catch (IOException e) {
+            System.out.println("stopping: " + e.getMessage());
+        }
+    }
+
+    private static void startDaemon(String name, Runnable body) {
+        Thread thread = new Thread(body, name);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static void accept(ServerSocket listener, ReplicaRoutes routes) {
+        try (listener) {
+            while (true) {
+                Socket client = listener.accept();
+                startDaemon("client", () -> converse(client, routes));
+            }
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static void converse(Socket client, ReplicaRoutes routes) {
+        try (client) {
+            client.setTcpNoDelay(true);
+            byte[] buffer = new byte[16 << 10];
+            HttpMessage.Parser parser = new HttpMessage.Parser();
+            for (int count; (count = client.getInputStream().read(buffer)) > 0; ) {
+                HttpMessage request = parser.add(buffer, count);
+                if (request != null) {
+                    parser = new HttpMessage.Parser();
+                    client.getOutputStream().write(routes.handle(request).encode());
+                }
+            }
+        } catch (IOException gone) {
+            // The client has abandoned its request.
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.ariadne.scenarios.production;
+
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.node.NodeServers.Membership;
+import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.oracle.Count;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Loses a cluster, and creates a new one from a backup or from the directory of the only survivor. The new cluster must have every write that was
+ * acknowledged before the backup, or that the survivor had applied. A node of the old cluster then returns by mistake.
+ */
+final class Restore implements Situation {
+    private static final String COPY = "/restore/source";
+    private static final String BACKUP = "backup";
+
+    private enum Source {
+        BACKUP,
+        SURVIVOR
+    }
+
+    private enum Founders {
+        /** One node is restored, and the other nodes join it. */
+        ONE,
+        ALL
+    }
+
+    private enum Machines {
+        SAME,
+        NEW
+    }
+
+    private final Source source;
+    private final Founders founders;
+    private final Machines machines;
+
+    Restore(Parameters parameters) {
+        source = parameters.choice("from", Source.class);
+        founders = parameters.choice("founders", Founders.class);
+        machines = parameters.choice("machines", Machines.class);
+    }
+
+    @Override
+    public void perform(Deployment cluster) {
+        ServiceLevel.whenHealthy(cluster);
+        // The load moves to other keys, so that no write to the saved keys is lost legitimately.
+        int savedKeys = cluster.load.useNewKeys();
+        cluster.sim.runFor(Deployment.RETRY_PAUSE);
+        ServiceLevel.whenHealthy(cluster);
+        List<Server> old = List.copyOf(cluster.members);
+        Server donor = old.get(cluster.draws.nextInt(old.size()));
+        DirectoryCopy saved = source == Source.BACKUP ? backUp(cluster, donor) : DirectoryCopy.EMPTY;
+        cluster.others(donor).forEach(cluster::kill);
+        cluster.sim.runFor(Deployment.RETRY_PAUSE);
+        cluster.kill(donor);
+        if (source == Source.SURVIVOR) {
+            saved = DirectoryCopy.of(donor);
+        }
+        cluster.load.startOver();
+
+        List<Server> restored = new ArrayList<>();
+        while (restored.size() < (founders == Founders.ONE ? 1 : old.size())) {
+            restored.add(machines == Machines.SAME ? old.get(restored.size()) : cluster.newMachine());
+        }
+        for (Server node : restored) {
+            restore(cluster, node, restored, saved);
+        }
+        cluster.recipes.found(restored);
+        cluster.counts.add(Count.CLUSTERS_REPLACED, 1);
+        cluster.recipes.grow();
+        ServiceLevel.whenHealthy(cluster);
+        cluster.load.readBack(savedKeys);
+        cluster.reached(source == Source.BACKUP ? Condition.BACKUP_RESTORED : Condition.MAJORITY_LOST, true);
+
+        Server returning = old.get(old.size() - 1);
+        if (!restored.contains(returning)) {
+            cluster.start(returning, Membership.IMPOSTOR);
+            Impostor.checkAndStop(cluster, returning, "which belongs to the old cluster");
+            cluster.reached(Condition.OLD_CLUSTER_RETURNED, true);
+        }
+    }
+
+    private static DirectoryCopy backUp(Deployment cluster, Server node) {
+        cluster.record("backs up " + node.machine());
+        var response = cluster.get(node, "/v1/snapshot");
+        cluster.check("Recipe", response.status() == 200, () -> "the backup of a healthy node got " + response);
+        return new DirectoryCopy(Map.<String, Bytes>of(BACKUP, response.body()));
+    }
+
+    private void restore(Deployment cluster, Server node, List<Server> restored, DirectoryCopy saved) {
+        node.machine().delete("/restore");
+        saved.writeTo(node, COPY);
+        node.replaceDirectory(1 + restored.indexOf(node));
+        cluster.runCommand(
+                node,
+                "restore",
+                source == Source.BACKUP ? COPY + "/" + BACKUP : COPY,
+                "--cluster=" + cluster.recipes.addresses(restored),
+                "--id=" + node.id(),
+                "--data=" + node.directory());
+    }
+}

@@ -1,0 +1,58 @@
+package dev.ariadne.scenarios.production;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.ariadne.sim.world.Draws;
+
+/** An event in the life of a production cluster, with its check. In a plan, it is an operation such as {@code operator handover by=removal}. */
+interface Situation {
+    String PREFIX = "operator ";
+
+    /** Performs the situation on a healthy cluster of at least three voters, and advances simulated time until it is over. */
+    void perform(Deployment cluster);
+
+    /** The kinds of situations. */
+    enum Kind {
+        SLOW,
+        CATCH_UP,
+        LARGE_COMMAND,
+        HANDOVER,
+        WRONG_DIRECTORY,
+        MIGRATE,
+        RESTORE;
+
+        private Situation create(Parameters parameters) {
+            return switch (this) {
+                case SLOW -> new SlowNodes(parameters);
+                case CATCH_UP -> new CatchUp(parameters);
+                case LARGE_COMMAND -> new LargeCommand(parameters);
+                case HANDOVER -> new Handover(parameters);
+                case WRONG_DIRECTORY -> new WrongDirectory(parameters);
+                case MIGRATE -> new Migration(parameters);
+                case RESTORE -> new Restore(parameters);
+            };
+        }
+
+        /** Returns a plan line with the given parameters, and random values for the others. */
+        String generate(String fixed, Draws draws) {
+            Parameters parameters = new Parameters(fixed, draws);
+            create(parameters);
+            return PREFIX + Parameters.word(this) + " " + parameters.toText();
+        }
+    }
+
+    /** @throws IllegalArgumentException if the line is invalid */
+    static Situation parse(String line) {
+        try {
+            String[] words = line.split(" ", 3);
+            checkArgument(line.startsWith(PREFIX) && words.length == 3, "write 'operator KIND NAME=VALUE...'");
+            Parameters parameters = new Parameters(words[2], null);
+            Situation situation =
+                    Parameters.constant("the kind", Kind.class, words[1]).create(parameters);
+            parameters.toText();
+            return situation;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("operation '" + line + "': " + e.getMessage(), e);
+        }
+    }
+}
