@@ -241,6 +241,15 @@ public final class RawNode {
         raft.reportUnreachable(to);
     }
 
+    /**
+     * Reports that a long message from a peer is still arriving, so that its heartbeats or their responses cannot. If
+     * the peer is the leader, this node restarts its election timer and responds as it does to a heartbeat. If this node
+     * is the leader, the peer counts as active for CheckQuorum.
+     */
+    public void reportReceiving(NodeId from) {
+        raft.reportReceiving(from);
+    }
+
     public Role role() {
         return raft.role();
     }
@@ -255,6 +264,11 @@ public final class RawNode {
 
     public long commit() {
         return log.commit();
+    }
+
+    /** Returns the index of the last entry in the log, which may not be durable yet. */
+    public long lastIndex() {
+        return log.lastIndex();
     }
 
     /** Returns the index of the last entry that the state machine has applied. */

@@ -5,11 +5,13 @@ import dev.ariadne.raft.core.Message.SnapshotChunk;
 import dev.ariadne.raft.core.Message.SnapshotChunkResponse;
 import dev.ariadne.raft.core.RawNode;
 import dev.ariadne.raft.core.Role;
+import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.SnapshotTransfers.Transfer;
 import dev.ariadne.raft.node.StorageJob.ReadChunk;
 import dev.ariadne.raft.node.StorageResult.ChunkMissing;
 import dev.ariadne.raft.node.StorageResult.ChunkRead;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -20,16 +22,24 @@ final class OutgoingSnapshots {
     private final NodeId id;
     private final RawNode raw;
     private final Outbox outbox;
+    private final FollowerLinks links;
     private final Consumer<StorageJob> storage;
     private final Buggify buggify;
     private final SnapshotTransfers transfers;
 
     /** @param resendTicks the ticks after which an unacknowledged chunk is resent */
     OutgoingSnapshots(
-            NodeId id, RawNode raw, Outbox outbox, Consumer<StorageJob> storage, Buggify buggify, int resendTicks) {
+            NodeId id,
+            RawNode raw,
+            Outbox outbox,
+            FollowerLinks links,
+            Consumer<StorageJob> storage,
+            Buggify buggify,
+            int resendTicks) {
         this.id = id;
         this.raw = raw;
         this.outbox = outbox;
+        this.links = links;
         this.storage = storage;
         this.buggify = buggify;
         transfers = new SnapshotTransfers(resendTicks);
@@ -44,6 +54,7 @@ final class OutgoingSnapshots {
     /** Resends overdue chunks, and abandons the transfers that have exceeded the retry limit. */
     void tick() {
         dropStaleTransfers();
+        transfers.waitFor(links::isReceiving);
         for (NodeId to : transfers.tick()) {
             Transfer transfer = transfers.get(to);
             if (SnapshotTransfers.isHopeless(transfer) || buggify.at("raft.give-transfer-up")) {
@@ -52,6 +63,17 @@ final class OutgoingSnapshots {
                 storage.accept(new ReadChunk(to, transfer.snapshot(), transfer.offset()));
             }
         }
+    }
+
+    /**
+     * Returns the last entries of the snapshots that followers are receiving. It omits a snapshot that the log no longer
+     * continues, because its receiver needs a newer one anyway.
+     */
+    Set<EntryId> inTransit() {
+        dropStaleTransfers();
+        Set<EntryId> snapshots = transfers.snapshots();
+        snapshots.removeIf(last -> raw.termAt(last.index()) == 0);
+        return snapshots;
     }
 
     void disconnected(NodeId peer) {

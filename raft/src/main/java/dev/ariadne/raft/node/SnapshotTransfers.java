@@ -6,7 +6,10 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +68,19 @@ final class SnapshotTransfers {
      */
     void keepOnly(long term) {
         transfers.values().removeIf(transfer -> transfer.term() != term);
+    }
+
+    /** Returns the last entries of the snapshots that are being sent. */
+    Set<EntryId> snapshots() {
+        Set<EntryId> snapshots = new TreeSet<>();
+        transfers.values().forEach(transfer -> snapshots.add(transfer.snapshot().last()));
+        return snapshots;
+    }
+
+    /** Restarts the timeouts of the followers that are still receiving their chunks. */
+    void waitFor(Predicate<NodeId> isReceiving) {
+        transfers.replaceAll(
+                (to, t) -> isReceiving.test(to) ? new Transfer(t.term(), t.snapshot(), t.offset(), 0, 0) : t);
     }
 
     /** Advances by one tick, and returns the followers whose chunk must be resent. */

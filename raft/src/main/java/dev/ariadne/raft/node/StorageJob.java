@@ -10,6 +10,7 @@ import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A request from the loop to the storage worker. */
@@ -27,8 +28,16 @@ sealed interface StorageJob {
         }
     }
 
-    /** Starts writing a snapshot file from an immutable view of the state. */
-    record SaveSnapshot(Snapshot snapshot, Iterable<Bytes> pieces) implements StorageJob {}
+    /**
+     * Starts writing a snapshot file from an immutable view of the state.
+     *
+     * @param inTransit the older snapshots that followers are receiving, which the worker must not delete afterwards
+     */
+    record SaveSnapshot(Snapshot snapshot, Iterable<Bytes> pieces, Set<EntryId> inTransit) implements StorageJob {
+        SaveSnapshot(Snapshot snapshot, Iterable<Bytes> pieces) {
+            this(snapshot, pieces, Set.of());
+        }
+    }
 
     /** Writes the next slice of the current snapshot. */
     record ContinueSnapshot() implements StorageJob {}

@@ -18,8 +18,8 @@ sealed interface StorageResult {
     /** A slice of the snapshot was written, and more remains. */
     record SnapshotContinues() implements StorageResult {}
 
-    /** A local snapshot is durable. */
-    record SnapshotSaved(Snapshot snapshot) implements StorageResult {}
+    /** A local snapshot is durable. Its pieces have the given total size. */
+    record SnapshotSaved(Snapshot snapshot, long bytes) implements StorageResult {}
 
     /** A local snapshot was abandoned and deleted because the disk was full. */
     record SnapshotGivenUp() implements StorageResult {}

@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot file that is open for reading, either as pieces for a state machine or as raw bytes for a follower. */
@@ -92,17 +93,24 @@ public final class SnapshotFile implements Closeable {
 
     /** Deletes all snapshots except the newest two. The second newest may still be in transit to a follower. */
     public static void purge(Disk disk) throws IOException {
-        purge(disk, 2);
+        purge(disk, Set.of());
+    }
+
+    /** Like {@link #purge(Disk)}, but also keeps the snapshots that end at the given entries. */
+    public static void purge(Disk disk, Set<EntryId> inTransit) throws IOException {
+        purge(disk, 2, inTransit);
     }
 
     /** Deletes all snapshots except the newest, to free space. Returns whether any was deleted. */
     public static boolean purgeToNewest(Disk disk) throws IOException {
-        return purge(disk, 1);
+        return purge(disk, 1, Set.of());
     }
 
-    private static boolean purge(Disk disk, int kept) throws IOException {
+    private static boolean purge(Disk disk, int kept, Set<EntryId> inTransit) throws IOException {
         List<EntryId> snapshots = FileNames.snapshots(disk.list());
-        List<EntryId> old = snapshots.subList(0, Math.max(0, snapshots.size() - kept));
+        List<EntryId> old = snapshots.subList(0, Math.max(0, snapshots.size() - kept)).stream()
+                .filter(last -> !inTransit.contains(last))
+                .toList();
         for (EntryId last : old) {
             disk.delete(FileNames.snapshot(last));
         }

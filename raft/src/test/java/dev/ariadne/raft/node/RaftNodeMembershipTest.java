@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.core.Message.AppendEntries;
 import dev.ariadne.raft.core.ProposeResult;
-import dev.ariadne.raft.core.ProposeResult.Reason;
 import dev.ariadne.raft.core.ProposeResult.Refused;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
@@ -166,22 +165,20 @@ class RaftNodeMembershipTest {
     // ---- removals
 
     @Test
-    void a_leader_that_removes_itself_applies_the_whole_batch_and_then_steps_down() {
+    void a_leader_that_removes_itself_applies_its_log_as_a_follower_if_its_disk_is_slow() {
         one.node.propose(one.now, Bytes.utf8("before"));
         one.node.propose(one.now, Transition.AUTO, Single.parseAll("r1"), AddressBook.EMPTY);
-        one.node.propose(one.now, Bytes.utf8("behind"));
         one.diskPaused = true;
         one.node.flush();
         cluster.settle();
         assertThat(one.machine.data).isEmpty();
-        assertThat(one.node.isLeader()).isTrue();
+        assertThat(cluster.replica(2).node.isLeader()).isTrue();
         one.diskPaused = false;
         cluster.settle();
-        assertThat(one.machine.data).containsExactly("before", "behind");
-        assertThat(one.node.applied()).isEqualTo(7);
-        assertThat(one.node.isLeader()).isFalse();
-        assertThat(one.propose("more")).isEqualTo(new Refused(Reason.NOT_LEADER, null));
-        cluster.elect(2);
+        assertThat(one.machine.data).containsExactly("before");
+        assertThat(one.configuration()).isEqualTo(Configuration.of(2, 3));
+        assertThat(one.propose("more")).isInstanceOf(Refused.class);
+        cluster.replica(2).propose("behind");
         cluster.tick(1);
         assertThatMembersHave(Configuration.of(2, 3), NodeCluster.contacts(2, 3));
         assertThat(three.machine.data).containsExactly("before", "behind");

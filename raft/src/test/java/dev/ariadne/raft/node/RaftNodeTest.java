@@ -302,7 +302,7 @@ class RaftNodeTest {
         List<StorageResult> answers = List.of(
                 new StorageResult.Written(write, List.of()),
                 new StorageResult.SnapshotContinues(),
-                new StorageResult.SnapshotSaved(snapshotAt(0)),
+                new StorageResult.SnapshotSaved(snapshotAt(0), 0),
                 new StorageResult.SnapshotGivenUp(),
                 new StorageResult.DiskFull(),
                 new StorageResult.ChunkRead(TWO, snapshot, 0, 1, Bytes.EMPTY),

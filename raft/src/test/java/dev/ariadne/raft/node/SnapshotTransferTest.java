@@ -13,6 +13,7 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.MemoryDisk.Outcome;
+import dev.ariadne.raft.storage.SnapshotFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -188,11 +189,10 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void newer_snapshot_is_sent_if_the_file_was_deleted() {
+    void newer_snapshot_is_sent_if_the_file_was_deleted() throws IOException {
         cluster.lost = message -> message.to().equals(THREE);
         cluster.propose(1, 31, 60);
-        assertThat(one.node.status().firstIndex())
-                .isGreaterThan(first.snapshot().index());
+        assertThat(SnapshotFile.purgeToNewest(one.disk)).as("as on a full disk").isTrue();
         List<EntryId> sent = new ArrayList<>();
         cluster.lost = message -> message instanceof SnapshotChunk chunk
                 && !sent.add(chunk.snapshot().last());

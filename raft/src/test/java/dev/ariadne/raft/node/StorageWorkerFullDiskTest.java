@@ -147,7 +147,7 @@ class StorageWorkerFullDiskTest {
         assertThat(disk.list()).allMatch(name -> name.startsWith("wal-"));
         makeRoom();
         work(new SaveSnapshot(snapshot(3), pieces(1)));
-        assertThat(answers).containsExactly(new SnapshotSaved(snapshot(3)));
+        assertThat(answers).containsExactly(new SnapshotSaved(snapshot(3), 10));
     }
 
     @Test

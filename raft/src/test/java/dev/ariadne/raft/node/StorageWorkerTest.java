@@ -158,7 +158,7 @@ class StorageWorkerTest {
         assertThat(answers).extracting(Object::getClass).containsExactly(Written.class, SnapshotContinues.class);
         assertThat(durable().snapshot().index()).as("unfinished").isZero();
         work(new ContinueSnapshot());
-        assertThat(answers).containsExactly(new SnapshotSaved(snapshot(1, 2)));
+        assertThat(answers).containsExactly(new SnapshotSaved(snapshot(1, 2), 400));
         assertThat(durable().snapshot()).isEqualTo(snapshot(1, 2));
         assertThat(durable().last().index()).isEqualTo(3);
     }
