@@ -5,6 +5,7 @@ import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * in the peer's log. The check runs only if the address book has no incarnation for the peer, or if a leader connects
  * with a different incarnation than the recorded one. In all other cases, the recorded incarnation already decides
  * whether the peer is accepted. A host that does not provide {@link Receiver#membership} does not query its peers
- * either.
+ * either. The host decides about a peer that is not in the address book at all.
  */
 final class ForeignClusterDetector {
     private static final int ANSWER_MILLIS_MAX = 2_000;
@@ -36,9 +37,12 @@ final class ForeignClusterDetector {
 
     /** Returns a one-line reason to reject the connecting peer, or null to accept it. */
     @Nullable
-    String objection(Handshake hello, AddressBook book) {
+    String objection(Handshake hello, Socket socket, AddressBook book) {
         Identity from = hello.from();
         Contact member = book.get(from.nodeId());
+        if (member == null && hello.peerPort() != 0 && hello.to().equals(self.nodeId())) {
+            return receiver.objectionToNonMember(from, PeerLinks.addressOf(hello, socket));
+        }
         if (member == null || from.clusterId() != self.clusterId() || !Address.isOne(member.address())) {
             return null;
         }

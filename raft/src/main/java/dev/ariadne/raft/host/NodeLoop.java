@@ -2,6 +2,7 @@ package dev.ariadne.raft.host;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.raft.Internal;
 import java.io.Closeable;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -145,7 +146,8 @@ public final class NodeLoop implements Closeable {
     }
 
     /** Queues an input that must not be dropped. */
-    void post(LongConsumer answer) {
+    @Internal
+    public void post(LongConsumer answer) {
         inputs.add(answer);
     }
 

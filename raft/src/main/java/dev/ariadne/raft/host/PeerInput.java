@@ -1,5 +1,7 @@
 package dev.ariadne.raft.host;
 
+import dev.ariadne.raft.codec.CodecException;
+import java.io.DataInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The input of an incoming connection. Once the peer has sent a {@link #PING}, this stream acknowledges the data that arrives, and closes the
@@ -24,11 +27,20 @@ final class PeerInput extends FilterInputStream {
     /** A read timeout would cost several system calls for each message, so a timer detects silence instead. */
     private static final Executor SILENCE_TIMER = CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS, Runnable::run);
 
+    /** The interval between two reports that a frame is still arriving. It is well below an election timeout. */
+    private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final Socket socket;
     private final OutputStream out;
     private final AtomicBoolean hasReceived = new AtomicBoolean();
     private boolean peerPings;
     private long acknowledgedAt;
+
+    /** Receives the reports about the frame that is being read; null between frames. */
+    private @Nullable Runnable progress;
+
+    /** The time of the latest report, or at which the latest data between frames arrived. */
+    private long reportedAt;
 
     /** @param talk the socket itself, or the TLS socket on top of it */
     PeerInput(Socket socket, Socket talk) throws IOException {
@@ -40,14 +52,36 @@ final class PeerInput extends FilterInputStream {
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
         int count = in.read(bytes, offset, length);
-        if (peerPings && count > 0 && System.nanoTime() - acknowledgedAt >= ACKNOWLEDGEMENT_NANOS) {
+        if (count <= 0) {
+            return count;
+        }
+        long now = System.nanoTime();
+        if (peerPings && now - acknowledgedAt >= ACKNOWLEDGEMENT_NANOS) {
             acknowledge();
+        }
+        if (progress == null) {
+            reportedAt = now;
+        } else if (now - reportedAt >= PROGRESS_NANOS) {
+            reportedAt = now;
+            progress.run();
         }
         return count;
     }
 
-    /** Consumes the pings before the next frame from a buffered stream that reads from this stream. */
-    void skipPings(InputStream buffered) throws IOException {
+    /**
+     * Reads the next frame from a buffered stream that reads from this stream.
+     *
+     * @param onProgress runs at intervals if the frame takes long to arrive
+     */
+    byte[] nextFrame(DataInputStream buffered, Runnable onProgress) throws IOException, CodecException {
+        skipPings(buffered);
+        progress = onProgress;
+        byte[] frame = TcpTransport.readFrame(buffered);
+        progress = null;
+        return frame;
+    }
+
+    private void skipPings(InputStream buffered) throws IOException {
         for (buffered.mark(1); buffered.read() == PING; buffered.mark(1)) {
             if (!peerPings) {
                 peerPings = true;

@@ -10,6 +10,7 @@ import dev.ariadne.raft.membership.NodeId;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -198,6 +199,19 @@ final class PeerLink {
         disconnect(socket);
     }
 
+    /** Resets the current connection without sending its queued data. The link then reconnects. */
+    void reset() {
+        Socket connection = socket;
+        try {
+            if (connection != null) {
+                connection.setSoLinger(true, 0);
+                disconnect(connection);
+            }
+        } catch (SocketException alreadyClosed) {
+            // The link is reconnecting anyway.
+        }
+    }
+
     private void disconnect(@Nullable Socket connection) {
         TcpTransport.close(connection);
         ping(); // wakes the link's thread, whose write then fails
@@ -235,6 +249,9 @@ final class PeerLink {
         boolean welcome = false;
         try (Socket dialled = wire.newSocket()) {
             socket = dialled;
+            if (isClosed()) {
+                return false; // hangUp ran before it could see this socket
+            }
             dialled.setTcpNoDelay(true);
             dialled.connect(address.resolve(), connectMillis);
             dialled.setSoTimeout(HELLO_MILLIS_MAX);

@@ -228,7 +228,8 @@ final class PeerLinks {
         unrecognized.add(new UnrecognizedLeader(leader, socket, link));
     }
 
-    private static Address addressOf(Handshake hello, Socket socket) {
+    /** Returns the address at which the sender of a handshake accepts connections. */
+    static Address addressOf(Handshake hello, Socket socket) {
         return new Address(InetAddresses.toUriString(socket.getInetAddress()), hello.peerPort());
     }
 
@@ -267,6 +268,10 @@ final class PeerLinks {
                 leader.link.send(message);
             }
         }
+    }
+
+    void reset() {
+        links.values().forEach(PeerLink::reset);
     }
 
     /** Returns the client address of a node, or null if it is unknown. */

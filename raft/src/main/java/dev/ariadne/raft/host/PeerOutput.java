@@ -48,6 +48,7 @@ interface PeerOutput extends Closeable {
     /** Non-blocking output for plain TCP. */
     final class Direct implements PeerOutput {
         private static final long ROOM_MILLIS_MAX = 100;
+        private static final int SLICE_BYTES_MAX = 2 << 20;
 
         private final SocketChannel channel;
         private final Selector readable;
@@ -67,7 +68,7 @@ interface PeerOutput extends Closeable {
         @Override
         public void begin(ByteBuffer frame) {
             try {
-                var unused = channel.write(frame);
+                var unused = writeSlice(frame);
             } catch (IOException gone) {
                 // The frame is queued for the link's thread, which will detect the error.
             }
@@ -76,9 +77,19 @@ interface PeerOutput extends Closeable {
         @Override
         public void write(ByteBuffer frame) throws IOException {
             while (frame.hasRemaining()) {
-                if (channel.write(frame) == 0) {
+                if (writeSlice(frame) == 0) {
                     awaitRoom();
                 }
+            }
+        }
+
+        /** Writes a part of a long frame, because the channel copies all of the remaining bytes on every call. */
+        private int writeSlice(ByteBuffer frame) throws IOException {
+            int limit = frame.limit();
+            try {
+                return channel.write(frame.limit(Math.min(limit, frame.position() + SLICE_BYTES_MAX)));
+            } finally {
+                frame.limit(limit);
             }
         }
 

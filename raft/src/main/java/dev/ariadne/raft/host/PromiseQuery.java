@@ -52,6 +52,10 @@ final class PromiseQuery {
         }
         if (opening == Registration.OPENING) {
             Registration.receive(in, receiver);
+        } else if (opening == QuorumTrial.OPENING) {
+            QuorumTrial.answer(in, out, receiver);
+        } else if (opening == QuorumTrial.ECHO) {
+            QuorumTrial.echo(in, out, receiver);
         }
         if (opening == FormatQuery.OPENING) {
             FormatQuery.answer(out);

@@ -18,6 +18,9 @@ public interface Receiver {
      */
     void receive(Identity from, Message message);
 
+    /** Called repeatedly while a message takes long to arrive, because no other message from the peer can pass it. */
+    default void receiving(Identity from) {}
+
     /** Called when the outgoing connection to a peer has closed. Messages in flight may have been lost. */
     default void disconnected(NodeId peer) {}
 
@@ -32,6 +35,21 @@ public interface Receiver {
      */
     default @Nullable Promised promisedBy(Identity other) {
         return null;
+    }
+
+    /**
+     * Called when a peer that is not in the membership connects, and would accept a connection at the given address.
+     * Returns a one-line reason to reject the peer, or null.
+     */
+    @Internal
+    default @Nullable String objectionToNonMember(Identity peer, Address address) {
+        return null;
+    }
+
+    /** Runs the trial that a slow leader has requested, and returns whether this node has passed it. */
+    @Internal
+    default boolean runTrial(QuorumTrial trial) {
+        return false;
     }
 
     /** Called when a member asks this node to commit the member's incarnation. */

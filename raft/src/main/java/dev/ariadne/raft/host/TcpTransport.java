@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.codec.MessageCodec;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
@@ -131,6 +133,15 @@ public final class TcpTransport implements Outbox, Closeable {
     }
 
     /**
+     * Listens for the given time, and returns the address of the first peer that tries to connect to a member with this
+     * ID, or null if none does. Call this only before {@link #start}.
+     */
+    @Internal
+    public @Nullable Address awaitCaller(NodeId self, Duration time) throws IOException {
+        return new CallerListener(server, wire).await(self, time);
+    }
+
+    /**
      * Starts connecting to peers and accepting their connections.
      *
      * @param clientPort this node's client port, which is announced to its peers; 0 if it serves no clients
@@ -194,6 +205,15 @@ public final class TcpTransport implements Outbox, Closeable {
         PeerLinks running = links;
         if (running != null) {
             running.send(message);
+        }
+    }
+
+    /** Resets the outgoing connections, which discards the messages that the links and the kernel have queued. */
+    @Internal
+    public void discardQueued() {
+        PeerLinks running = links;
+        if (running != null) {
+            running.reset();
         }
     }
 
@@ -384,7 +404,7 @@ public final class TcpTransport implements Outbox, Closeable {
             hello = Handshake.decode(in.readNBytes(Handshake.BYTES));
             objection = wire.objection(talk, hello.from().nodeId());
             if (objection == null) {
-                objection = foreignClusters.objection(hello, book);
+                objection = foreignClusters.objection(hello, socket, book);
             }
             if (objection == null) {
                 objection = peers.arrive(hello, socket);
@@ -423,9 +443,9 @@ public final class TcpTransport implements Outbox, Closeable {
             boolean isUnrecognizedLeader,
             Receiver receiver)
             throws IOException, CodecException {
+        Runnable onProgress = () -> receiver.receiving(peer);
         while (true) {
-            input.skipPings(in);
-            Message message = MessageCodec.decode(self.clusterId(), readFrame(in));
+            Message message = MessageCodec.decode(self.clusterId(), input.nextFrame(in, onProgress));
             if (!message.from().equals(peer.nodeId()) || !message.to().equals(self.nodeId())) {
                 throw new CodecException("a message from " + message.from() + " to " + message.to()
                         + " arrived on the connection from " + peer.nodeId() + " to " + self.nodeId());

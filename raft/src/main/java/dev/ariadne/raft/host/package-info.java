@@ -1,6 +1,6 @@
 /**
  * Runs a node on real JDK threads and sockets. One event loop runs the node, one worker handles its disk, and each peer
- * has two threads. All input is queued for the loop, so the node itself is single-threaded.
+ * has three threads. All input is queued for the loop, so the node itself is single-threaded.
  *
  * <p>A node that lost its disk must not return as the same member, because its votes and acknowledged entries are gone.
  * Nodes therefore exchange their incarnations in a handshake. A node accepts the incarnation that the membership

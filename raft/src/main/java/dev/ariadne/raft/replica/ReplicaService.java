@@ -88,7 +88,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         changes = new MemberChanges(node);
         FormatUpgrade upgrade = new FormatUpgrade(node, host.transport(), wire, listeners.callbacks());
         executions = new Executions<>(node, host.transport(), state, upgrade, sessionsMax);
-        transfers = new Transfers(node);
+        transfers = new Transfers(host, node);
         snapshots = new SnapshotRequests(node);
         outages = new OutageDetector(log, config.raft(), host.transport()::trouble);
         publisher = new StatusPublisher(node, listeners.onLeaderChange(), listeners.callbacks());

@@ -29,14 +29,16 @@ final class Transfers {
         }
     }
 
+    private final NodeHost host;
     private final RaftNode node;
     private @Nullable Transfer current;
 
-    Transfers(RaftNode node) {
+    Transfers(NodeHost host, RaftNode node) {
+        this.host = host;
         this.node = node;
     }
 
-    /** @param to the new leader, or null for the most up-to-date voter */
+    /** @param to the new leader, or null for the voter that can take over soonest */
     void request(Request<Integer> request, @Nullable NodeId to) {
         if (!node.isLeader()) {
             Proposals.reject(node, request, ProposeResult.Reason.NOT_LEADER, node.leader());
@@ -59,7 +61,7 @@ final class Transfers {
         if (transfer == null || transfer.target != null || !node.isLeader()) {
             return;
         }
-        NodeId target = transfer.wanted == null ? NodeHost.successor(node).orElse(null) : transfer.wanted;
+        NodeId target = transfer.wanted == null ? host.successor(now).orElse(null) : transfer.wanted;
         if (target != null && transfer.request.beginProposal()) {
             transfer.target = target;
             node.transferLeadership(now, target);

@@ -2,6 +2,7 @@ package dev.ariadne.raft.wiring;
 
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.Roster;
+import dev.ariadne.raft.host.TcpTransport;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.storage.Identity;
@@ -41,10 +42,11 @@ final class ClusterJoin {
     }
 
     /** Determines the identity with which to format the empty disk. */
-    Identity identity() throws IOException {
+    Identity identity(TcpTransport transport) throws IOException {
         long incarnation = new SecureRandom().nextLong() & Long.MAX_VALUE;
         if (!config.joins()) {
             requireFirst(Discovery.at(config.others(), config.wire()));
+            requireNotCalled(transport);
             return new Identity(config.firstClusterId(), config.nodeId(), incarnation);
         }
         return welcome(newest -> new Identity(newest.from().clusterId(), config.nodeId(), incarnation))
@@ -70,6 +72,17 @@ final class ClusterJoin {
                         + ". To create a new cluster with these addresses, first stop node " + there.nodeId() + " at "
                         + answer.getKey() + ", which belongs to the earlier cluster, and move its directory away");
             }
+        }
+    }
+
+    /** Checks that no member of an existing cluster tries to reach a founder that has no other founders to query. */
+    private void requireNotCalled(TcpTransport transport) throws IOException {
+        Address member =
+                config.others().isEmpty() ? transport.awaitCaller(config.nodeId(), RivalCluster.LISTENING_TIME) : null;
+        if (member != null) {
+            throw new IOException(config.data() + " is empty, but node " + config.id()
+                    + " is a member of the cluster of the node at " + member + ". " + again()
+                    + ". To create a new cluster at this address, first stop all nodes of the earlier cluster");
         }
     }
 

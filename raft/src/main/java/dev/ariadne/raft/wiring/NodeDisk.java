@@ -4,6 +4,7 @@ import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.CommittedMark;
 import dev.ariadne.raft.host.KnownPeers;
 import dev.ariadne.raft.host.Roster;
+import dev.ariadne.raft.host.TcpTransport;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
@@ -72,14 +73,16 @@ final class NodeDisk implements Closeable {
     /**
      * Formats the disk if it is empty. A disk with only the temporary files of an interrupted format counts as empty.
      */
-    void formatIfNew(KnownPeers known) throws IOException {
+    void formatIfNew(KnownPeers known, TcpTransport transport) throws IOException {
         if (!disk.list().stream().allMatch(name -> name.endsWith(".tmp"))) {
+            RivalCluster.requireNotFound(config.data());
             return;
         }
         if (!known.isEmpty()) {
             throw new IOException(disk + " belongs to a node that has lost its log: only its list of peers remains");
         }
-        Identity self = new ClusterJoin(config).identity();
+        Identity self = new ClusterJoin(config).identity(transport);
+        RivalCluster.forget(config.data());
         Bootstrap.format(disk, self, config.joins() ? AddressBook.EMPTY : config.firstMembers());
     }
 
@@ -101,17 +104,28 @@ final class NodeDisk implements Closeable {
     }
 
     /**
-     * Checks that the log and the configuration have at least one member address in common. Members may move, join and
-     * leave, but a list without any overlap suggests that the node was started with the wrong directory.
+     * Checks that the node was not started with the directory of an unrelated cluster. All members may have moved or
+     * been replaced since its first start, so any one connection between the log and the configuration suffices.
      */
-    void requireOurs(AddressBook found) throws IOException {
+    void requireOurs(Identity self, AddressBook found) throws IOException {
         List<Address> known = Discovery.addresses(found);
-        if (!known.isEmpty() && known.stream().noneMatch(config.cluster()::contains)) {
+        boolean isOurs = known.isEmpty()
+                || known.contains(config.listen())
+                || known.stream().anyMatch(config.cluster()::contains)
+                || self.clusterId() == config.firstClusterId()
+                || (config.joins() && !hasForeignContacts(self));
+        if (!isOurs) {
             throw new IOException(
                     disk + " belongs to node " + config.id() + " of a cluster with different addresses than "
                             + config.cluster() + ": " + known
                             + ". " + config.remedies().foreignDisk());
         }
+    }
+
+    /** Whether a node of another cluster responds at one of the configured addresses. */
+    private boolean hasForeignContacts(Identity self) {
+        return Discovery.at(config.others(), config.wire()).answers().values().stream()
+                .anyMatch(roster -> roster.from().clusterId() != self.clusterId());
     }
 
     /** @throws IOException if the log ends before an entry that this node had recorded as committed */
@@ -185,8 +199,11 @@ final class NodeDisk implements Closeable {
         }
     }
 
-    /** Returns one warning for each mismatch between the configured addresses and those in the log. */
-    List<String> unexpected(AddressBook found) {
+    /**
+     * Returns one warning for each mismatch between the configured addresses and those in the log. The list with which
+     * the cluster was created is no mistake, even if those members have left.
+     */
+    List<String> unexpected(Identity self, AddressBook found) {
         List<String> lines = new ArrayList<>();
         List<Address> known = Discovery.addresses(found);
         Contact own = found.get(config.nodeId());
@@ -195,7 +212,7 @@ final class NodeDisk implements Closeable {
                     + config.listen() + "; " + config.remedies().changedAddress());
         }
         config.others().stream()
-                .filter(address -> !known.contains(address))
+                .filter(address -> !known.contains(address) && self.clusterId() != config.firstClusterId())
                 .forEach(address -> lines.add(config.remedies().membersOption() + " contains " + address
                         + ", which is not a member's address according to " + config.data() + "; the members are at "
                         + known));

@@ -4,10 +4,12 @@ import com.google.common.io.Closer;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.RaftEvent;
+import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.FailureListener;
 import dev.ariadne.raft.host.KnownPeers;
 import dev.ariadne.raft.host.MeasuredDisk;
 import dev.ariadne.raft.host.NodeLoop;
+import dev.ariadne.raft.host.QuorumTrial;
 import dev.ariadne.raft.host.Receiver;
 import dev.ariadne.raft.host.TcpTransport;
 import dev.ariadne.raft.host.ThreadWorkers;
@@ -24,7 +26,6 @@ import dev.ariadne.raft.wiring.MembershipMonitor.ClusterView;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,6 +70,7 @@ public final class NodeHost implements Closeable {
     private final NodeLoop loop;
     private final ThreadWorkers workers;
     private final TcpTransport transport;
+    private final LeaderDelays delays;
 
     /** All resources, which are closed in reverse order of registration. */
     private final Closer resources = Closer.create();
@@ -96,6 +98,7 @@ public final class NodeHost implements Closeable {
         this.warnings = warnings;
         members = List.of(config.nodeId());
         loop = new NodeLoop("node-" + config.id(), failures, clock);
+        delays = new LeaderDelays(loop::now, config.raft());
         workers = new ThreadWorkers(loop, config.pollNanos());
         transport = new TcpTransport(config.listen(), config.wire(), Map.of(), warnings, loop::fail);
         resources.register(() -> closeInTime(files));
@@ -130,7 +133,7 @@ public final class NodeHost implements Closeable {
             throws IOException {
         NodeDisk disk = files.register(NodeDisk.open(config));
         KnownPeers peers = KnownPeers.open(config.data());
-        disk.formatIfNew(peers);
+        disk.formatIfNew(peers, transport);
         files.register(workers);
         SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
         RaftNode node = disk.recover(directory -> new RaftNode(
@@ -138,7 +141,10 @@ public final class NodeHost implements Closeable {
                 loop.now(),
                 new MeasuredDisk(directory, syncNanos),
                 workers,
-                outbox,
+                message -> {
+                    delays.sent(message);
+                    outbox.send(message);
+                },
                 machine,
                 random,
                 events));
@@ -163,14 +169,15 @@ public final class NodeHost implements Closeable {
         node.flush(); // applies the entries known to be committed, which restores the membership
         AddressBook found =
                 node.status().last().index() == 0 ? new ClusterJoin(config).introduce(self, service) : node.addresses();
-        disk.requireOurs(found);
+        disk.requireOurs(self, found);
         disk.requireWhole(node);
         disk.requireLiving(node, found);
         RollbackRecords records = files.register(new RollbackRecords(config.data(), node, warnings));
-        disk.unexpected(found).forEach(warnings);
+        disk.unexpected(self, found).forEach(warnings);
         transport.members(found);
-        resources.register(loop).start(new LoopAdapter(node, service, found));
-        transport.start(self, clientPort, storage().peers(), new PeerReceiver(node, service));
+        SlowLeaderTransfer slowLeader = new SlowLeaderTransfer(config, node, delays, loop, transport, warnings);
+        resources.register(loop).start(new LoopAdapter(node, service, slowLeader, found));
+        transport.start(self, clientPort, storage().peers(), new PeerReceiver(node, service, slowLeader));
         MembershipMonitor monitor = new MembershipMonitor(
                 self, config.wire(), () -> saveAndView(node, records), service::register, service::removed, loop::fail);
         resources.register(monitor).start();
@@ -218,22 +225,17 @@ public final class NodeHost implements Closeable {
         return Transfer.TIMED_OUT;
     }
 
-    /** If this node is the leader, starts a transfer to the most up-to-date active voter. Returns whether it did. */
+    /** If this node is the leader, starts a transfer to its best successor. Returns whether it did. */
     private boolean startTransfer(long now) {
         RaftNode node = storage().node();
-        Optional<NodeId> successor = successor(node);
+        Optional<NodeId> successor = successor(now);
         successor.ifPresent(to -> node.transferLeadership(now, to));
         return node.isLeader() && successor.isPresent();
     }
 
-    /** Returns the most up-to-date voter that has recently responded to this leader. */
-    public static Optional<NodeId> successor(RaftNode node) {
-        return node.status().progress().entrySet().stream()
-                .filter(peer -> !peer.getKey().equals(node.id())
-                        && peer.getValue().active()
-                        && node.configuration().isVoter(peer.getKey()))
-                .max(Comparator.comparingLong(peer -> peer.getValue().match()))
-                .map(Map.Entry::getKey);
+    /** Returns the voter that could take over soonest from this leader. Only the node loop may call this method. */
+    public Optional<NodeId> successor(long now) {
+        return delays.successor(now, storage().node());
     }
 
     /**
@@ -280,6 +282,7 @@ public final class NodeHost implements Closeable {
     private final class LoopAdapter implements NodeLoop.Node {
         private final RaftNode node;
         private final HostedService service;
+        private final SlowLeaderTransfer slowLeader;
 
         /** Updates the transport on a worker thread, because the update may wait for the disk. */
         private final Consumer<AddressBook> transportUpdates = workers.start(
@@ -290,9 +293,10 @@ public final class NodeHost implements Closeable {
         /** The members that this leader ignores because their logs contradict its own. */
         private Map<NodeId, String> contradicting = Map.of();
 
-        LoopAdapter(RaftNode node, HostedService service, AddressBook found) {
+        LoopAdapter(RaftNode node, HostedService service, SlowLeaderTransfer slowLeader, AddressBook found) {
             this.node = node;
             this.service = service;
+            this.slowLeader = slowLeader;
             follow(found);
         }
 
@@ -318,6 +322,7 @@ public final class NodeHost implements Closeable {
         @Override
         public void flush() {
             service.flush();
+            slowLeader.flushed();
             follow(node.addresses());
             transport.leads(node.isLeader());
             reportContradicting(node.contradicting());
@@ -356,20 +361,49 @@ public final class NodeHost implements Closeable {
         private final RaftNode node;
         private final HostedService service;
 
-        PeerReceiver(RaftNode node, HostedService service) {
+        private final SlowLeaderTransfer slowLeader;
+
+        PeerReceiver(RaftNode node, HostedService service, SlowLeaderTransfer slowLeader) {
             this.node = node;
             this.service = service;
+            this.slowLeader = slowLeader;
         }
 
         @Override
         public void receive(Identity from, Message message) {
             loop.bring(now -> {
                 if (node.mayReceive(from, message)) {
+                    delays.received(message);
                     service.receive(now, message);
                 } else {
                     service.droppedMessage();
                 }
             });
+        }
+
+        @Override
+        public void receiving(Identity from) {
+            loop.offer(now -> node.receiving(now, from));
+        }
+
+        @Override
+        public @Nullable String objectionToNonMember(Identity peer, Address address) {
+            Snapshot ours = membership();
+            String reason = ours == null
+                    ? null
+                    : new RivalCluster(config, node.identity()).check(peer, address, ours.addresses());
+            if (reason != null) {
+                loop.fail(reason, null);
+            }
+            return reason;
+        }
+
+        @Override
+        public boolean runTrial(QuorumTrial trial) {
+            Snapshot members = membership();
+            return members != null
+                    && trial.run(node.id(), members, config.wire())
+                    && loop.offer(now -> slowLeader.passed(now, trial));
         }
 
         @Override
