@@ -21,6 +21,7 @@ final class ElectionTimerPause {
 
     private final int electionTicks;
     private final long slowTicks;
+    private final long hungTicks;
 
     /** The latest hard state that changed the term or the vote. */
     private HardState vote;
@@ -34,6 +35,7 @@ final class ElectionTimerPause {
     ElectionTimerPause(RaftNodeConfig config, HardState recovered) {
         electionTicks = config.electionTicks();
         slowTicks = Math.max(electionTicks / 4, SLOW_NANOS_MIN / config.tickNanos());
+        hungTicks = config.diskTimeoutNanos() / config.tickNanos();
         vote = recovered;
     }
 
@@ -50,9 +52,8 @@ final class ElectionTimerPause {
         if (state != null && writingSince >= 0 && isLatestVote(state)) {
             long took = ticks - writingSince;
             writingSince = -1;
-            if (took > slowTicks) {
-                // A voter may have to finish another sync before it syncs its vote.
-                pauseFor(Math.min(2 * took, (long) TIMEOUTS_MAX * electionTicks));
+            if (took > slowTicks && took < hungTicks) { // a hang says nothing about the other disks
+                pauseFor(Math.min(took + took / 2, (long) TIMEOUTS_MAX * electionTicks));
             }
         }
     }
