@@ -49,7 +49,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     private final Proposals<R> commands = new Proposals<>();
     private final Reads reads = new Reads();
     private final RaftNode node;
-    private final MemberChanges changes;
+    private final MemberRequests changes;
     private final Executions<R> executions;
     private final Transfers transfers;
     private final SnapshotRequests snapshots;
@@ -85,7 +85,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         loop = host.loop();
         node = host.recover(new Applier(), host.transport(), log::happened, log::synced);
         log.recovered(node);
-        changes = new MemberChanges(node);
+        changes = new MemberRequests(node);
         FormatUpgrade upgrade = new FormatUpgrade(node, host.transport(), wire, listeners.callbacks());
         executions = new Executions<>(node, host.transport(), state, upgrade, sessionsMax);
         transfers = new Transfers(host, node);
@@ -133,7 +133,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     }
 
     CompletableFuture<@Nullable Void> change(NodeId member, @Nullable Contact contact) {
-        return add(0, (request, now) -> changes.request(now, request, member, contact));
+        return add(0, (request, now) -> changes.request(request, member, contact));
     }
 
     /** A leader with a hung disk may transfer its leadership too. */
