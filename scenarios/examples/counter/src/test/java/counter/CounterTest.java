@@ -6,6 +6,7 @@ import static dev.ariadne.sim.nemesis.FaultKind.POWER_LOSS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Recorder;
@@ -39,6 +40,12 @@ class CounterTest {
             }
         });
         sim.run(Faults.of(CRASH, POWER_LOSS, PARTITION).duringStartup().during(ofSeconds(20)));
+
+        nodes.machine(1).kill();
+        nodes.machine(1).start();
+        sim.awaitReady();
+        assertTrue(sim.call(() -> history.read(1, () -> send("n1", "GET"))).ok());
+        assertTrue(nodes.machine(1).log().contains("snapshot restored"));
 
         Linearizability.assertHolds(new CounterModel(), history);
     }

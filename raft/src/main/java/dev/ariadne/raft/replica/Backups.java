@@ -6,6 +6,7 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Configuration;
@@ -87,10 +88,11 @@ public final class Backups {
      *
      * @param state a new, empty state machine, on which this method replays the log
      * @param backup the file to create, which must not exist
-     * @return the last log index in the backup
+     * @return the last entry in the backup. Among several survivors, choose the one with the highest term, and then
+     *     with the highest index.
      * @throws IOException with a one-line message if the directory or the file cannot be used
      */
-    public static long fromDirectory(ReplicatedState<?> state, Path directory, Path backup) throws IOException {
+    public static EntryId fromDirectory(ReplicatedState<?> state, Path directory, Path backup) throws IOException {
         Contents contents = BackupFiles.readStoppedNode(directory, (disk, image) -> {
             AppliedState<?> machine = new AppliedState<>(state);
             Restoration.replay(disk, image, image.last().index(), machine::restore, machine::apply);
@@ -98,6 +100,7 @@ public final class Backups {
             Configuration self = Configuration.of(image.identity().nodeId().value());
             return machine.backup(image.identity().clusterId(), self, AddressBook.EMPTY);
         });
-        return contents.writeTo(backup);
+        contents.writeTo(backup);
+        return contents.snapshot().last();
     }
 }

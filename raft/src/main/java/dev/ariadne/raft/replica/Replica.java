@@ -16,7 +16,6 @@ import dev.ariadne.raft.wiring.NodeHost;
 import dev.ariadne.raft.wiring.NodeLog;
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -89,9 +88,13 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
     private Replica(Builder<S, R> settings) throws IOException {
         state = settings.state;
         config = settings.hostConfig();
-        failures = settings.failures;
         callbacks = new Callbacks("replica-" + config.id());
-        log = new NodeLog(new LoggerSink(config.id(), settings.logger, callbacks));
+        LoggerSink sink = new LoggerSink(config.id(), settings.logger, callbacks);
+        log = new NodeLog(sink);
+        FailureListener listener = settings.failures;
+        failures = listener == null
+                ? sink::failed
+                : (reason, bug) -> callbacks.execute(() -> listener.failed(reason, bug));
         host = new NodeHost(config, System::nanoTime, this::failed, log::refused);
         requests = new Requests(
                 config.nodeId(),
@@ -111,10 +114,26 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         }
         log.started(service.identity(), null, config.listen(), config.data());
         callbacks.execute(requests::enforceTimeouts);
+        if (settings.closesOnExit) {
+            Runtime.getRuntime().addShutdownHook(new Thread(this::closeBeforeExit, "close-replica-" + config.id()));
+        }
+        if (settings.exitsOnStop) {
+            var unused = stopped()
+                    .whenComplete((none, cause) -> sink.afterPendingLines(() -> System.exit(cause == null ? 0 : 1)));
+        }
+    }
+
+    private void closeBeforeExit() {
+        try {
+            close();
+        } catch (IOException e) {
+            log.refused("the shutdown failed: " + e.getMessage());
+        }
     }
 
     /**
-     * Replicates a command, and returns the result of applying it. Only the leader accepts commands. The commands of one
+     * Replicates a command, and returns the result of applying it. Only the leader accepts this call; see
+     * {@link #execute(Bytes)} for any member. The commands of one
      * thread that take effect do so in the order of the calls.
      */
     public CompletableFuture<R> submit(Bytes command) {
@@ -307,7 +326,7 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         String detail = "node " + config.id() + " has failed: " + reason;
         failure = new IOException(detail, bug);
         requests.stop(detail, bug, 0);
-        callbacks.execute(() -> failures.failed(reason, bug));
+        failures.failed(reason, bug);
         stop("has failed");
     }
 
@@ -361,7 +380,9 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         private int maxPending = 10_000;
         private int maxSessions = 50_000;
         private System.Logger logger = System.getLogger(Replica.class.getName());
-        private FailureListener failures;
+        private @Nullable FailureListener failures;
+        private boolean closesOnExit;
+        private boolean exitsOnStop;
         private Consumer<LeaderChange> leaderChanges = change -> {};
 
         private Builder(S state, Path directory, int id, List<String> members) {
@@ -370,7 +391,6 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
             this.id = id;
             checkArgument(id >= 1, "the node ID must be positive, not %s", id);
             this.members = parse(members);
-            failures = (reason, bug) -> logger.log(Level.ERROR, "node " + id + " has failed: " + reason, bug);
         }
 
         /**
@@ -391,6 +411,30 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         /** Sets the timing and the snapshot intervals. The default is {@link RaftNodeConfig#DEFAULT}. */
         public Builder<S, R> config(RaftNodeConfig config) {
             raft = Objects.requireNonNull(config, "config");
+            return this;
+        }
+
+        /**
+         * Sets the number of log entries between two snapshots, and keeps half as many entries for lagging followers.
+         * This is a shorthand for {@link RaftNodeConfig#withSnapshots}, so call it after {@link #config}.
+         */
+        public Builder<S, R> snapshotEvery(long entries) {
+            raft = raft.withSnapshots(entries, raft.snapshotEveryBytes(), entries / 2);
+            return this;
+        }
+
+        /** Makes the JVM {@linkplain Replica#close close} the replica before it exits, for example on SIGTERM. */
+        public Builder<S, R> closeOnExit() {
+            closesOnExit = true;
+            return this;
+        }
+
+        /**
+         * Exits the JVM when the replica has {@linkplain Replica#stopped stopped}, with status 1 after a failure and 0
+         * otherwise. A supervisor can then restart a failed node.
+         */
+        public Builder<S, R> exitOnStop() {
+            exitsOnStop = true;
             return this;
         }
 

@@ -85,6 +85,9 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         loop = host.loop();
         node = host.recover(new Applier(), host.transport(), log::happened, log::synced);
         log.recovered(node);
+        if (node.snapshotIndex() > 0) {
+            log.info().with("entry", node.snapshotIndex()).log("snapshot restored");
+        }
         changes = new MemberRequests(node);
         FormatUpgrade upgrade = new FormatUpgrade(node, host.transport(), wire, listeners.callbacks());
         executions = new Executions<>(node, host.transport(), state, upgrade, sessionsMax);

@@ -76,6 +76,19 @@ class ReplicaExecuteTest {
 
     @Tag("live")
     @SimTest(seeds = 1)
+    void format_is_raised_only_after_every_member_has_been_upgraded(Sim sim) {
+        ReplicaMachine old = new ReplicaMachine(sim, 2).start(2, builder -> builder.listen("0.0.0.0:7001"));
+        OldVersionProxy proxy = old.call(none -> new OldVersionProxy(7000, 7001));
+        ReplicaMachine upgraded = new ReplicaMachine(sim, 1).start(2, builder -> builder);
+        upgraded.count();
+        assertThat(upgraded.rejects(Reason.UPGRADE_REQUIRED, node -> node.execute(Tally.ONE)))
+                .hasMessageContaining("node 2 runs a version without execute");
+        proxy.upgraded = true;
+        assertThat(upgraded.<Integer>get(node -> node.execute(Tally.ONE))).isOne();
+    }
+
+    @Tag("live")
+    @SimTest(seeds = 1)
     void first_command_needs_to_know_the_version_of_a_stopped_member(Sim sim) {
         List<ReplicaMachine> nodes = ReplicaMachine.cluster(sim, 3);
         ReplicaMachine restarted = nodes.get(1);

@@ -95,7 +95,8 @@ class ReplicaOperationsTest {
     }
 
     private static long salvage(ReplicaMachine node) {
-        return node.call(none -> Backups.fromDirectory(new Tally(), node.directory(), Path.of("/second")));
+        return node.call(none -> Backups.fromDirectory(new Tally(), node.directory(), Path.of("/second")))
+                .index();
     }
 
     private static ReplicaMachine restore(ReplicaMachine node, String backup) {

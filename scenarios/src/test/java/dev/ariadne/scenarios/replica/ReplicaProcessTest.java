@@ -1,0 +1,45 @@
+package dev.ariadne.scenarios.replica;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.replica.Replica;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Machine;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks the options that tie a replica to its process. */
+class ReplicaProcessTest {
+    @SimTest(seeds = 1)
+    void sigterm_closes_the_replica_and_a_failure_ends_the_process(Sim sim) {
+        RecordingLogger log = new RecordingLogger();
+        CompletableFuture<Void> fail = new CompletableFuture<>();
+        Machine machine = sim.server("n1", () -> {
+            var node = Replica.builder(new Tally(), Path.of("/data"), 1, List.of("n1:7000"))
+                    .logger(log)
+                    .closeOnExit()
+                    .exitOnStop()
+                    .start();
+            while (!fail.isDone()) {
+                Thread.sleep(100);
+            }
+            var unused = node.submit(Bytes.utf8("throw"));
+            Thread.sleep(60_000);
+        });
+        sim.runFor(ofSeconds(1));
+        machine.stop();
+        sim.await("the shutdown", ofSeconds(5), () -> machine.exitStatus().isPresent());
+        assertThat(log.text()).contains("stopping: the node was closed");
+
+        machine.start();
+        sim.runFor(ofSeconds(1));
+        fail.complete(null);
+        sim.await("the exit", ofSeconds(5), () -> machine.exitStatus().isPresent());
+        assertThat(machine.exitStatus()).hasValue(1);
+        assertThat(log.text()).contains("ERROR node 1 has failed");
+    }
+}
