@@ -159,6 +159,7 @@ class ArchitectureTest {
                     "scenarios.cli.support",
                     "scenarios.cli.check",
                     "scenarios.determinism",
+                    "scenarios.corpus",
                     "scenarios.planted",
                     "scenarios.cli.fuzz",
                     "scenarios.bench",
@@ -212,6 +213,7 @@ class ArchitectureTest {
         "dev.ariadne.scenarios.run..",
         "dev.ariadne.scenarios.cli..",
         "dev.ariadne.scenarios.determinism..",
+        "dev.ariadne.scenarios.corpus..",
         "dev.ariadne.scenarios.planted..",
         "dev.ariadne.scenarios.bench.."
     };

@@ -16,9 +16,11 @@ import dev.ariadne.scenarios.cli.fuzz.FuzzCommand;
 import dev.ariadne.scenarios.cli.fuzz.MergeCommand;
 import dev.ariadne.scenarios.cli.fuzz.PowerLossCommand;
 import dev.ariadne.scenarios.cli.fuzz.ReplayCommand;
+import dev.ariadne.scenarios.corpus.CorpusCommand;
 import dev.ariadne.scenarios.determinism.ProveCommand;
 import dev.ariadne.scenarios.determinism.TwinCommand;
 import dev.ariadne.scenarios.planted.BugsCommand;
+import dev.ariadne.scenarios.planted.CorpusHuntCommand;
 import dev.ariadne.scenarios.planted.HuntCommand;
 import dev.ariadne.scenarios.planted.NeedsCommand;
 import dev.ariadne.sim.agent.UnsupportedPlatformException;
@@ -63,11 +65,13 @@ public class Main extends BaseCommand implements Runnable {
             CheckCommand.class,
             ConvertCommand.class,
             BugsCommand.class,
+            CorpusCommand.class,
             ProveCommand.class,
             TwinCommand.class,
             BenchCommand.class,
             PowerLossCommand.class,
             HuntCommand.class,
+            CorpusHuntCommand.class,
             NeedsCommand.class,
             DemoCommand.class,
             TortureCommand.class,
@@ -79,7 +83,8 @@ public class Main extends BaseCommand implements Runnable {
             HelpCommand.class);
 
     /** These commands test and measure Ariadne itself, so the help lists them separately. */
-    private static final Set<String> FOR_MAINTAINERS = Set.of("campaign", "bugs", "prove", "bench", "torture");
+    private static final Set<String> FOR_MAINTAINERS =
+            Set.of("campaign", "bugs", "corpus", "prove", "bench", "torture");
 
     /** Runs a command and exits with its status. */
     public static void main(String[] args) {

@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  * that an earlier one has just updated. Each oracle documents its own invariants: {@link ElectionOracle}, {@link
  * LogOracle}, {@link CommitOracle}, {@link DurabilityOracle}, {@link MembershipOracle}, {@link ProgressOracle}, {@link
  * ContactOracle}, {@link MachineOracle}, {@link ReadOracle}, {@link ConfirmationOracle}, {@link PatienceOracle}, {@link
- * HandoverOracle}, {@link FollowerOracle}, {@link SuccessorOracle}, {@link SnapshotOracle}, {@link RestOracle}. This
- * class checks one more:
+ * HandoverOracle}, {@link FollowerOracle}, {@link SuccessorOracle}, {@link SnapshotOracle}, {@link RestOracle},
+ * {@link BackpressureOracle}. This class checks one more:
  *
  * <ul>
  *   <li>NoCrash: a node stops only because of a disk fault.
@@ -71,6 +71,10 @@ public final class Oracles implements ClusterListener {
     private final SnapshotOracle snapshots;
     private final SuccessorOracle successors;
     private final RestOracle rest;
+    private final BackpressureOracle backpressure;
+
+    /** Null unless the run's features are {@linkplain FeatureCounts#record recorded}. */
+    private @Nullable ProtocolFeatures features;
 
     /** The applied index at which each node's state was last checked, or -1 if the node has just started. */
     private final List<Long> applied = new ArrayList<>();
@@ -105,12 +109,15 @@ public final class Oracles implements ClusterListener {
         snapshots = new SnapshotOracle(view, machines, sessionsMax);
         successors = new SuccessorOracle(view, machines, sessionsMax);
         rest = new RestOracle(view, knobs);
+        backpressure = new BackpressureOracle(view, knobs);
     }
 
     /** Must be called before the cluster starts. */
     public void watch(KvCluster cluster) {
         view.watch(cluster);
         cluster.nodes().forEach(node -> applied.add(-1L));
+        FeatureCounts recording = FeatureCounts.recording();
+        features = recording == null ? null : new ProtocolFeatures(view, knobs, recording);
     }
 
     /** Returns the first violation, or null if there is none. */
@@ -232,6 +239,9 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void up(int node, KvServer server) {
+        if (features != null) {
+            features.up(node, server);
+        }
         counter.count(Count.STARTS);
         Status status = server.node().status();
         applied.set(node - 1, -1L);
@@ -248,7 +258,7 @@ public final class Oracles implements ClusterListener {
     @Override
     public void crashed(int node, Crash kind) {
         counter.count(Count.CRASHES);
-        down(node);
+        down(node, kind);
         durability.crashed(node);
         snapshots.check(node);
     }
@@ -256,19 +266,23 @@ public final class Oracles implements ClusterListener {
     @Override
     public void stopped(int node, String reason) {
         counter.count(Count.FAIL_STOPS);
-        down(node);
+        down(node, "fail-stop");
         view.require(mayStop.test(node), "NoCrash", node, "%s", reason);
     }
 
     @Override
     public void broke(int node, Throwable cause) {
-        down(node);
+        down(node, "exception");
         StackTraceElement[] stack = cause.getStackTrace();
         view.report("NoCrash", node, cause + (stack.length == 0 ? "" : " at " + stack[0]));
     }
 
     /** Discards the node's volatile state. Its votes and acknowledgements remain binding, because they are on disk. */
-    private void down(int node) {
+    private void down(int node, Object cause) {
+        if (features != null) {
+            features.down(node, cause);
+        }
+        backpressure.down(node);
         counter.down(applied.set(node - 1, -1L) < 0);
         logs.down(node);
         elections.down(node);
@@ -307,7 +321,7 @@ public final class Oracles implements ClusterListener {
     @Override
     public void refused(int node) {
         counter.count(Count.OLD_DISKS_REFUSED);
-        down(node);
+        down(node, "old disk");
         view.durable().oldDiskRefused(node);
     }
 
@@ -316,8 +330,12 @@ public final class Oracles implements ClusterListener {
     /** Dispatches an event from the Raft core to the oracles that need it. */
     @Override
     public void event(int node, RaftEvent event) {
+        if (features != null) {
+            features.event(node, event);
+        }
         counter.event(node, event);
         if (event instanceof RaftEvent.RoleChanged e) {
+            backpressure.roleChanging(node, e.role());
             elections.roleChanged(node, e);
             if (e.role() == Role.LEADER) {
                 commits.elected(node, e.term());
@@ -377,6 +395,7 @@ public final class Oracles implements ClusterListener {
         if (e.role() == Role.LEADER && server != null) {
             memberships.appendedByLeader(node, e.entries(), server.node().applied());
             handovers.appendedByLeader(node, server.node().status());
+            backpressure.appendedByLeader(node, e.entries());
         }
     }
 
@@ -384,6 +403,9 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void sending(int node, Message message) {
+        if (features != null) {
+            features.sending(node, message);
+        }
         confirmations.sending(node, message);
         followers.sending(node, message);
         if (message instanceof RequestVoteResponse m && m.granted() && m.preVote()) {
@@ -411,6 +433,9 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void receiving(int node, Message message) {
+        if (features != null) {
+            features.receiving(node, message);
+        }
         contacts.receiving(node, message);
         confirmations.receiving(node, message);
         progress.receiving(node, message);
@@ -438,6 +463,9 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void requested(int node, KvRequest request) {
+        if (features != null) {
+            features.requested(node, request);
+        }
         if (isRead(request)) {
             reads.asked(request.id());
             if (!(request.body() instanceof KvOperation.Leased)) {
@@ -448,14 +476,18 @@ public final class Oracles implements ClusterListener {
 
     @Override
     public void replying(int node, KvRequest request, KvReply reply, long appliedThere) {
+        if (features != null) {
+            features.replying(node, request, reply);
+        }
         if (reply instanceof KvReply.Done && isRead(request)) {
             reads.served(node, request.id(), appliedThere);
             confirmations.served(node, request.id());
         }
         machines.replying(node, request, reply, appliedThere);
+        backpressure.replying(node, request, reply);
     }
 
-    private static boolean isRead(KvRequest request) {
+    static boolean isRead(KvRequest request) {
         return request.body() instanceof KvOperation.Read read && read.isLinearizable();
     }
 }

@@ -14,6 +14,9 @@ public final class Promises {
             Map.entry("Agreement", "After all faults end, all servers converge to the same state."),
             Map.entry("Answered", "Every response to a client reflects committed entries and matches the model."),
             Map.entry("Answers", "After all faults end, clients get responses."),
+            Map.entry(
+                    "Backpressure",
+                    "A leader rejects a command as busy only if its queue or its limit of uncommitted bytes is exhausted."),
             Map.entry("Backup", "A backup holds the state at its revision and can be restored."),
             Map.entry("CatchUp", "A follower catches up in three times the time that its link needs for the data."),
             Map.entry("CheckQuorum", "A leader steps down if no quorum responds for two election timeouts."),

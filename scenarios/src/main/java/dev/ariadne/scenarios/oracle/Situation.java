@@ -66,7 +66,11 @@ public enum Situation {
     WATCH_ANSWERED,
     /** A watch requests changes that the node no longer retains. */
     WATCH_TOO_LATE,
-    SERVER_BUSY;
+    SERVER_BUSY,
+    /** A leader rejects a command because too many bytes of its log are uncommitted. */
+    UNCOMMITTED_LIMIT_REACHED,
+    /** A re-elected leader accepts a command that fits its limit only because the uncommitted bytes of its earlier terms no longer count. */
+    RE_ELECTED_NEAR_LIMIT;
 
     /** Returns the name used in reports. */
     public String text() {

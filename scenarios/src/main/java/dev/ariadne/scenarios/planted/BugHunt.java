@@ -7,6 +7,7 @@ import dev.ariadne.scenarios.planted.PlantedBugResult.First;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,22 @@ record BugHunt(
     PlantedBugResult run(PlantedBug bug, PlantedJvm planted) throws IOException {
         return new PlantedBugResult(
                 bug, seeds(bug), bug.kind() == Kind.LEAK ? leak(bug, planted) : firsts(bug, planted));
+    }
+
+    /** Plants a bug, and describes the first seed of the corpus that fails. Returns nothing if all seeds pass. */
+    Optional<String> inCorpus(PlantedBug bug, Checkout checkout) throws IOException {
+        // The corpus is too short for the optimizing compiler to pay off.
+        PlantedJvm planted = new PlantedJvm(bug.name(), checkout.plant(bug), List.of("-XX:TieredStopAtLevel=1"));
+        List<String> arguments = new ArrayList<>(List.of("corpus-hunt"));
+        addJobs(arguments);
+        List<String> failures = new ArrayList<>();
+        int exit = planted.run(arguments, line -> {
+            if (line.startsWith(CorpusHuntCommand.ANSWER)) {
+                failures.add(line.substring(CorpusHuntCommand.ANSWER.length()));
+            }
+        });
+        require(exit == 0, bug, exit);
+        return failures.stream().findFirst();
     }
 
     private List<First> firsts(PlantedBug bug, PlantedJvm planted) throws IOException {

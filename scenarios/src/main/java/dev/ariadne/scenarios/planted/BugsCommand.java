@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,11 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
                     + " without it.")
     private boolean proofs;
 
+    @Option(
+            names = "--corpus",
+            description = "Only run the corpus of 'mvn test' with each bug, and show the first seed that fails.")
+    private boolean corpus;
+
     @Option(names = "--save-plans", description = "Save a shrunk plan for each bug that is found and has no plan yet.")
     private boolean savePlans;
 
@@ -95,6 +101,8 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
             return check(checkout, bugs);
         } else if (proofs) {
             return prove(checkout, bugs);
+        } else if (corpus) {
+            return runCorpus(checkout, bugs);
         }
         return markdown ? show(checkout, bugs) : run(checkout, bugs);
     }
@@ -134,6 +142,30 @@ public final class BugsCommand extends BaseCommand implements Callable<Integer> 
             }
         }
         return wrong == 0 ? 0 : 1;
+    }
+
+    private int runCorpus(Checkout checkout, List<PlantedBug> chosen) throws IOException {
+        Arguments.require(
+                scenario == null && ranges == null && seeds == null,
+                "--corpus excludes --scenario, --ranges and --seeds, because the corpus determines the runs");
+        List<PlantedBug> bugs =
+                chosen.stream().filter(bug -> bug.kind() == Kind.BUG).toList();
+        Arguments.require(
+                names.isEmpty() || bugs.size() == chosen.size(),
+                "--corpus applies only to bugs; remove the benign, leak and harness patches from the names");
+        int found = 0;
+        for (PlantedBug bug : bugs) {
+            try {
+                Optional<String> failure = new BugHunt(null, null, jobs).inCorpus(bug, checkout);
+                out().println(bug.name() + ": " + failure.orElse("not found"));
+                out().flush();
+                found += failure.isPresent() ? 1 : 0;
+            } catch (UsageException e) {
+                warn(String.valueOf(e.getMessage())); // Continue with the remaining bugs.
+            }
+        }
+        out().println("The corpus found " + found + " of " + bugs.size() + " bugs.");
+        return found == bugs.size() ? 0 : 1;
     }
 
     // Running the planted bugs.

@@ -41,7 +41,7 @@ class DocumentedCommandsTest {
     private static Map<String, String> notRun() {
         Map<String, String> reasons = new LinkedHashMap<>();
         reasons.put(
-                "(campaign|bench|torture|prove|bugs|power-loss)\\b.*",
+                "(campaign|bench|torture|prove|bugs|corpus|power-loss)\\b.*",
                 "takes minutes; its own tests run a smaller version");
         reasons.put("fuzz( .*)?", "takes minutes; ScenarioTest runs seeds of all scenarios");
         reasons.put("demo.*", "runs until it is stopped; DemoPageTest clicks through its page");

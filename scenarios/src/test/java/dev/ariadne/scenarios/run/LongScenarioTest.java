@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the seeds that follow those of {@link ScenarioTest}, and checks that the seeds reach the situations that they
+ * Runs the first seeds of each scenario, in addition to the corpus of {@link ScenarioTest}, and checks that the seeds reach the situations that they
  * are meant to test.
  */
 @Tag("live")
@@ -47,12 +47,12 @@ class LongScenarioTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"SHORT_REIGNS", "OPERATORS", "SWARM", "LEASES"})
-    @SimTest(from = ScenarioTest.SEEDS + 1, seeds = 10 - ScenarioTest.SEEDS)
+    @SimTest(seeds = 10)
     void scenario(Scenario scenario, Sim sim) {
         play(scenario, sim);
     }
 
-    @SimTest(from = ScenarioTest.SEEDS + 1, seeds = 12 - ScenarioTest.SEEDS)
+    @SimTest(seeds = 12)
     void short_reigns(Sim sim) {
         play(Scenario.SHORT_REIGNS, sim);
     }

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.primitives.Longs;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.batch.TestParts;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Statistics;
 import dev.ariadne.sim.settings.Options;
 import java.io.PrintWriter;
@@ -40,7 +43,30 @@ final class ScenarioBatches {
     private static final String ROW = "%-16s %6s %7s %19s %18s";
 
     private final Map<String, Statistics> results = new TreeMap<>();
+    private final CorpusConditions conditions = new CorpusConditions();
     private int plans;
+
+    /**
+     * Returns the regression plans, the regression seeds and the corpus of a scenario as tests, or else the runs that the options select.
+     * Options that choose seeds begin at seed 1, as they do in any other test.
+     */
+    Stream<DynamicTest> of(Scenario scenario, SeedCorpus corpus, long... regressions) {
+        List<Long> selected = corpus.seeds(scenario);
+        Options options = new Options(option -> Optional.ofNullable(System.getProperty(option)));
+        if (options.isReplay() || options.get(SimOption.SEEDS).isPresent() || options.isGuided(false)) {
+            return of(scenario, selected.size(), regressions);
+        }
+        // A batch takes particular seeds as its regression seeds. Its range of one seed is among them, and so adds no
+        // run.
+        List<Long> seeds = Stream.concat(selected.stream(), Longs.asList(regressions).stream())
+                .distinct()
+                .toList();
+        return of(
+                scenario,
+                new SeedBatch.Settings(seeds.get(0), 1, seeds, false, false, false, false),
+                regressionPlans(scenario),
+                runner -> conditions.recording(runner, corpus.entriesOf(scenario)));
+    }
 
     /** Returns the regression plans and the seeds of a scenario as tests, or else the runs that options such as {@code -Dsim.seed} select. */
     Stream<DynamicTest> of(PlanSource scenario, long seeds, long... regressions) {
@@ -52,6 +78,14 @@ final class ScenarioBatches {
 
     /** Returns the given plan resources and seeds as tests, or else the runs that the options select. */
     Stream<DynamicTest> of(PlanSource scenario, SeedBatch.Settings seeds, List<String> planResources) {
+        return of(scenario, seeds, planResources, runner -> runner);
+    }
+
+    private Stream<DynamicTest> of(
+            PlanSource scenario,
+            SeedBatch.Settings seeds,
+            List<String> planResources,
+            Function<ScenarioRunner, Runner> wrapper) {
         String name = scenario.text();
         // Each further thread would load and compile its own copies of the nodes, which a short batch does not repay.
         boolean isSequential = scenario instanceof NodeScenario && System.getProperty("sim.seeds") == null;
@@ -64,7 +98,7 @@ final class ScenarioBatches {
                 new OutputFolder(name, TARGET.resolve("failures").resolve(name), TOP),
                 new PrintWriter(System.out, true, Charset.defaultCharset()),
                 Duration.ofMinutes(3));
-        TestParts parts = new TestParts(runner, options, ScenarioBatches.class);
+        TestParts parts = new TestParts(wrapper.apply(runner), options, ScenarioBatches.class);
         return parts.list(() -> seeds, planResources)
                 .map(part -> DynamicTest.dynamicTest(part.name(), () -> {
                     try {
@@ -119,6 +153,7 @@ final class ScenarioBatches {
                     .count();
             lines.add("The table counts the faults that had an effect. They were of " + kinds + " kinds.");
         }
+        conditions.summary().ifPresent(lines::add);
         lines.add("Replayed plans and seeds: " + plans
                 + ". Run more seeds with ./ariadne fuzz node, or ./ariadne fuzz swarm.");
         new OutputFolder("scenarios", TARGET.resolve("fuzz-summary"), TOP)

@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.run;
 
 import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.sim.batch.SeedBatch;
 import java.util.EnumSet;
@@ -12,12 +13,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs the first seeds of every scenario of the store in each build. {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more. */
+/** Runs the corpus of the event-driven scenarios, and the first seeds of the production node, in each build. {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more. */
 @Tag("fuzz")
 class ScenarioTest {
-    static final int SEEDS = 2;
     static final int NODE_SEEDS = 4;
 
+    private static final SeedCorpus CORPUS = SeedCorpus.read(SeedCorpus.fileOfCheckout());
     private static final ScenarioBatches BATCHES = new ScenarioBatches();
 
     /** These seeds have a hung disk, a total partition, a power failure and an isolation that lasts for minutes. */
@@ -28,18 +29,18 @@ class ScenarioTest {
 
     @TestFactory
     Stream<DynamicTest> swarm() {
-        return BATCHES.of(Scenario.SWARM, 50);
+        return BATCHES.of(Scenario.SWARM, CORPUS);
     }
 
     @TestFactory
     Stream<DynamicTest> short_reigns() {
-        return BATCHES.of(Scenario.SHORT_REIGNS, SEEDS, 11); // Seed 11 finds pre-votes of an earlier round.
+        return BATCHES.of(Scenario.SHORT_REIGNS, CORPUS, 11); // Seed 11 finds pre-votes of an earlier round.
     }
 
     @TestFactory
     Stream<DynamicContainer> other_scenarios() {
         return EnumSet.complementOf(EnumSet.of(Scenario.SWARM, Scenario.SHORT_REIGNS)).stream()
-                .map(scenario -> DynamicContainer.dynamicContainer(scenario.text(), BATCHES.of(scenario, SEEDS)));
+                .map(scenario -> DynamicContainer.dynamicContainer(scenario.text(), BATCHES.of(scenario, CORPUS)));
     }
 
     @AfterAll
