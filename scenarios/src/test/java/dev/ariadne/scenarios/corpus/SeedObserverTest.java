@@ -25,13 +25,14 @@ class SeedObserverTest {
         BiFunction<String, Long, Observation> observer = ProbingLoader.newObserver();
 
         Observation first = observer.apply("swarm", SEED);
-        observer.apply("short-reigns", 1L);
+        Observation other = observer.apply("short-reigns", 1L);
 
         assertThat(recorded.hash()).isEqualTo(Run.of(plan, new Trace()).hash());
         assertThat(first.protocol()).isNotEmpty().isEqualTo(withoutProbes.hits());
         assertThat(first.code().keySet())
                 .anyMatch(feature -> feature.family().startsWith("dev.ariadne.raft.storage.Wal."))
                 .anyMatch(feature -> feature.family().startsWith("dev.ariadne.kvstore.server.KvServer."));
+        assertThat(other.code()).isNotEqualTo(first.code());
         assertThat(observer.apply("swarm", SEED)).isEqualTo(first);
     }
 }
