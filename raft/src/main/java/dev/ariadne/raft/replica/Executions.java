@@ -177,7 +177,7 @@ final class Executions<R extends @Nullable Object> {
             batch.add(Proposal.of(execution.entry));
             bytes += length;
             // The leader drops a proposal silently, for example during a leadership transfer that later fails.
-            long patience = node.electionTicks() + length / BYTES_PER_TICK;
+            long patience = (long) node.electionTicks() + length / BYTES_PER_TICK;
             execution.retryTick = ticks + (patience << Math.min(execution.attempts++, 3));
         }
         if (!batch.isEmpty()) {
