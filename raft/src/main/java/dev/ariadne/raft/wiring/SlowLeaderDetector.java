@@ -79,6 +79,11 @@ final class SlowLeaderDetector {
         }
     }
 
+    /** Whether recent round trips were slow, even if not for long enough. */
+    boolean hasSlowRoundTrips() {
+        return heartbeatScore > 0;
+    }
+
     /** Returns whether the disk is slow. After a positive result, the score starts again at zero. */
     boolean takeSlowDisk() {
         boolean isSlow = diskScore >= DISK_SCORE_NANOS;

@@ -46,6 +46,12 @@ final class SlowLeaderTransfer {
     /** The detector for this node's leadership in {@link #term}. */
     private SlowLeaderDetector detector;
 
+    /**
+     * The most bytes that were uncommitted during the slow round trips. The heartbeats have waited behind these entries,
+     * and so would the heartbeats of a successor.
+     */
+    private long backlog;
+
     private long term;
     private long nextTick;
     private boolean isTrialRunning;
@@ -105,6 +111,7 @@ final class SlowLeaderTransfer {
         for (long due = Math.max(firstTick, nextTick - electionNanos()); due < nextTick; due += tickNanos) {
             detector.addRoundTrip(now - due + roundTrip); // a late tick shows that the process was not running
         }
+        backlog = detector.hasSlowRoundTrips() ? Math.max(backlog, uncommittedBytes()) : 0;
         long slowNanos = detector.takeSlowRoundTrip();
         if (detector.takeSlowDisk()) {
             delays.successor(now, node)
@@ -112,6 +119,10 @@ final class SlowLeaderTransfer {
         } else if (slowNanos > 0 && !isTrialRunning && !isSendingSnapshot()) {
             delays.successor(now, node).ifPresent(to -> startTrial(to, slowNanos));
         }
+    }
+
+    private long uncommittedBytes() {
+        return Entry.payloadSize(node.entries(node.commit() + 1, node.lastIndex() + 1));
     }
 
     /** A snapshot may fill the leader's link. A successor would have to start that transfer again. */
@@ -124,10 +135,9 @@ final class SlowLeaderTransfer {
         if (contact == null || !Address.isOne(contact.address())) {
             return;
         }
-        // The heartbeats wait behind the uncommitted entries, and so would the heartbeats of a successor.
-        long backlog = Math.max(1, Entry.payloadSize(node.entries(node.commit() + 1, node.lastIndex() + 1)));
         int bytes = (int) Math.min(backlog, QuorumTrial.BYTES_MAX);
-        long limitNanos = (long) ((double) delayNanos / TRIAL_FACTOR * bytes / backlog);
+        double share = backlog == 0 ? 1 : (double) bytes / backlog;
+        long limitNanos = (long) (share * (double) delayNanos / TRIAL_FACTOR);
         QuorumTrial trial = new QuorumTrial(node.id(), bytes, limitNanos, delayNanos);
         long trialTerm = term;
         Thread thread = new Thread(
