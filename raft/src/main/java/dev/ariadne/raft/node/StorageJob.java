@@ -1,5 +1,6 @@
 package dev.ariadne.raft.node;
 
+import com.google.common.collect.ImmutableSet;
 import dev.ariadne.raft.core.HardState;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.Message.SnapshotChunk;
@@ -35,7 +36,7 @@ sealed interface StorageJob {
      */
     record SaveSnapshot(Snapshot snapshot, Iterable<Bytes> pieces, Set<EntryId> inTransit) implements StorageJob {
         SaveSnapshot(Snapshot snapshot, Iterable<Bytes> pieces) {
-            this(snapshot, pieces, Set.of());
+            this(snapshot, pieces, ImmutableSet.of());
         }
     }
 

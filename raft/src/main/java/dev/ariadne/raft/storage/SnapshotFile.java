@@ -3,6 +3,7 @@ package dev.ariadne.raft.storage;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.ImmutableSet;
 import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.CodecException;
@@ -93,7 +94,7 @@ public final class SnapshotFile implements Closeable {
 
     /** Deletes all snapshots except the newest two. The second newest may still be in transit to a follower. */
     public static void purge(Disk disk) throws IOException {
-        purge(disk, Set.of());
+        purge(disk, ImmutableSet.of());
     }
 
     /** Like {@link #purge(Disk)}, but also keeps the snapshots that end at the given entries. */
@@ -103,7 +104,7 @@ public final class SnapshotFile implements Closeable {
 
     /** Deletes all snapshots except the newest, to free space. Returns whether any was deleted. */
     public static boolean purgeToNewest(Disk disk) throws IOException {
-        return purge(disk, 1, Set.of());
+        return purge(disk, 1, ImmutableSet.of());
     }
 
     private static boolean purge(Disk disk, int kept, Set<EntryId> inTransit) throws IOException {
