@@ -49,7 +49,7 @@ final class Transfers {
         } else if (to == null && node.configuration().voters().size() == 1) {
             request.reject(Reason.INVALID, "node " + node.id() + " is the only voter", node.leader());
         } else if (node.id().equals(to)) {
-            request.complete((int) to.value());
+            request.complete((int) node.id().value());
         } else {
             current = new Transfer(request, to, node.term());
         }
