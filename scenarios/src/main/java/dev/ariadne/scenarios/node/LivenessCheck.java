@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -50,14 +51,13 @@ final class LivenessCheck {
         // The Java client needs a link to the leader, which may be any node.
         if (cluster.succeededAt() < from
                 && outages.stream().noneMatch(outage -> outage.touches(settings.clientMachine()))) {
-            failIfMajorityIsHealthy("the Java client could not write", from, outages);
+            failIfMajorityIsHealthy("the Java client could not write", from);
         }
         nodes.forEach((machine, probe) -> {
             if (probe.succeededAt() < from
                     && servers.on(machine).runsSince(from)
                     && outages.stream().noneMatch(outage -> outage.touches(machine))) {
-                failIfMajorityIsHealthy(
-                        "the healthy node " + NodeServers.host(machine) + " served no write", from, outages);
+                failIfMajorityIsHealthy("the healthy node " + NodeServers.host(machine) + " served no write", from);
             }
         });
         for (FaultTimeline.Outage outage : outages) {
@@ -75,20 +75,27 @@ final class LivenessCheck {
         return Objects.requireNonNull(nodes.get(machine));
     }
 
-    private void failIfMajorityIsHealthy(String failure, long from, List<FaultTimeline.Outage> outages) {
-        Sets.combinations(nodes.keySet(), nodes.size() / 2 + 1).stream()
+    private void failIfMajorityIsHealthy(String failure, long from) {
+        healthyMajoritySince(from)
+                .ifPresent(hosts -> sim.always(
+                        "Liveness",
+                        false,
+                        () -> describe(failure + " for " + BOUND.toSeconds() + " s, although a majority (" + hosts
+                                + ") was healthy and connected")));
+    }
+
+    /** Returns the hosts of a majority whose nodes and mutual links have had no fault since the given time. */
+    Optional<String> healthyMajoritySince(long from) {
+        List<FaultTimeline.Outage> outages =
+                faults.during(from, sim.world().now()).toList();
+        return Sets.combinations(nodes.keySet(), nodes.size() / 2 + 1).stream()
                 .filter(group ->
                         group.stream().allMatch(machine -> servers.on(machine).votesSince(from)))
                 .filter(group -> outages.stream()
                         .allMatch(outage ->
                                 Collections.disjoint(outage.machines(), group) && !outage.affectsLinkWithin(group)))
                 .findFirst()
-                .map(group -> group.stream().map(NodeServers::host).collect(Collectors.joining(", ")))
-                .ifPresent(hosts -> sim.always(
-                        "Liveness",
-                        false,
-                        () -> describe(failure + " for " + BOUND.toSeconds() + " s, although a majority (" + hosts
-                                + ") was healthy and connected")));
+                .map(group -> group.stream().map(NodeServers::host).collect(Collectors.joining(", ")));
     }
 
     /** Returns whether every probe has succeeded after the given time. */
