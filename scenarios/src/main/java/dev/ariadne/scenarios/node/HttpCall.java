@@ -52,7 +52,7 @@ public record HttpCall(String method, String target, Bytes body) {
         return new HttpCall("GET", path + "?prefix=" + encode(prefix) + "&limit=" + limit, Bytes.EMPTY);
     }
 
-    private HttpCall with(String parameter) {
+    public HttpCall with(String parameter) {
         return new HttpCall(method, target + (target.contains("?") ? "&" : "?") + parameter, body);
     }
 

@@ -99,7 +99,11 @@ public final class KeepAliveClient {
 
     /** Sends an operation once, and reports its outcome. A response that the API does not allow fails the run. */
     public void execute(int machine, KvOperation operation, Duration timeout, Consumer<Outcome> then) {
-        HttpCall call = HttpCall.of(operation);
+        execute(machine, operation, HttpCall.of(operation), timeout, then);
+    }
+
+    /** Sends an operation as the given request, which may have further parameters. */
+    public void execute(int machine, KvOperation operation, HttpCall call, Duration timeout, Consumer<Outcome> then) {
         send(machine, call, timeout, response -> {
             Outcome outcome = HttpCall.outcome(operation, response);
             sim.always("Reply", outcome != null, () -> call.method() + " " + call.target() + " got " + response);

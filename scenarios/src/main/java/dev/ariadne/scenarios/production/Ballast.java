@@ -16,6 +16,7 @@ final class Ballast {
     private final List<String> names = new ArrayList<>();
 
     private int kib;
+    private long lastRevision;
 
     Ballast(Deployment cluster) {
         this.cluster = cluster;
@@ -26,11 +27,17 @@ final class Ballast {
         return kib;
     }
 
+    /** Returns the revision of the last value that {@link #fillTo} has written. */
+    long lastRevision() {
+        return lastRevision;
+    }
+
     /** Enlarges the state to the given size. */
     void fillTo(int totalKib) {
         while (kib < totalKib) {
             String name = reserve(Math.min(VALUE_KIB, totalKib - kib));
-            cluster.request("PUT", path(name), value(name), response -> response.status() == 204);
+            lastRevision = cluster.request("PUT", path(name), value(name), response -> response.status() == 204)
+                    .revision();
         }
     }
 

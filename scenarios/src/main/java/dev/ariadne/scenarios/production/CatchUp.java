@@ -59,11 +59,10 @@ final class CatchUp implements Situation {
         leave(cluster, late);
         long missedFrom = cluster.load.newestRevision();
         cluster.ballast.fillTo(kib);
+        long filled = cluster.ballast.lastRevision();
         int entries = cluster.settings.snapshotEntries();
-        if (entries <= COMPACTION_ENTRIES_MAX) {
-            cluster.await(
-                    () -> cluster.load.newestRevision() > missedFrom + 2L * entries, () -> "the load has stopped");
-        }
+        long missedUntil = Math.max(filled, entries <= COMPACTION_ENTRIES_MAX ? missedFrom + 2L * entries : 0);
+        cluster.await(() -> cluster.load.newestRevision() > missedUntil, () -> "the load has stopped");
 
         Duration needed = Duration.ofSeconds(cluster.ballast.kib()).dividedBy(kibPerSecond);
         cluster.degradeLinks(

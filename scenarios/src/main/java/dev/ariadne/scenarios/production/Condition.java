@@ -4,6 +4,8 @@ package dev.ariadne.scenarios.production;
 enum Condition {
     GROWN_FROM_ONE_NODE,
     RECOVERED_FROM_BURST,
+    /** A retry of a request with an ID got the result of the first attempt. */
+    RESULT_REPEATED,
     SICK_LEADER,
     SICK_LEADER_REPLACED,
     SICK_FOLLOWER,

@@ -20,6 +20,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.network.Latency;
 import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
@@ -82,7 +83,11 @@ final class Deployment {
                 sim.supervisor().spare(machine); // a planned power loss must not start an unused machine
             }
         }
-        load = new Load(sim, () -> machinesOf(members), counts);
+        load = new Load(
+                sim,
+                !runsStore && settings.commands() == ProductionSettings.Commands.EXECUTE,
+                () -> machinesOf(members),
+                counts);
         http = new KeepAliveClient(sim, OPERATOR, "operator");
         sim.nemesis().resolveWith(word -> word.equals(KvCluster.LEADER) ? servers.leader() : OptionalInt.empty());
         supervise();
@@ -215,7 +220,9 @@ final class Deployment {
         node.become(membership);
         node.machine()
                 .environment("ARIADNE_SNAPSHOT_ENTRIES", Integer.toString(settings.snapshotEntries()))
-                .environment(ReplicaServer.CHUNK_KIB, Integer.toString(settings.chunkKib()));
+                .environment(ReplicaServer.CHUNK_KIB, Integer.toString(settings.chunkKib()))
+                .environment(ReplicaServer.COMMANDS, settings.commands().name())
+                .environment(ReplicaServer.SESSIONS, Integer.toString(settings.sessions()));
         // Busy polling is expensive to simulate.
         launch(node, "node", "--insecure", "--poll-micros=0");
     }
@@ -280,7 +287,7 @@ final class Deployment {
         linksOf(nodes).forEach(link -> sim.network().commonQuality(link.from(), link.to()));
     }
 
-    private List<Fault.Direction> linksOf(List<Server> nodes) {
+    List<Fault.Direction> linksOf(List<Server> nodes) {
         List<Fault.Direction> links = new ArrayList<>();
         for (int node : machinesOf(nodes)) {
             for (int member : machinesOf(members)) {
@@ -290,6 +297,10 @@ final class Deployment {
             }
         }
         return links.stream().distinct().toList();
+    }
+
+    static LinkQuality latency(long nanos) {
+        return LinkQuality.of(new Latency.Uniform(nanos * 9 / 10, nanos)).withOrder();
     }
 
     static LinkQuality bandwidth(int kibPerSecond) {

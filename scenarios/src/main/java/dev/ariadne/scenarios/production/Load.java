@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.production;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.replica.RequestId;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.node.KeepAliveClient;
@@ -19,6 +20,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -55,12 +57,19 @@ final class Load {
         }
     }
 
+    /** The time on the machines' wall clocks at the start of a run. */
+    private static final Instant RUN_START = Instant.parse("2026-01-01T00:00:00Z");
+
+    /** The machine that gets most requests of the readers until a situation chooses another one. */
+    static final int FIRST_FOCUS = 1;
+
     private static final int SLOTS = 2;
     private static final Duration READER_PAUSE_MAX = Duration.ofMillis(600);
     private static final Duration READER_TIMEOUT = Duration.ofSeconds(3);
 
     private final Sim sim;
     private final Supplier<List<Integer>> machines;
+    private final boolean usesRequestIds;
     private final Draws draws;
     private final Throughput throughput = new Throughput();
     private final HistoryCheck historyCheck;
@@ -73,14 +82,17 @@ final class Load {
     private Intensity intensity = Intensity.PAUSED;
 
     /** The machine that gets most requests of the readers, so that their requests overlap there. */
-    private int focus;
+    private int focus = FIRST_FOCUS;
 
-    /** @param machines returns the machines to which clients may send requests */
-    Load(Sim sim, Supplier<List<Integer>> machines, Counts counts) {
+    /**
+     * @param usesRequestIds whether the readers retry their writes, which only the service on {@code Replica} supports
+     * @param machines returns the machines to which clients may send requests
+     */
+    Load(Sim sim, boolean usesRequestIds, Supplier<List<Integer>> machines, Counts counts) {
         this.sim = sim;
+        this.usesRequestIds = usesRequestIds;
         this.machines = machines;
         draws = sim.draws("production.load");
-        focus = 1 + draws.nextInt(3);
         revisions = new RevisionCheck(violation("Revisions"));
         historyCheck = new HistoryCheck(counts, violation("Linearizability"));
         clients = IntStream.range(0, WRITERS + READERS)
@@ -177,7 +189,7 @@ final class Load {
     /** A client that generates its next operation when the previous one has ended. */
     private abstract class Client implements StoreClient {
         final KeepAliveClient http;
-        private final int number;
+        final int number;
         private boolean isScheduled;
 
         Client(int number, String role) {
@@ -258,7 +270,9 @@ final class Load {
 
     private final class Reader extends Client {
         private static final List<Kind> KINDS =
-                List.of(Kind.GET, Kind.GET, Kind.GET, Kind.GET, Kind.GET, Kind.PUT, Kind.CAS, Kind.DELETE);
+                List.of(Kind.GET, Kind.GET, Kind.GET, Kind.GET, Kind.GET, Kind.PUT, Kind.PUT, Kind.CAS, Kind.DELETE);
+
+        private int sequence;
 
         Reader(int number) {
             super(number, "reader");
@@ -277,6 +291,12 @@ final class Load {
         @Override
         void send(KvOperation operation, Consumer<Outcome> then) {
             List<Integer> candidates = machines.get();
+            if (usesRequestIds && operation instanceof KvOperation.Put put) {
+                long millis = RUN_START.plusNanos(sim.world().now()).toEpochMilli();
+                RequestId id = new RequestId("reader-" + number, ++sequence, millis);
+                new RetriedWrite(sim, http, candidates, draws, put, id).start(then);
+                return;
+            }
             boolean isFocused = candidates.contains(focus) && draws.nextInt(3) > 0;
             int machine = isFocused ? focus : candidates.get(draws.nextInt(candidates.size()));
             http.execute(machine, operation, READER_TIMEOUT, then);

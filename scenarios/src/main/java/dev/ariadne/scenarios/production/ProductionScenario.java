@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.production.ProductionSettings.Commands;
 import dev.ariadne.scenarios.production.Situation.Kind;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.nemesis.Fault;
@@ -14,6 +15,7 @@ import dev.ariadne.sim.nemesis.FaultMix;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
@@ -97,11 +99,14 @@ public record ProductionScenario(String text) implements PlanSource {
         boolean hasBurst = theme == Theme.BURST || theme == Theme.SECOND_BURST;
         int nodes = draws.nextInt(10) == 0 ? 5 : 3;
         boolean grows = !hasBurst && draws.nextInt(theme == Theme.WRONG_DIRECTORY ? 2 : 8) == 0;
+        Draws replicaDraws = Draws.of(seed, "production.replica");
         ProductionSettings settings = new ProductionSettings(
                 nodes,
                 grows ? 1 : nodes,
                 !hasBurst && draws.nextInt(5) == 0 ? 10_000 : (theme == Theme.CATCH_UP ? 6 : 12) << draws.nextInt(3),
                 1024 >> (2 * draws.nextInt(3)),
+                replicaDraws.nextInt(3) == 0 ? Commands.SUBMIT : Commands.EXECUTE,
+                hasBurst && replicaDraws.nextBoolean() ? 3 : 1_000,
                 DiskModel.defaultFor(Draws.of(seed, "disk.model")),
                 Scheduling.RANDOM);
 
@@ -150,6 +155,15 @@ public record ProductionScenario(String text) implements PlanSource {
                 default -> new Fault.Isolate(KvCluster.LEADER, nanos);
             };
             faults.add(new TimedFault(draws.nextLong(BURST_NANOS), fault));
+        }
+        // The readers' requests overlap only on a node whose responses from the leader are late.
+        LinkQuality late = Deployment.latency(draws.nextLong(SECOND / 5, SECOND / 2));
+        long lateFrom = draws.nextLong(BURST_NANOS / 2);
+        for (int machine : settings.machines()) {
+            if (machine != Load.FIRST_FOCUS) {
+                faults.add(
+                        new TimedFault(lateFrom, new Fault.BadLink(machine, Load.FIRST_FOCUS, late, BURST_NANOS / 2)));
+            }
         }
         return faults.stream()
                 .map(timed -> new TimedFault(BURST_START + timed.at(), timed.fault()))

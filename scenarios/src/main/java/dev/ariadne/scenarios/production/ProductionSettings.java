@@ -16,9 +16,23 @@ import java.util.stream.IntStream;
  *
  * @param founders the size of the cluster at its first start; the operator then adds nodes
  * @param chunkKib the size of a snapshot chunk on {@code Replica}; the store's chunks always have 1 MiB
+ * @param commands the method of {@code Replica} that replicates a write; the store ignores it
+ * @param sessions the number of clients whose last request {@code Replica} remembers
  */
 record ProductionSettings(
-        int nodes, int founders, int snapshotEntries, int chunkKib, DiskModel diskModel, Scheduling scheduling) {
+        int nodes,
+        int founders,
+        int snapshotEntries,
+        int chunkKib,
+        Commands commands,
+        int sessions,
+        DiskModel diskModel,
+        Scheduling scheduling) {
+    enum Commands {
+        SUBMIT,
+        EXECUTE
+    }
+
     ProductionSettings {
         checkArgument(founders <= nodes, "knob founders must not exceed the %s nodes, but is %s", nodes, founders);
     }
@@ -39,6 +53,10 @@ record ProductionSettings(
                 Integer.toString(snapshotEntries),
                 "chunk-kib",
                 Integer.toString(chunkKib),
+                "commands",
+                Parameters.word(commands),
+                "sessions",
+                Integer.toString(sessions),
                 DiskModel.KNOB,
                 diskModel.label(),
                 Scheduling.KNOB,
@@ -54,6 +72,8 @@ record ProductionSettings(
                 knobs.number("founders", nodes, 1, 7),
                 knobs.number("snapshot-entries", 10_000, 1, Integer.MAX_VALUE),
                 knobs.number("chunk-kib", 1024, 1, 32 << 10),
+                Parameters.constant("knob commands", Commands.class, text.getOrDefault("commands", "submit")),
+                knobs.number("sessions", 1_000, 1, 1 << 20),
                 knobs.diskModel(),
                 Scheduling.of(text));
         knobs.allowOnly(settings.toText().keySet());

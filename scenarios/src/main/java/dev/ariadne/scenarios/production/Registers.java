@@ -32,7 +32,7 @@ final class Registers implements ReplicatedState<String> {
 
     record Register(Bytes value, long revision) {}
 
-    /** Identifies a command by the random number of the process that created it, and by its position among that process's commands. */
+    /** Identifies a command by the process or client that created it, and by its position among that creator's commands. */
     record Stamp(long process, int number) {
         @Override
         public String toString() {

@@ -4,7 +4,9 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.replica.Member;
 import dev.ariadne.raft.replica.Replica;
 import dev.ariadne.raft.replica.ReplicaException;
+import dev.ariadne.raft.replica.RequestId;
 import dev.ariadne.scenarios.node.HttpMessage;
+import dev.ariadne.scenarios.production.ProductionSettings.Commands;
 import dev.ariadne.scenarios.production.Registers.Register;
 import dev.ariadne.scenarios.production.Registers.Stamp;
 import java.io.IOException;
@@ -20,12 +22,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves the routes of the store's HTTP API that the scenario uses, with the methods of a {@link Replica}. */
 final class ReplicaRoutes {
+    /** The parameter with which a client makes a write safe to retry. */
+    static final String REQUEST_ID = "request=";
+
     private final Replica<Registers, String> replica;
     private final Registers state;
+    private final Commands commands;
     private final long process = new SecureRandom().nextLong();
-    private final AtomicInteger commands = new AtomicInteger();
+    private final AtomicInteger stamps = new AtomicInteger();
 
-    ReplicaRoutes(Replica<Registers, String> replica, Registers state) {
+    ReplicaRoutes(Replica<Registers, String> replica, Registers state, Commands commands) {
+        this.commands = commands;
         this.replica = replica;
         this.state = state;
     }
@@ -58,20 +65,33 @@ final class ReplicaRoutes {
                             ? state.get(key)
                             : replica.read(registers -> registers.get(key)).join());
         }
-        String expected = query.isEmpty()
-                ? Registers.ANY
-                : query.equals("absent") ? Registers.ABSENT : query.substring("expect=".length());
-        Stamp stamp = new Stamp(process, commands.getAndIncrement());
-        String result;
+        if (query.startsWith(REQUEST_ID)) {
+            RequestId id = RequestId.parse(query.substring(REQUEST_ID.length()));
+            Stamp stamp = new Stamp(id.client().hashCode(), (int) id.sequence());
+            return result(
+                    stamp,
+                    replica.execute(id, Registers.update(stamp, key, Registers.ANY, body))
+                            .join());
+        }
+        String expected = switch (query) {
+            case "" -> Registers.ANY;
+            case "absent" -> Registers.ABSENT;
+            default -> query.substring("expect=".length());
+        };
+        Stamp stamp = new Stamp(process, stamps.getAndIncrement());
+        Bytes command = Registers.update(stamp, key, expected, body);
         try {
-            result =
-                    replica.submit(Registers.update(stamp, key, expected, body)).join();
+            return result(
+                    stamp, (commands == Commands.SUBMIT ? replica.submit(command) : replica.execute(command)).join());
         } catch (CompletionException e) {
             if (e.getCause() instanceof ReplicaException failure && !failure.mayHaveEffect()) {
                 state.rejected(stamp);
             }
             throw e;
         }
+    }
+
+    private static HttpMessage result(Stamp stamp, String result) {
         List<String> words = List.of(result.split(" "));
         if (!words.get(0).equals(stamp.toString())) {
             throw new AssertionError("the command " + stamp + " got the result of the command " + words.get(0));

@@ -3,11 +3,8 @@ package dev.ariadne.scenarios.production;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.replica.Backups;
 import dev.ariadne.raft.replica.Replica;
-import dev.ariadne.scenarios.node.HttpMessage;
 import dev.ariadne.scenarios.node.NodeServers;
 import java.io.IOException;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaServer {
     static final String CHUNK_KIB = "CHUNK_KIB";
+    static final String COMMANDS = "COMMANDS";
+    static final String SESSIONS = "SESSIONS";
 
     private ReplicaServer() {}
 
@@ -66,6 +65,7 @@ public final class ReplicaServer {
                         List.of(setting("ARIADNE_CLUSTER").split(",")))
                 .listen(setting("ARIADNE_LISTEN"))
                 .config(config())
+                .maxSessions(Integer.parseInt(setting(SESSIONS)))
                 .logger(new ConsoleLogger())
                 .onLeaderChange(change -> {
                     if (change.isLeader()) {
@@ -79,10 +79,10 @@ public final class ReplicaServer {
                 });
         Replica<Registers, String> replica =
                 (Boolean.parseBoolean(setting("ARIADNE_JOIN")) ? builder.join() : builder).start();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> close(replica)));
-        ReplicaRoutes routes = new ReplicaRoutes(replica, state);
-        ServerSocket listener = new ServerSocket(NodeServers.CLIENT_PORT);
-        startDaemon("accept", () -> accept(listener, routes));
+        ReplicaRoutes routes =
+                new ReplicaRoutes(replica, state, ProductionSettings.Commands.valueOf(setting(COMMANDS)));
+        ClientListener listener = new ClientListener(routes::handle);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> close(replica, listener)));
         System.out.println("node " + id + " serves clients at port " + NodeServers.CLIENT_PORT);
         replica.stopped().join();
     }
@@ -134,45 +134,11 @@ public final class ReplicaServer {
                 usual.wal());
     }
 
-    private static void close(Replica<?, ?> replica) {
-        try {
+    private static void close(Replica<?, ?> replica, ClientListener listener) {
+        try (listener) {
             replica.close();
         } catch (IOException e) {
             System.out.println("stopping: " + e.getMessage());
-        }
-    }
-
-    private static void startDaemon(String name, Runnable body) {
-        Thread thread = new Thread(body, name);
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private static void accept(ServerSocket listener, ReplicaRoutes routes) {
-        try (listener) {
-            while (true) {
-                Socket client = listener.accept();
-                startDaemon("client", () -> converse(client, routes));
-            }
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    private static void converse(Socket client, ReplicaRoutes routes) {
-        try (client) {
-            client.setTcpNoDelay(true);
-            byte[] buffer = new byte[16 << 10];
-            HttpMessage.Parser parser = new HttpMessage.Parser();
-            for (int count; (count = client.getInputStream().read(buffer)) > 0; ) {
-                HttpMessage request = parser.add(buffer, count);
-                if (request != null) {
-                    parser = new HttpMessage.Parser();
-                    client.getOutputStream().write(routes.handle(request).encode());
-                }
-            }
-        } catch (IOException gone) {
-            // The client has abandoned its request.
         }
     }
 }

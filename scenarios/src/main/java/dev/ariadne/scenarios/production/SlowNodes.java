@@ -3,8 +3,6 @@ package dev.ariadne.scenarios.production;
 import dev.ariadne.scenarios.node.NodeServers.Server;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.sim.nemesis.Fault;
-import dev.ariadne.sim.network.Latency;
-import dev.ariadne.sim.network.LinkQuality;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +32,8 @@ final class SlowNodes implements Situation {
         DISK,
         /** A round trip to another node takes longer. The shortest election timeout is 1 s. */
         LINK,
+        /** Only the packets to the node take longer, so its requests are current but their responses are old. */
+        INCOMING_LINK,
         /** The process runs only briefly between pauses, as under memory pressure. */
         PAUSES,
         /** The process needs longer for every hundred events, such as packets and timers. */
@@ -46,10 +46,12 @@ final class SlowNodes implements Situation {
 
     SlowNodes(Parameters parameters) {
         nodes = parameters.choice("nodes", Nodes.class);
-        part = parameters.choice("part", List.of(Part.DISK, Part.DISK, Part.LINK, Part.LINK, Part.PAUSES, Part.CPU));
+        part = parameters.choice(
+                "part", List.of(Part.DISK, Part.DISK, Part.LINK, Part.INCOMING_LINK, Part.PAUSES, Part.CPU));
         millis = switch (part) {
             case DISK -> parameters.number("millis", 150, 4_800);
-            case LINK, PAUSES -> parameters.number("millis", 150, 800);
+            case LINK, INCOMING_LINK, PAUSES ->
+                parameters.number("millis", 150, part == Part.INCOMING_LINK && nodes == Nodes.ALL ? 400 : 800);
             case CPU -> parameters.number("millis", 100, nodes == Nodes.ALL ? 500 : 2_000);
         };
     }
@@ -62,7 +64,7 @@ final class SlowNodes implements Situation {
                 + slow.stream().map(Server::machine).toList();
         cluster.record(cause);
         cluster.load.focusOn(slow.get(0).machine().id());
-        cluster.load.use(part == Part.LINK ? Load.Intensity.MANY_READERS : Load.Intensity.LIGHT);
+        cluster.load.use(part == Part.INCOMING_LINK ? Load.Intensity.MANY_READERS : Load.Intensity.LIGHT);
         slowDown(cluster, slow);
         cluster.sim.runFor(DURATION);
         if (nodes == Nodes.ALL) {
@@ -101,12 +103,12 @@ final class SlowNodes implements Situation {
                             .delaySyncs(cluster.now(), cluster.now() + DURATION.toNanos(), nanos);
                 }
             }
-            case LINK ->
-                cluster.degradeLinks(
-                        slow,
-                        LinkQuality.of(new Latency.Uniform(nanos * 9 / 20, nanos / 2))
-                                .withOrder(),
-                        DURATION);
+            case LINK -> cluster.degradeLinks(slow, Deployment.latency(nanos / 2), DURATION);
+            case INCOMING_LINK ->
+                cluster.linksOf(slow).stream()
+                        .filter(link -> machines.contains(link.to()))
+                        .forEach(link -> cluster.inject(new Fault.BadLink(
+                                link.from(), link.to(), Deployment.latency(nanos), DURATION.toNanos())));
             case CPU ->
                 machines.forEach(
                         machine -> cluster.inject(new Fault.SlowCpu(machine, 1, nanos / 100, DURATION.toNanos())));

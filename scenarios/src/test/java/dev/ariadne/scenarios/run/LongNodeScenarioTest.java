@@ -1,23 +1,46 @@
 package dev.ariadne.scenarios.run;
 
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.node.NodeScenario;
+import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.sim.batch.SeedBatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs the regression plans of the scenario {@code node}, and the seeds that follow those of {@link ScenarioTest}. */
+/** Runs the regression plans of the scenarios on machines, and the seeds that follow those of {@link ScenarioTest} and {@link ProductionSeedsTest}. */
 @Tag("live")
 class LongNodeScenarioTest {
     /** Ten consecutive seeds have every kind of long outage. */
-    private static final int LAST_SEED = 10;
+    private static final int LAST_NODE_SEED = 10;
+
+    /** Eleven consecutive seeds have every theme. */
+    private static final int LAST_PRODUCTION_SEED = 11;
 
     @TestFactory
     Stream<DynamicTest> node() {
-        NodeScenario scenario = new NodeScenario();
-        SeedBatch.Settings seeds =
-                new SeedBatch.Settings(ScenarioTest.NODE_SEEDS + 1, LAST_SEED - ScenarioTest.NODE_SEEDS);
+        return plansAndSeeds(new NodeScenario(), ScenarioTest.NODE_SEEDS, LAST_NODE_SEED);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> production() {
+        return plansAndSeeds(
+                new ProductionScenario(ProductionScenario.STORE_NAME),
+                ProductionSeedsTest.STORE_SEEDS,
+                LAST_PRODUCTION_SEED);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> production_replica() {
+        return plansAndSeeds(
+                new ProductionScenario(ProductionScenario.REPLICA_NAME),
+                ProductionSeedsTest.REPLICA_SEEDS,
+                LAST_PRODUCTION_SEED);
+    }
+
+    private static Stream<DynamicTest> plansAndSeeds(PlanSource scenario, int skipped, int lastSeed) {
+        SeedBatch.Settings seeds = new SeedBatch.Settings(skipped + 1, lastSeed - skipped);
         return new ScenarioBatches().of(scenario, seeds, ScenarioBatches.regressionPlans(scenario));
     }
 }

@@ -88,7 +88,7 @@ final class ScenarioBatches {
             Function<ScenarioRunner, Runner> wrapper) {
         String name = scenario.text();
         // Each further thread would load and compile its own copies of the nodes, which a short batch does not repay.
-        boolean isSequential = scenario instanceof NodeScenario && System.getProperty("sim.seeds") == null;
+        boolean isSequential = !(scenario instanceof Scenario) && System.getProperty("sim.seeds") == null;
         Options options = new Options(option -> Optional.ofNullable(
                 System.getProperty(option, isSequential && option.equals("sim.threads") ? "1" : null)));
         ScenarioRunner runner = new ScenarioRunner(

@@ -379,6 +379,22 @@ class SimDiskTest {
     }
 
     @Test
+    void delay_is_added_only_to_syncs_that_start_in_the_window() throws IOException {
+        DiskFile file = rig.file("f", ascii("abc"));
+        long start = rig.now();
+        long delay = 1000 * DiskRig.SYNC;
+        disk.faults().delaySyncs(start, start + delay, delay);
+        file.write(0, ByteBuffer.wrap(ascii("x")));
+        long written = rig.now();
+        assertThat(written - start).isLessThan(delay);
+        file.sync();
+        assertThat(rig.now() - written).isBetween(delay + DiskRig.SYNC, delay + 2 * DiskRig.SYNC);
+        long next = rig.now();
+        file.sync();
+        assertThat(rig.now() - next).isBetween(DiskRig.SYNC, 2 * DiskRig.SYNC);
+    }
+
+    @Test
     void trigger_receives_an_instant_inside_its_target_call() throws IOException {
         List<Long> told = new ArrayList<>();
         disk.faults().aim(DiskCall.WRITE, rig.now() + 1, 2, 500, told::add);
