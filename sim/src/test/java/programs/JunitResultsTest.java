@@ -12,7 +12,9 @@ import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +51,29 @@ class JunitResultsTest {
                         "too late",
                         "Trace:  sim/target/sim/JunitResultsTest$Samples.fails_after_an_hour/3.trace");
         assertThat(read("fails_after_an_hour/3.trace")).contains("an hour is over");
+    }
+
+    @Test
+    void seed_count_runs_consecutive_seeds() {
+        assertThat(onlyResult("fails_in_the_last_of_three_seeds")).contains("FAILED", "(seed 7");
+        assertThat(onlyResult("ends_before_the_failing_seed")).startsWith("SUCCESSFUL");
+        assertThat(onlyResult("lists_and_counts_seeds")).contains("FAILED", "cannot also have seedCount");
+    }
+
+    @Test
+    void single_listed_seed_causes_a_warning() {
+        PrintStream original = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            assertThat(onlyResult("lists_one_seed")).startsWith("SUCCESSFUL");
+            run("ends_before_the_failing_seed");
+        } finally {
+            System.setOut(original);
+        }
+        assertThat(printed.toString(StandardCharsets.UTF_8))
+                .containsOnlyOnce("warning: @OnMachine")
+                .contains("runs only seed 50. Write seedCount = 50");
     }
 
     @Test
@@ -239,6 +264,30 @@ class JunitResultsTest {
         @SimTest
         @OnMachine
         void both_annotations(Sim sim) {}
+
+        @Test
+        @OnMachine(from = 5, seedCount = 3)
+        void fails_in_the_last_of_three_seeds(Sim sim) {
+            assertThat(sim.seed()).isBetween(5L, 6L);
+        }
+
+        @Test
+        @OnMachine(from = 5, seedCount = 2)
+        void ends_before_the_failing_seed(Sim sim) {
+            assertThat(sim.seed()).isBetween(5L, 6L);
+        }
+
+        @Test
+        @OnMachine(seeds = 50)
+        void lists_one_seed(Sim sim) {
+            assertThat(sim.seed()).isEqualTo(50);
+        }
+
+        @Test
+        @OnMachine(
+                seeds = {2, 3},
+                seedCount = 2)
+        void lists_and_counts_seeds() {}
 
         @Test
         @OnMachine(seeds = {})

@@ -24,7 +24,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(SimExtension.class)
 public @interface OnMachine {
-    /** The seeds with which the test runs, one after the other. */
+    /** The number of runs. They use consecutive seeds, one after the other. */
+    int seedCount() default 1;
+
+    /** The first seed. */
+    long from() default 1;
+
+    /**
+     * Lists individual seeds, instead of {@link #seedCount} and {@link #from}. Unlike {@link SimTest#seeds}, this is not a count, so a single seed
+     * above 1 causes a warning.
+     */
     long[] seeds() default {1};
 
     /** Simulated seconds after which a run fails. */

@@ -23,12 +23,15 @@ import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Warnings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Runs the seeds of one {@link OnMachine} test. */
@@ -36,6 +39,7 @@ final class OnMachineRunner {
     private final AnnotatedTest test;
     private final Options options;
     private final OnMachine settings;
+    private final long[] seeds;
     private final TestRuns runs;
     private final SeedRunner runner;
 
@@ -45,7 +49,8 @@ final class OnMachineRunner {
         AnnotatedTestCount.begin(options, OptionCheck.TestKind.ON_MACHINE);
         OutputFolder folder = test.folder();
         settings = AnnotatedTest.nearest(test.node(), OnMachine.class).orElseThrow();
-        if (settings.seeds().length == 0 || settings.simulatedSecondsMax() <= 0 || settings.hangSeconds() <= 0) {
+        seeds = seedsOf(settings, folder.test());
+        if (seeds.length == 0 || settings.simulatedSecondsMax() <= 0 || settings.hangSeconds() <= 0) {
             throw new BadSettingException(
                     folder.test() + ": @OnMachine needs at least one seed, and its limits must be positive");
         }
@@ -67,12 +72,31 @@ final class OnMachineRunner {
         runner = new SeedRunner(runs::run, budget, hang, folder, replay);
     }
 
+    private static long[] seedsOf(OnMachine settings, String test) {
+        long[] listed = settings.seeds();
+        if (Arrays.equals(listed, new long[] {1})) {
+            return LongStream.range(0, settings.seedCount())
+                    .map(index -> settings.from() + index)
+                    .toArray();
+        } else if (settings.seedCount() != 1 || settings.from() != 1) {
+            throw new BadSettingException(test
+                    + ": @OnMachine lists its seeds, so it cannot also have seedCount or from; remove one of them");
+        } else if (listed.length == 1 && listed[0] > 1) {
+            System.out.println(String.format(
+                    Locale.ROOT,
+                    "%s: warning: @OnMachine(seeds = %2$d) runs only seed %2$d. Write seedCount = %2$d for %2$d seeds, or from = %2$d for that seed.",
+                    test,
+                    listed[0]));
+        }
+        return listed;
+    }
+
     /** Runs the seeds until one fails. For a test factory, returns the results of the dynamic tests in the last run. */
     ResultNode.Results run() {
         Map<Long, List<String>> warnings = new TreeMap<>();
         Execution passed = null;
         RuntimeException assumption = null;
-        for (long seed : settings.seeds()) {
+        for (long seed : seeds) {
             RunResult result = runner.run(seed, null);
             SeedFailure failure = result.failure();
             Sim sim = result.sim();
@@ -82,7 +106,7 @@ final class OnMachineRunner {
             }
             runs.publishEntries();
             Optional<Execution> execution = runs.latest();
-            if (failure != null || seed == settings.seeds()[settings.seeds().length - 1]) {
+            if (failure != null || seed == seeds[seeds.length - 1]) {
                 DebuggedTest.run(test.id(), options);
                 new ReplayDebugger(runner, options).replay(seed, null);
             }
