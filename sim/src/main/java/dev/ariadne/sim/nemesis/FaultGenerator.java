@@ -19,6 +19,7 @@ final class FaultGenerator {
     /** Kinds that can end the process that they hit. */
     private static final Set<FaultKind> ENDS_PROCESS = EnumSet.of(
             FaultKind.CRASH,
+            FaultKind.KILL,
             FaultKind.CRASH_IN_CALL,
             FaultKind.CRASH_IN_RECOVERY,
             FaultKind.POWER_LOSS,
@@ -97,10 +98,10 @@ final class FaultGenerator {
         List<String> names = crashes.isEmpty() || draws.nextInt(4) == 0 ? faults.names() : crashes;
         String name = names.get(draws.nextInt(names.size()));
         long down = 1 + draws.nextLong(Math.min(faults.outageMaxNanos(), STARTUP_DOWN_MAX_NANOS));
-        return switch (name) {
+        return switch (faults.custom().containsKey(name) ? "custom" : name) {
             case "CRASH", "CRASH_IN_CALL", "CRASH_IN_RECOVERY" -> new Fault.Crash(node, FaultMix.crash(draws), down);
             case "POWER_LOSS" -> new Fault.Crash(node, Crash.POWER_FAILURE, down);
-            case "ROLLING_RESTART" -> new Fault.Crash(node, Crash.PROCESS_KILL, down);
+            case "KILL", "ROLLING_RESTART" -> new Fault.Crash(node, Crash.PROCESS_KILL, down);
             default -> {
                 FaultScope one = new FaultScope(scope.servers(), scope.clients(), List.of(node), scope.exposed());
                 yield FaultCounts.principal(name, new FaultGenerator(faults, one).generate(name, 0, draws))

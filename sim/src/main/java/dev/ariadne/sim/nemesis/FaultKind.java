@@ -2,7 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 /** The kinds of faults that a test can request with {@link Faults}. */
 public enum FaultKind {
-    /** Kills one process or cuts its machine's power, at any moment, and restarts it later. */
+    /** Either kills one process or cuts its machine's power, at any moment, and restarts it later. {@link #KILL} never cuts the power. */
     CRASH,
     /** Crashes a process inside a disk call, or shortly after such a call. */
     CRASH_IN_CALL,
@@ -70,7 +70,9 @@ public enum FaultKind {
      */
     HANG,
     /** Delays one TCP connection or one datagram, so that a request which its sender has abandoned can arrive after the retry. */
-    LATE_DELIVERY;
+    LATE_DELIVERY,
+    /** Kills one process, as {@code kill -9} does, and restarts it later. Data that the process has written survives, even if it was not synced. */
+    KILL;
 
     /** Returns whether this kind corrupts synced data, which a system survives only within the limits of a {@link FaultAtlas}. */
     public boolean damages() {

@@ -162,6 +162,7 @@ public final class FaultMix {
         long nanos = outage(draws);
         Fault fault = switch (kind) {
             case CRASH -> new Fault.Crash(node, crash(draws), nanos);
+            case KILL -> new Fault.Crash(node, Crash.PROCESS_KILL, nanos);
             case CRASH_IN_CALL -> crashInCall(node, nanos, draws);
             case PAUSE -> new Fault.Pause(node, nanos);
             case PARTITION -> partition(nanos, draws);

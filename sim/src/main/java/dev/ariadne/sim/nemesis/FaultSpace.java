@@ -9,6 +9,7 @@ import java.util.TreeMap;
  * The faults that a test permits in one fault window. Times are nanoseconds, and machines are process IDs.
  *
  * @param kinds the names of the requested {@linkplain FaultKind kinds} and custom faults
+ * @param customKinds those of the names that belong to custom faults, which may equal the name of a kind that the test has not requested
  * @param customMachines the only machine that a custom fault can hit, for the custom faults that have one
  * @param victims the servers and clients at which faults are aimed
  * @param allowsTotalPowerLoss whether a {@link Fault.PowerLoss} would hit only victims
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 @Internal
 public record FaultSpace(
         List<String> kinds,
+        List<String> customKinds,
         SortedMap<String, Integer> customMachines,
         List<Integer> servers,
         List<Integer> clients,
@@ -40,6 +42,7 @@ public record FaultSpace(
             List<FaultKind> kinds, List<Integer> servers, int client, long window, long outage) {
         return new FaultSpace(
                 kinds.stream().map(FaultKind::name).toList(),
+                List.of(),
                 new TreeMap<>(),
                 servers,
                 List.of(client),
@@ -50,7 +53,7 @@ public record FaultSpace(
     }
 
     public boolean has(FaultKind kind) {
-        return kinds.contains(kind.name());
+        return kinds.contains(kind.name()) && !customKinds.contains(kind.name());
     }
 
     public boolean canCrash(int machine) {

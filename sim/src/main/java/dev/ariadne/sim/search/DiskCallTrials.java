@@ -39,12 +39,16 @@ public final class DiskCallTrials {
 
     /** Returns every kind of crash at every position of the calls. */
     public static List<TimedFault> crashesAt(List<DiskCallLog.Call> calls) {
+        return crashesAt(calls, List.of(Crash.values()));
+    }
+
+    private static List<TimedFault> crashesAt(List<DiskCallLog.Call> calls, List<Crash> kinds) {
         List<TimedFault> crashes = new ArrayList<>();
         for (DiskCallLog.Call call : calls) {
             for (int position : POSITIONS) {
                 // Only writes and syncs can take effect in part.
                 if (position != POSITIONS[1] || call.kind() != DiskCall.META) {
-                    for (Crash kind : Crash.values()) {
+                    for (Crash kind : kinds) {
                         crashes.add(new TimedFault(
                                 call.from(),
                                 new Fault.CrashInCall(
@@ -64,7 +68,7 @@ public final class DiskCallTrials {
      */
     static List<Trial> sample(Stage stage, List<DiskCallLog.Call> calls, long seed, Draws draws) {
         FaultSpace space = stage.space();
-        Optional<FaultKind> kind = Stream.of(FaultKind.CRASH_IN_CALL, FaultKind.CRASH)
+        Optional<FaultKind> kind = Stream.of(FaultKind.CRASH_IN_CALL, FaultKind.CRASH, FaultKind.KILL)
                 .filter(space::has)
                 .findFirst();
         List<Trial> trials = new ArrayList<>();
@@ -73,7 +77,9 @@ public final class DiskCallTrials {
                 && space.timing().outageLimit() >= DOWN_NANOS
                 && trials.size() < SAMPLE_SIZE) {
             DiskCallLog.Call call = calls.get(draws.nextInt(calls.size()));
-            List<TimedFault> crashes = crashesAt(List.of(call));
+            List<TimedFault> crashes = crashesAt(
+                    List.of(call),
+                    kind.get() == FaultKind.KILL ? List.of(Crash.PROCESS_KILL) : List.of(Crash.values()));
             Fault crash = crashes.get(draws.nextInt(crashes.size())).fault();
             List<Line> lines = List.of(new Line(0, kind.get().name(), crash));
             Group group = new Group(stage, call.node(), "crash at a disk call", Step.NO_PEER, false, true);

@@ -8,7 +8,6 @@ import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.schedule.StepVisits;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -78,7 +77,7 @@ final class StepFaults {
         faults.addPartitions();
         if (space.canCrash(machine)) {
             Fault crash = new Fault.Crash(machine, Crash.PROCESS_KILL, outage);
-            faults.add("downtime", 1, crash, FaultKind.CRASH, FaultKind.ROLLING_RESTART);
+            faults.add("downtime", 1, crash, FaultKind.KILL, FaultKind.CRASH, FaultKind.ROLLING_RESTART);
             faults.add("stop", 2, new Fault.Stop(machine, outage), FaultKind.STOP);
             faults.add(POWER_LOSS, 3, faults.powerLoss(outage), FaultKind.POWER_LOSS);
         }
@@ -97,7 +96,7 @@ final class StepFaults {
         if (space.canCrash(machine)) {
             long down = Math.min(SHORT_DOWN_NANOS, outage);
             Fault kill = new Fault.Crash(machine, Crash.PROCESS_KILL, down);
-            add(KILL, 0, kill, FaultKind.CRASH, FaultKind.CRASH_IN_RECOVERY, FaultKind.ROLLING_RESTART);
+            add(KILL, 0, kill, FaultKind.KILL, FaultKind.CRASH, FaultKind.CRASH_IN_RECOVERY, FaultKind.ROLLING_RESTART);
             add(POWER_LOSS, powerLossRank, powerLoss(down), FaultKind.POWER_LOSS, FaultKind.CRASH);
         }
     }
@@ -133,19 +132,14 @@ final class StepFaults {
             Fault clog = new Fault.Clog(List.of(new Fault.Direction(machine, peer)), outage);
             add("clog", 3, clog, FaultKind.CLOG, FaultKind.HANG);
         }
-        for (String kind : space.kinds()) {
+        for (String kind : space.customKinds()) {
             int target = space.customMachines().getOrDefault(kind, machine);
             boolean isTargeted =
                     space.customMachines().containsKey(kind) ? target == machine || target == peer : isVictim;
-            if (isCustom(kind) && isTargeted) {
+            if (isTargeted) {
                 choices.add(new Choice(kind, kind, new Fault.Custom(kind, target, outage), 2));
             }
         }
-    }
-
-    private static boolean isCustom(String kind) {
-        return Arrays.stream(FaultKind.values())
-                .noneMatch(builtIn -> builtIn.name().equals(kind));
     }
 
     /** Clients that still reach an isolated server can observe its stale state, so that partition comes first. */

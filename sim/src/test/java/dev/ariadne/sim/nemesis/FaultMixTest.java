@@ -50,8 +50,13 @@ class FaultMixTest {
     @Test
     void disk_corruption_is_off_by_default() {
         assertThat(FaultLimits.upTo(1).onMachines().kinds())
-                .hasSize(FaultKind.values().length - 4)
-                .doesNotContain(FaultKind.BIT_ROT, FaultKind.MISDIRECTION, FaultKind.WIPE, FaultKind.LATE_DELIVERY);
+                .hasSize(FaultKind.values().length - 5)
+                .doesNotContain(
+                        FaultKind.BIT_ROT,
+                        FaultKind.MISDIRECTION,
+                        FaultKind.WIPE,
+                        FaultKind.LATE_DELIVERY,
+                        FaultKind.KILL);
     }
 
     @Test
