@@ -23,6 +23,7 @@ import searching.Launches;
 
 /** Tests with episodes, which {@link EpisodeReportsTest} launches. */
 @EnabledIf(Launches.IS_LAUNCHED)
+@SuppressWarnings("deprecation")
 class EpisodeSamples {
     /** Appends each request to two files. Unless its argument is "repair", a crash between the two writes leaves the files different. With "slow", they are 10 ms apart. */
     public static final class Ledger {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import planted.Lines;
 
 /** Checks how episodes run, and how plans describe them. */
+@SuppressWarnings("deprecation")
 class EpisodesTest {
     private static final long SECOND = 1_000_000_000;
 

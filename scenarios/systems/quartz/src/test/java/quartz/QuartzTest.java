@@ -80,6 +80,7 @@ class QuartzTest {
     private void start(Sim sim, int triggersPerJob, Consumer<Machine> options) {
         long latencyNanos = Duration.ofMillis(sim.pick("latencyMillis", 1, 50)).toNanos();
         sim.nemesis().usual(LinkQuality.of(new Latency.Uniform(latencyNanos / 2, latencyNanos)));
+        sim.bootDatabasesConcurrently(); // the documented seeds and plans depend on this order
         // Without this timeout, a session whose client has vanished would hold Quartz's lock indefinitely.
         db = Postgres.on(sim, "db", Schema.resources("org/quartz/impl/jdbcjobstore/tables_postgres.sql", "audit.sql"))
                 .setting("idle_in_transaction_session_timeout", "40s");

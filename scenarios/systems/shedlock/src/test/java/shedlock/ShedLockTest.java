@@ -45,6 +45,7 @@ class ShedLockTest {
     private static void run(Sim sim, int size, int jobs, int socketTimeoutSeconds) {
         long latencyNanos = Duration.ofMillis(sim.pick("latencyMillis", 1, 200)).toNanos();
         sim.nemesis().usual(LinkQuality.of(new Latency.Uniform(latencyNanos / 2, latencyNanos)));
+        sim.bootDatabasesConcurrently(); // the documented seeds and plans depend on this order
         // Without this timeout, a session whose client has vanished would hold its row lock indefinitely.
         Postgres db = Postgres.on(sim, "db", SCHEMA).setting("idle_in_transaction_session_timeout", "30s");
         Holders holders = new Holders(sim);

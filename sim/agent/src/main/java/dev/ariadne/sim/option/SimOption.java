@@ -60,7 +60,7 @@ public enum SimOption {
             TEXT,
             REPLAY,
             "3,7",
-            "Keeps only these [episodes](compatibility.md#earlier-releases) of the seed. `-Dsim.faults` then numbers the faults of these episodes."),
+            "Keeps only these [episodes](api.md#deprecated-methods) of the seed, which are deprecated. `-Dsim.faults` then numbers the faults of these episodes."),
     PLAN("sim.plan", PATH, REPLAY, "FILE", "Replays a plan, such as an edited `SEED.plan`."),
     WITHOUT(
             "sim.without",

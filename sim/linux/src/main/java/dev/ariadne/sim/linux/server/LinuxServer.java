@@ -16,6 +16,7 @@ import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.thread.FrozenTime;
+import dev.ariadne.sim.thread.SimThread;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -41,6 +42,9 @@ public final class LinuxServer extends BootListener {
         default String dataDirectory() {
             return Images.DIRECTORY;
         }
+
+        /** Returns whether the server needs another server to complete its start. */
+        boolean isStandby();
 
         /** Writes the configuration to the machine. It is called before each start, and before a stand-in copies the disk. */
         void writeFiles();
@@ -84,6 +88,7 @@ public final class LinuxServer extends BootListener {
     /** Adds the machine. It starts when simulated time next passes, or at the first {@link #connect}. */
     public LinuxServer(Sim sim, String name, Program program, Product product) {
         this(sim, name, program, product, null);
+        Simulator.of(sim).addInfrastructure(machine, this::finishFirstStart);
     }
 
     private LinuxServer(Sim sim, String name, Program program, Product product, @Nullable LinuxServer original) {
@@ -157,11 +162,7 @@ public final class LinuxServer extends BootListener {
         if (isFirstStart) {
             sim.supervisor().start(machine.id());
         }
-        runUntil(() -> true, 0);
-        Kernel running = kernel;
-        if (running != null && !running.hasEnded()) {
-            runUntil(() -> running.hasEnded() || isServing(), SLEEP_MAX_NANOS);
-        }
+        Kernel running = finishStartOrStop();
         if (running == null || running.hasEnded()) {
             if (isFirstStart || original != null) {
                 throw failure("exited with status " + machine.exitStatus().orElse(1));
@@ -173,6 +174,26 @@ public final class LinuxServer extends BootListener {
             throw failure(running.isStopping() ? "is shutting down" : "does not listen on port " + product.port());
         }
         return new DirectConnection(this, running, socket);
+    }
+
+    private void finishFirstStart() {
+        if (process().incarnations() == 1
+                && machine.isUp()
+                && !product.isStandby()
+                && !isServing()
+                && (kernel == null || !kernel.isStopping())) {
+            SimThread.simulate(this::finishStartOrStop);
+        }
+    }
+
+    /** Runs the program until it serves requests or has ended, and returns its kernel. */
+    private @Nullable Kernel finishStartOrStop() {
+        runUntil(() -> true, 0);
+        Kernel running = kernel;
+        if (running != null && !running.hasEnded()) {
+            runUntil(() -> running.hasEnded() || isServing(), SLEEP_MAX_NANOS);
+        }
+        return running;
     }
 
     private IllegalStateException failure(String what) {

@@ -51,6 +51,7 @@ public final class Kafka {
                         // A broker opens this port only after the controller has unfenced it.
                         .readyOnPort(BrokerSettings.PORT))
                 .toList();
+        brokers.forEach(broker -> Simulator.of(sim).addInfrastructure(broker, () -> {}));
         writeSettings();
         logLevel("WARN");
     }

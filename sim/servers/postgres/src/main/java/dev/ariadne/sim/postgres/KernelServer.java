@@ -32,6 +32,7 @@ final class KernelServer implements Server, LinuxServer.Product {
     private final Initdb initdb;
     private final Settings settings;
     private final LinuxServer server;
+    private final boolean isStandby;
     private final History history;
     private final LostCommitResponse lostCommitResponse;
     private final Set<String> knownRoles = new HashSet<>(Set.of("", "postgres", Settings.DATABASE));
@@ -57,6 +58,7 @@ final class KernelServer implements Server, LinuxServer.Product {
         this.initdb = initdb;
         this.settings = settings;
         this.data = data;
+        isStandby = primary != null;
         var program = new LinuxServer.Program(
                 "PostgreSQL",
                 "postgres",
@@ -111,6 +113,11 @@ final class KernelServer implements Server, LinuxServer.Product {
     @Override
     public int port() {
         return Postgres.PORT;
+    }
+
+    @Override
+    public boolean isStandby() {
+        return isStandby;
     }
 
     @Override

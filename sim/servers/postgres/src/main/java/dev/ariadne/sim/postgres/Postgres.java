@@ -48,7 +48,7 @@ public final class Postgres {
     }
 
     /**
-     * Adds a server with the empty database "app". It starts when simulated time next passes.
+     * Adds a server with the empty database "app". It starts when simulated time next passes, and is ready before other servers start.
      *
      * @param name the machine's host name
      */

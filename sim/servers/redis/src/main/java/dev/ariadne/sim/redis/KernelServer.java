@@ -94,6 +94,11 @@ final class KernelServer implements Server, LinuxServer.Product {
     }
 
     @Override
+    public boolean isStandby() {
+        return primary != null;
+    }
+
+    @Override
     public String dataDirectory() {
         return settings.directory();
     }

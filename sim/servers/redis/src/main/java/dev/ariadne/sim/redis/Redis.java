@@ -65,7 +65,7 @@ public final class Redis {
         }
     }
 
-    /** Adds a server with no data, which programs reach at {@code name:6379}. The run fails if no server is installed. */
+    /** Adds a server with no data, which programs reach at {@code name:6379}. It is ready before other servers start. The run fails if no server is installed. */
     public static Redis on(Sim sim, String name) {
         return add(sim, name, false);
     }
