@@ -2,9 +2,13 @@
   "The isolation checker with Elle's interface. It takes options and a history of Clojure maps, and returns a map with
   Elle's keys. See dev.ariadne.checker.elle.list-append and dev.ariadne.checker.elle.rw-register."
   (:require [clojure.java.io :as io]
-            [dev.ariadne.checker.knossos.history :as history])
+            [dev.ariadne.checker.elle.anomalies :as anomalies]
+            [dev.ariadne.checker.elle.versions :as versions]
+            [dev.ariadne.checker.knossos.history :as history]
+            [dev.ariadne.checker.knossos.options :as options])
   (:import (dev.ariadne.checker.edn Keyword Symbol)
            (dev.ariadne.checker.history Outcome)
+           (dev.ariadne.checker.transaction.graph Cycle Dependencies Dependency EdgeList Graph$Time Scope)
            (dev.ariadne.checker.transaction.isolation IsolationChecker IsolationVerdict)
            (dev.ariadne.checker.transaction.history ObjectKind TransactionRecorder)
            (dev.ariadne.checker.transaction.model ConsistencyModel Decision Occurrence Phenomenon Reason)
@@ -48,7 +52,10 @@
   "Returns the clients' transactions, and for each one the operation to report: its completion, or else its invocation."
   [^ObjectKind kind ops]
   (let [ops      (filterv #(integer? (:process %)) ops)
-        recorder (TransactionRecorder. kind)
+        timed?   (some #(= :invoke (:type %)) ops)
+        ; A history of only completions has a process order, but no real time.
+        ops      (if timed? ops (into [] (mapcat (fn [op] [(assoc op :type :invoke) op])) ops))
+        recorder (doto (TransactionRecorder. kind) (cond-> (not timed?) (.withoutTime)))
         pairs    (history/pairs ops)
         ends     (into {} (keep (fn [[invoked completed]] (when completed [completed invoked]))) pairs)
         begins   (into {} pairs)]
@@ -106,33 +113,91 @@
     (spit (io/file directory "isolation.html") (.html report "history"))
     (spit (io/file directory "isolation.txt") (str (.headline report) "\n\n" (.text report)))))
 
+(def ^:private known-options
+  "Elle's options. The search is limited in steps and draws no plots, so those for timeouts and plots have nothing to configure."
+  #{:consistency-models :anomalies :additional-graphs :directory
+    :wfr-keys? :sequential-keys? :linearizable-keys? :transaction-order
+    :cycle-search-timeout :plot-format :plot-timeout :max-plot-bytes})
+
+(defn- check-options [opts]
+  (options/check-spelling known-options opts)
+  (when (seq (:additional-graphs opts))
+    (throw (IllegalArgumentException.
+            (str ":additional-graphs is not supported; for real-time or process order, choose a model that includes it,"
+                 " such as :strong-snapshot-isolation or :strong-session-snapshot-isolation")))))
+
+(defn- level-that-shows
+  "Returns a model whose check searches for all the named anomalies."
+  [names]
+  (cond
+    (some #(.endsWith ^String % "-realtime") names) ConsistencyModel/STRICT_SERIALIZABLE
+    (some #(.endsWith ^String % "-process") names)  ConsistencyModel/STRONG_SESSION_SERIALIZABLE
+    :else                                           ConsistencyModel/SERIALIZABLE))
+
+(defn- dependency-reason [{:keys [kind], [first-access first-use] :from, [second-access second-use] :to}]
+  (let [one   (first-access first-use)
+        other (second-access second-use)
+        verb  {:read " read ", :write " wrote "}]
+    (Reason. (case kind :ww Dependency/WW, :wr Dependency/WR, :rw Dependency/RW)
+             (to-java (:key first-access)) (to-java (:value one)) (when (= :write second-use) (to-java (:value other)))
+             (:step one) (:step other)
+             (str "%1$s" (verb first-use) (pr-str (:value one)) " and %2$s" (verb second-use) (pr-str (:value other))
+                  " at key " (pr-str (:key first-access)) (when (not= :wr kind) ", which is assumed to be a later version")))))
+
+(defn- cycles-of
+  "Returns the occurrences of cycles among dependencies from dev.ariadne.checker.elle.versions, for each of the levels."
+  [transactions dependencies levels]
+  (let [edges   (EdgeList. (Scope/all transactions) (count dependencies))
+        reasons (into {} (for [{[from] :from, [to] :to, :as dependency} dependencies
+                               :let [^Reason reason (dependency-reason dependency)]]
+                           [[(:txn from) (:txn to) (.kind reason)] reason]))]
+    (doseq [[from to kind] (sort (keys reasons))]
+      (.add edges from to kind))
+    (for [^Graph$Time time (distinct (map #(IsolationChecker/time %) levels))
+          ^Cycle found     (.cycles (Dependencies. edges) time)
+          :let             [txns (mapv long (.transactions found))]]
+      (Occurrence. (Phenomenon/of found) (.transactions found)
+                   (mapv (fn [from to kind] (or (reasons [from to kind]) (Reason/ofTime kind transactions from to)))
+                         txns (rest (cycle txns)) (.dependencies found))
+                   nil ""))))
+
 (defn check
   "Checks a history of transactions on one kind of object. See the namespace's documentation."
-  [kind {:keys [consistency-models anomalies directory] :or {consistency-models [:strict-serializable]}} ops]
-  (let [[transactions shown] (record-history kind ops)
+  [kind {:keys [consistency-models directory] :or {consistency-models [:strict-serializable]} :as opts} ops]
+  (check-options opts)
+  (let [[transactions shown] (record-history kind (cond-> ops (:transaction-order opts) history/index))
         models      (mapv #(ConsistencyModel/named (name %)) consistency-models)
-        verdicts    (mapv #(IsolationChecker/check transactions %) models)
-        wanted      (set (map name anomalies))
+        wanted      (anomalies/expand (:anomalies opts))
+        levels      (distinct (cond-> models (or (seq wanted) (empty? models)) (conj (level-that-shows wanted))))
+        verdicts    (mapv #(IsolationChecker/check transactions %) levels)
+        broken?     #(and (= Decision/BROKEN (.decision ^IsolationVerdict %)) (some #{(.level ^IsolationVerdict %)} models))
         forbidden?  (fn [^Occurrence occurrence]
                       (let [phenomenon (.phenomenon occurrence)
                             excluded   (excluded-by phenomenon)]
                         (or (contains? wanted (.title phenomenon))
                             (boolean (some #(.contains ^java.util.Set excluded %) models)))))
-        occurrences (distinct (mapcat #(.occurrences ^IsolationVerdict %) verdicts))
-        found       (filter forbidden? occurrences)
+        observed    (distinct (mapcat #(.occurrences ^IsolationVerdict %) verdicts))
+        assumed     (when (and (= ObjectKind/RW_REGISTER kind) (versions/assumed? opts))
+                      (versions/analyze opts transactions shown))
+        phenomenon  #(.phenomenon ^Occurrence %)
+        occurrences (cond-> observed
+                      assumed (concat (remove (comp (set (map phenomenon observed)) phenomenon)
+                                              (distinct (cycles-of transactions (:dependencies assumed) levels)))))
+        found       (concat (map #(anomaly shown %) (filter forbidden? occurrences))
+                            (when (or (seq models) (wanted "cyclic-versions")) (:cyclic assumed)))
         excluded    (remove #{ConsistencyModel/CAUSAL}
-                            (ConsistencyModel/above (mapcat #(.excluded (.phenomenon ^Occurrence %)) occurrences)))
+                            (ConsistencyModel/above (cond-> (mapcat #(.excluded (.phenomenon ^Occurrence %)) occurrences)
+                                                      (seq (:cyclic assumed)) (conj ConsistencyModel/READ_UNCOMMITTED))))
         weakest     (ConsistencyModel/weakest excluded)
         decisions   (set (map #(.decision ^IsolationVerdict %) verdicts))
         committed?  (boolean (some #(= :ok (:type %)) shown))]
     (when directory
-      (write-reports! directory (or (first (filter #(= Decision/BROKEN (.decision ^IsolationVerdict %)) verdicts))
-                                    (first verdicts))))
+      (write-reports! directory (or (first (filter broken? verdicts)) (first verdicts))))
     (cond
-      (or (contains? decisions Decision/BROKEN) (seq found))
+      (or (some broken? verdicts) (seq found))
       {:valid?        false
-       :anomaly-types (vec (sort (distinct (map #(keyword (.title (.phenomenon ^Occurrence %))) found))))
-       :anomalies     (group-by :type (map #(anomaly shown %) found))
+       :anomaly-types (vec (sort (distinct (map :type found))))
+       :anomalies     (group-by :type found)
        :not           (into (sorted-set) (map model-name) weakest)
        :also-not      (into (sorted-set) (comp (remove (set weakest)) (map model-name)) excluded)
        :strongest     (into (sorted-set) (map #(keyword (.title ^ConsistencyModel %)))

@@ -1,7 +1,7 @@
 (ns dev.ariadne.checker.elle.rw-register
   "Checks transactions that read and write registers, with the function, options and result keys of Elle's rw-register.
-  See dev.ariadne.checker.elle.list-append. The checker searches for a version order, so it needs no options that
-  assume one."
+  See dev.ariadne.checker.elle.list-append. The checker searches for a version order. It also rejects a history that
+  is invalid under the assumptions :wfr-keys?, :sequential-keys?, :linearizable-keys? or :transaction-order."
   (:require [dev.ariadne.checker.elle.check :as check])
   (:import (dev.ariadne.checker.transaction.history ObjectKind)))
 

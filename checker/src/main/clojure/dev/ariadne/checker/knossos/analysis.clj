@@ -21,6 +21,7 @@
   (:require [dev.ariadne.checker.knossos.budget :as budget]
             [dev.ariadne.checker.knossos.history :as history]
             [dev.ariadne.checker.knossos.model :as model]
+            [dev.ariadne.checker.knossos.options :as options]
             [dev.ariadne.checker.knossos.problem :as problem]
             [dev.ariadne.checker.knossos.transitions :as transitions])
   (:import (dev.ariadne.checker.knossos.problem Problem)
@@ -161,7 +162,8 @@
 
 (defn analysis
   "Checks a history against a model with search. If that search returns no configurations, explain finds them."
-  [search explain model history {:keys [max-steps time-limit]}]
+  [search explain model history {:keys [max-steps time-limit] :as opts}]
+  (options/check-spelling #{:max-steps :time-limit} opts)
   (let [prepared (prepare model history)
         budget   (budget/budget (or max-steps Long/MAX_VALUE))
         decide   #(search (:problem prepared) (:fresh prepared) budget false)]

@@ -69,11 +69,13 @@
   Model
   (step [this _] this)
   Observer
-  (read-only? [_ _] true))
+  (read-only? [_ _] true)
+  clojure.lang.IFn
+  (invoke [this] this)
+  (applyTo [this _] this))
 
-(defn noop
-  "Allows everything."
-  []
+(def noop
+  "A model that allows everything. It is a value, as in Knossos, and calling it returns the same value."
   (->Noop))
 
 (defn- read-one [model held wanted]
@@ -237,7 +239,7 @@
     (make initial)))
 
 (def ^:private by-name
-  {"noop"            (fn [_] (noop))
+  {"noop"            (fn [_] noop)
    "register"        register
    "cas-register"    cas-register
    "multi-register"  (starting "multi-register" Map "a map of registers" #(multi-register (or % {})))

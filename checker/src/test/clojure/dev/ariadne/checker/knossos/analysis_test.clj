@@ -159,6 +159,8 @@
       (is (= :unknown valid?))
       (is (= (str "more than " steps " steps") cause))
       (is (= 1 (:index previous-ok)))))
+  (is (thrown-with-msg? IllegalArgumentException #"did you mean :time-limit"
+                        (doall (analyses (model/cas-register) failed-write-read {:timelimit 1}))))
   (is (= [4 4 4] (verdicts (model/cas-register) failed-write-read {:max-steps 4}))))
 
 (deftest if-both-searches-give-up-the-one-that-got-further-is-reported

@@ -10,6 +10,7 @@
     (if (model/inconsistent? end) (:msg end) end)))
 
 (deftest noop-accepts-every-operation
+  (is (= model/noop (after model/noop [:anything 1])))
   (is (= (model/noop) (after (model/noop) [:anything 1] [:else]))))
 
 (deftest a-register-holds-the-last-written-value

@@ -1,6 +1,7 @@
 package dev.ariadne.checker.transaction.isolation;
 
 import com.google.common.collect.Maps;
+import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Cycle;
 import dev.ariadne.checker.transaction.graph.CycleClass;
 import dev.ariadne.checker.transaction.graph.Dependency;
@@ -127,7 +128,8 @@ public final class IsolationChecker {
     }
 
     /** Returns whether a model constrains process order, real time or neither. */
-    private static Time time(ConsistencyModel level) {
+    @Internal
+    public static Time time(ConsistencyModel level) {
         if (level.implies(ConsistencyModel.STRONG_READ_UNCOMMITTED)) {
             return Time.REALTIME;
         }
