@@ -14,7 +14,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <ariadne.version>0.4.0</ariadne.version>
     <!-- These options shorten the wait for a result. Ariadne's docs/troubleshooting.md#jvm-options explains them. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:+UseParallelGC -XX:MetaspaceSize=256m "-javaagent:${settings.localRepository}/dev/ariadne/ariadne-sim-agent/${ariadne.version}/ariadne-sim-agent-${ariadne.version}.jar"</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:+UseParallelGC -XX:MetaspaceSize=256m</argLine>
   </properties>
 
   <dependencies>
@@ -47,6 +47,15 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <!-- The agent cannot be in the property argLine, because @{argLine} would not resolve its path. -->
+              <argLine>@{argLine} "-javaagent:${settings.localRepository}/dev/ariadne/ariadne-sim-agent/${ariadne.version}/ariadne-sim-agent-${ariadne.version}.jar"</argLine>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
