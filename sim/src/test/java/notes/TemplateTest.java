@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class TemplateTest {
     private static final String FIX = "                    notes.getFD().sync();\n";
 
-    private static final Pattern JAVA = Pattern.compile("(?s)```java\n(.*?)```\n");
+    private static final Pattern JAVA = Pattern.compile("(?s)```java\n(?:import [^\n]*\n+)*(.*?)```\n");
 
     private final Path top = Path.of(System.getProperty("ariadne.top"));
 

@@ -35,7 +35,8 @@ class PaymentsTest {
 
     @Test
     void the_manual_shows_this_test() throws Exception {
-        String example = Files.readString(Path.of("../../../docs/servers.md")).split("```(java)?\n", -1)[1];
+        String example =
+                Files.readString(Path.of("../../../docs/servers.md")).split("```(java)?\n(import .*\n+)*", -1)[1];
         assertThat(Files.readString(Path.of("src/test/java/postgres/PaymentsTest.java")))
                 .containsIgnoringWhitespaces(example.replace("@SimTest", "@SimTest(seeds = 5)"));
     }

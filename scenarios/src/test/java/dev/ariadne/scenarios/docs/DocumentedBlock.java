@@ -6,10 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A code block in the docs: either fenced, with or without a language, or indented by four spaces. */
-public record DocumentedBlock(String page, int line, String language, String text) {
+/** A code block in the docs: either fenced, with or without a language, or indented by four spaces. Its text omits the Java imports. */
+public record DocumentedBlock(String page, int line, String language, List<String> imports, String text) {
+    static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?([\\w.]+);\n+");
+
     private static final Path TOP = Path.of("..");
     private static final String INDENT = "    ";
     private static final String FENCE = "```";
@@ -59,7 +62,14 @@ public record DocumentedBlock(String page, int line, String language, String tex
 
     private static DocumentedBlock block(Path page, int begin, String language, List<String> lines) {
         String text = String.join("\n", lines).stripTrailing().stripIndent();
-        return new DocumentedBlock(page.getFileName().toString(), begin + 1, language, text);
+        List<String> imports =
+                IMPORT.matcher(text).results().map(found -> found.group(1)).toList();
+        return new DocumentedBlock(
+                page.getFileName().toString(),
+                begin + 1,
+                language,
+                imports,
+                IMPORT.matcher(text).replaceAll(""));
     }
 
     @Override

@@ -84,6 +84,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci | .ci/run
                     architecture.md |  raft | drawing
                     api.md | Assert. | AntithesisSamples
+                    api.md | @Property | JournalPropertyTest
                     benchmarks.md | mvn -q -pl raft -Pbench | by hand
                     benchmarks.md | mvn -P mutation | by hand
                     benchmarks.md | mvn -f scenarios/jetcd.xml | by hand
@@ -186,7 +187,7 @@ class DocumentedBlocksTest {
             blocks.addAll(DocumentedBlock.of(page));
             for (MatchResult found :
                     INLINE.matcher(Files.readString(page)).results().toList()) {
-                blocks.add(new DocumentedBlock(page.getFileName().toString(), 0, "", found.group(1)));
+                blocks.add(new DocumentedBlock(page.getFileName().toString(), 0, "", List.of(), found.group(1)));
             }
         }
         return blocks;

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
 
-/** Runs Java code as a page shows it: without imports, and in the middle of a method. */
+/** Runs Java code as a page shows it: in the middle of a method, and with only some of its imports. */
 public final class ShownCode {
     private ShownCode() {}
 
@@ -17,7 +17,11 @@ public final class ShownCode {
     public static void run(String code, Path directory, String... imports) throws Exception {
         StringBuilder source = new StringBuilder("import java.nio.file.*; import java.time.*; import java.util.*;\n");
         List.of(imports).forEach(each -> source.append("import ").append(each).append(";\n"));
-        source.append("public class Shown { public static void run() throws Exception {\n" + code + "\n}}\n");
+        String body = DocumentedBlock.IMPORT.matcher(code).replaceAll(found -> {
+            source.append(found.group());
+            return "";
+        });
+        source.append("public class Shown { public static void run() throws Exception {\n" + body + "\n}}\n");
         Path file = Files.writeString(directory.resolve("Shown.java"), source);
         int result = ToolProvider.getSystemJavaCompiler()
                 .run(
