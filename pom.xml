@@ -75,6 +75,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.23.0</jackson.version>
+    <jetbrains-annotations.version>26.0.2</jetbrains-annotations.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version> <!-- The documented seeds and bugs depend on this version. -->
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version> <!-- Later versions have different terms of use. -->
@@ -120,6 +121,11 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains</groupId>
+        <artifactId>annotations</artifactId>
+        <version>${jetbrains-annotations.version}</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
@@ -233,6 +239,12 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <!-- ApiStatus.Internal has no elements and is not retained at run time, so users need this library neither to compile nor to run. -->
+      <groupId>org.jetbrains</groupId>
+      <artifactId>annotations</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>

@@ -21,6 +21,12 @@
 
   <dependencies>
     <dependency>
+      <!-- The command `bugs` compiles changed sources of the other modules, which use these annotations. -->
+      <groupId>org.jetbrains</groupId>
+      <artifactId>annotations</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>dev.ariadne</groupId>
       <artifactId>ariadne-raft</artifactId>
       <version>${project.version}</version>

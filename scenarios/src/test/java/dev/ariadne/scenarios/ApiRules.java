@@ -129,6 +129,6 @@ final class ApiRules {
 
     private static boolean isMarked(HasAnnotations<?> element) {
         return element.getAnnotations().stream()
-                .anyMatch(annotation -> annotation.getRawType().getName().matches("dev\\.ariadne\\.\\w+\\.Internal"));
+                .anyMatch(annotation -> annotation.getRawType().getSimpleName().equals("Internal"));
     }
 }

@@ -13,5 +13,5 @@
 @NullMarked
 package dev.ariadne.checker.edn;
 
-import dev.ariadne.checker.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

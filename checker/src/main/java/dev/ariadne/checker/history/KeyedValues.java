@@ -1,11 +1,11 @@
 package dev.ariadne.checker.history;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.edn.Tagged;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Detects and splits values that are pairs {@code [key value]}, Jepsen's notation for independent keys. */

@@ -1,6 +1,5 @@
 package dev.ariadne.checker.history;
 
-import dev.ariadne.checker.Internal;
 import java.lang.reflect.Array;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a client's values into values that a history can keep and compare with {@code equals}. */

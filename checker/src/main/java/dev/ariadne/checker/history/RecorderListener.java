@@ -1,7 +1,7 @@
 package dev.ariadne.checker.history;
 
-import dev.ariadne.checker.Internal;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,5 +17,5 @@
 @NullMarked
 package dev.ariadne.checker.knossos;
 
-import dev.ariadne.checker.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,10 @@
 package dev.ariadne.checker.model;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import java.util.List;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.ariadne.checker.model;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A model of an object that holds at most one value. Every operation reads the value, replaces it, or both. */

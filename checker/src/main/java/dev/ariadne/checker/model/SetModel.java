@@ -1,8 +1,8 @@
 package dev.ariadne.checker.model;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import java.util.Collection;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A model of a set, which classifies operations for the fast paths. */

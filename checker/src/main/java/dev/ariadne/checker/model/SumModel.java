@@ -1,8 +1,8 @@
 package dev.ariadne.checker.model;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import java.math.BigInteger;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A model of a counter. Every operation adds to the sum or reads it. */

@@ -1,7 +1,7 @@
 package dev.ariadne.checker.model;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A model of a string. Every operation reads it, replaces it or appends to it. */

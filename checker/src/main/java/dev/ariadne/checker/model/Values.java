@@ -1,7 +1,7 @@
 package dev.ariadne.checker.model;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.edn.EdnWriter;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Formats values for reports. */

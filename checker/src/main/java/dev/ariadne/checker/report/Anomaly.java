@@ -1,9 +1,9 @@
 package dev.ariadne.checker.report;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import java.util.List;
 import java.util.Locale;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The classification and description of a linearizability violation.

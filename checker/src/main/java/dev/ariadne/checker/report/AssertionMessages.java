@@ -1,10 +1,10 @@
 package dev.ariadne.checker.report;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Moment;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.history.Recorder;
 import java.util.Locale;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Message parts that the assertions on histories share. This class is public only for the assertion on transactions. */
 @Internal

@@ -1,12 +1,12 @@
 package dev.ariadne.checker.report;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Model;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A small set of operations that contradict each other, and thereby prove that an object's history is not linearizable.

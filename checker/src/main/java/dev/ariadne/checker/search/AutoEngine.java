@@ -1,11 +1,11 @@
 package dev.ariadne.checker.search;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.CellModel;
 import dev.ariadne.checker.model.Model;
 import java.util.EnumSet;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package dev.ariadne.checker.search;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.Model;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * An algorithm that decides linearizability. It is deterministic: the same arguments give the same verdict and step

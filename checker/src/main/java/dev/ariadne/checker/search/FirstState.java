@@ -1,9 +1,9 @@
 package dev.ariadne.checker.search;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.model.AnyFirst;
 import dev.ariadne.checker.model.Model;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The former name of {@link InitialStateChooser}.

@@ -1,6 +1,5 @@
 package dev.ariadne.checker.search;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.AnyFirst;
@@ -8,6 +7,7 @@ import dev.ariadne.checker.model.Model;
 import dev.ariadne.checker.model.Partition;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package dev.ariadne.checker.search;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.history.Operation;
 import dev.ariadne.checker.model.CellModel;
@@ -9,6 +8,7 @@ import dev.ariadne.checker.model.Partition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Decides whether a history is linearizable (Herlihy and Wing 1990). It is linearizable if each operation can take

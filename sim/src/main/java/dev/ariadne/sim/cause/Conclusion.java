@@ -2,7 +2,6 @@ package dev.ariadne.sim.cause;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.SourceFile;
 import dev.ariadne.sim.world.Chronicle;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,6 @@ package dev.ariadne.sim.cause;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.observe.CodePath;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.InjectedFault;
@@ -17,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The variants of a failing run in which one fault is removed, moved or shortened, and their results. */

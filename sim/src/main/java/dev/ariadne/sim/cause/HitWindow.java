@@ -1,12 +1,12 @@
 package dev.ariadne.sim.cause;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Origin;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

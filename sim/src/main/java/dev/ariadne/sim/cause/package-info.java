@@ -19,5 +19,5 @@
 @NullMarked
 package dev.ariadne.sim.cause;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

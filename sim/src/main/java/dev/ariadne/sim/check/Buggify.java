@@ -2,12 +2,12 @@ package dev.ariadne.sim.check;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.check;
 
-import dev.ariadne.sim.Internal;
 import java.util.Arrays;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The kinds of violations that the simulator reports itself. A {@link Violation} carries the label of its kind as the name of its check. */
 @Internal

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.check;
 
 import com.google.common.base.Throwables;
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Adds the root cause of an exception to a message. */
 @Internal

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.disk;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The metadata of a file, directory or symbolic link.

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.disk;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** A listener for changes in one directory, like an inotify watch. */
 @Internal

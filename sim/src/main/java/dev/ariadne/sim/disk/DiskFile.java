@@ -2,10 +2,10 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.sim.Internal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** An open file of a {@link SimDisk}, or a directory opened to be synced. Positions and sizes count bytes. */

@@ -2,10 +2,10 @@ package dev.ariadne.sim.disk;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedMap;
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A reference to a file, directory or link that stays valid if the node is renamed or deleted. Only a change takes simulated time. */

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.disk;
 
 import com.google.common.collect.ImmutableSortedMap;
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.PathWalk.Place;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.disk;
 
-import dev.ariadne.sim.Internal;
 import java.nio.ByteBuffer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The memory behind the mappings of a file. It holds the file's bytes, except where the program has written bytes that the disk has not

@@ -2,7 +2,6 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Cursor;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Mixer;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,13 +1,13 @@
 package dev.ariadne.sim.harness;
 
 import com.google.common.collect.Maps;
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.check.Reached;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.world.Mixer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Adds up the runs of a batch for its {@link BatchReport}. */

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.harness.Excerpt.Stretch;
 import java.io.IOException;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the point at which two runs of a seed begin to differ. It repeats both runs and traces only a range of their records. */

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.check.Buggify;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.check.FailureType;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The methods of {@link Sim} that earlier releases offered, and that are now internal or deprecated. */
 @SuppressWarnings("InlineMeSuggester") // a tool must not replace a deprecated call with an internal one

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** A range of a run's trace, with the stack that recorded each line. */
 @Internal

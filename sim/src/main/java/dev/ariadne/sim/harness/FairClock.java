@@ -1,9 +1,9 @@
 package dev.ariadne.sim.harness;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.Jdwp;
 import java.lang.management.ManagementFactory;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Measures time for limits that must not depend on how busy the computer is. It counts the time during which this JVM was running or idle, and

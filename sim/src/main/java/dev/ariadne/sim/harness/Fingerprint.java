@@ -1,11 +1,11 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Trace;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A summary of a run, which is equal for two deterministic runs of one seed.

@@ -3,7 +3,6 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.util.concurrent.Futures;
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Trials;
 import java.util.LinkedHashMap;
@@ -13,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Runs the plan that the shrinker requests. Meanwhile, other threads speculatively run the plans that it is likely to request next. */
 @Internal

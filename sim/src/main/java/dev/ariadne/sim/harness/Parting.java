@@ -1,12 +1,12 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.harness.Excerpt.Line;
 import dev.ariadne.sim.harness.Excerpt.Stretch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the result of a {@link DivergenceFinder} in full detail, including the simulator's own stack frames. */

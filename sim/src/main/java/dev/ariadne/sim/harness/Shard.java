@@ -1,11 +1,11 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.Internal;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The part of a batch of seeds that one CI worker runs.

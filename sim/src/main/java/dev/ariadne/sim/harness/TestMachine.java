@@ -2,7 +2,6 @@ package dev.ariadne.sim.harness;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.process.ProcessHooks;
@@ -25,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.machine.CodeProgress;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.TestClasses;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Reports work that is unfinished when a test method returns, so that assertions which never ran do not count as passed. */
 @Internal

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.junit;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.settings.OptionCheck;
 import dev.ariadne.sim.settings.Options;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Counts the tests with {@link SimTest} or {@link OnMachine} that this JVM has run. A build that has only such tests has simulated something. */
 @Internal

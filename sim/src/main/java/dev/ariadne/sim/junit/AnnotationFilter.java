@@ -1,8 +1,8 @@
 package dev.ariadne.sim.junit;
 
-import dev.ariadne.sim.Internal;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.junit.platform.commons.JUnitException;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.FilterResult;

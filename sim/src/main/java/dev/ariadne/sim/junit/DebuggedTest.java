@@ -1,6 +1,5 @@
 package dev.ariadne.sim.junit;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.batch.TestParts.Part;
 import dev.ariadne.sim.option.SimOption;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestExecutionListener;

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.junit;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.machine.TestClasses;
@@ -11,6 +10,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.junit.platform.engine.discovery.ClassSelector;
 import org.junit.platform.engine.discovery.MethodSelector;
 import org.junit.platform.launcher.LauncherDiscoveryListener;

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** A program that is prepared for one machine. Rolling upgrades use it to deploy a version and to restore the previous one. */
 @Internal

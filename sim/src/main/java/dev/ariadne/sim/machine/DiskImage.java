@@ -1,6 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.Attributes;
 import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.FileTree;
@@ -13,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** An immutable copy of a directory of a machine. Other runs install it, so that they need not repeat the work that created it. */
 @Internal

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.WaitingThreads;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Passes calls from simulated threads to the driver, which is the thread that runs the event loop. A caller waits in simulated time. */

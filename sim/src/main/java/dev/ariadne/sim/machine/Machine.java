@@ -4,7 +4,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.base.Splitter;
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.process.SimProcess;
@@ -20,6 +19,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

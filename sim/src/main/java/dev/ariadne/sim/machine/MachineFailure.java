@@ -1,6 +1,6 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Ends a run because of a failure on a thread of a machine. That failure is the cause of this exception. */
 @Internal

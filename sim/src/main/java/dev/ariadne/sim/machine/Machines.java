@@ -1,6 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.disk.DiskTiming;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The machines of one run, and their shared state. */

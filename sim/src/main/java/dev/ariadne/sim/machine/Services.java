@@ -2,7 +2,6 @@ package dev.ariadne.sim.machine;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.process.MachineHooks;
 import dev.ariadne.sim.socket.Routing;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the test harness access to the servers and clients on machines. This class is internal. */

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.agent.rewrite.References;
 import dev.ariadne.sim.hook.thread.TestThreads;
@@ -13,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.file.ProjectFolder;
 import dev.ariadne.sim.loading.ProgramSpace;
 import dev.ariadne.sim.socket.RequestFailure;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A process that behaves like the JVM in which a build tool runs an ordinary test. Only an exception of its task fails the run, because a test

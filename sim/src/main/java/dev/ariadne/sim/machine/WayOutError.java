@@ -1,8 +1,8 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.thread.Stacks;
 import java.net.URL;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Reports a call that is not simulated. The message names the call, the source line and library that made it, and a remedy. */
 public final class WayOutError extends Error {

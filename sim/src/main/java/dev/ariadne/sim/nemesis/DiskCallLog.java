@@ -1,10 +1,10 @@
 package dev.ariadne.sim.nemesis;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.process.Supervisor;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Lists the disk calls that a {@link Fault.CrashInCall} can target. These are the calls that servers made while the test allowed faults. */
 @Internal

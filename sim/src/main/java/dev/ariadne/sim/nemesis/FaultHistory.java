@@ -1,13 +1,13 @@
 package dev.ariadne.sim.nemesis;
 
 import com.google.common.collect.Lists;
-import dev.ariadne.sim.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The fault windows of a run, and the faults that have begun in them. Times are nanoseconds of simulated time. */
 @Internal

@@ -2,12 +2,12 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Limits the random faults that the built-in scenarios and the deprecated {@code Sim.faults} generate. Tests use {@link Faults} instead.

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.nemesis;
 
-import dev.ariadne.sim.Internal;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The faults that a test permits in one fault window. Times are nanoseconds, and machines are process IDs.

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.nemesis;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.schedule.Step;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -8,6 +7,7 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Reads and changes the properties that many kinds of faults share, for experiments with a failing run. */
 @Internal

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.nemesis;
 
-import dev.ariadne.sim.Internal;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A restart that a rollout has begun. A traced run attaches it to its chronicle, so that the cause analysis knows which version each process ran.

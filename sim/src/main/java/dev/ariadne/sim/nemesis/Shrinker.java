@@ -2,7 +2,6 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.schedule.Scheduling;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Shrinks a failing plan by delta debugging: it removes operations, faults, knobs and reseeds, first many at a time and then fewer, as long as the

@@ -1,11 +1,11 @@
 package dev.ariadne.sim.nemesis;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.schedule.Switch;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Converts between the scheduling decisions of a run and the lines of a plan. */
 @Internal

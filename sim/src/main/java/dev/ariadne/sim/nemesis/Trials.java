@@ -1,7 +1,7 @@
 package dev.ariadne.sim.nemesis;
 
-import dev.ariadne.sim.Internal;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Runs plans to find out whether they still show the failure that is being shrunk. */
 @Internal

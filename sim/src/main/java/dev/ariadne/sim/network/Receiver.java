@@ -1,6 +1,6 @@
 package dev.ariadne.sim.network;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Handles the messages that arrive at an endpoint. */
 @FunctionalInterface

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.process;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A running incarnation of a program. */

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.process;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.SimDisk;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated process. Its disk and its clock outlive its incarnations. */

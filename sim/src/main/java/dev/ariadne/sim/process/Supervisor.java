@@ -2,7 +2,6 @@ package dev.ariadne.sim.process;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.check.Buggify;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskTiming;
@@ -16,6 +15,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Starts, crashes and pauses simulated processes, and injects faults into their clocks. */
 public final class Supervisor {

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.process;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.Crash;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Receives the lifecycle events of processes. An exception from a listener ends the run. */
 @Internal

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.process;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.world.Trace;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Extends {@link Host} for programs that have their own threads. The threads run on the event loop, one time slice at a time. */
 @Internal

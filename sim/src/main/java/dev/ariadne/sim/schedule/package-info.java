@@ -8,5 +8,5 @@
 @NullMarked
 package dev.ariadne.sim.schedule;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -15,5 +15,5 @@
 @NullMarked
 package dev.ariadne.sim.search;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

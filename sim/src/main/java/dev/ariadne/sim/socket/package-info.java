@@ -14,5 +14,5 @@
 @NullMarked
 package dev.ariadne.sim.socket;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

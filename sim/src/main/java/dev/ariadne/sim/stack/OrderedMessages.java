@@ -1,12 +1,12 @@
 package dev.ariadne.sim.stack;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.network.Receiver;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Host;
 import java.net.BindException;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Ordered, at-most-once messaging over TCP for programs that are written against {@link Host}. Use {@link #send} instead of {@link Host#send},

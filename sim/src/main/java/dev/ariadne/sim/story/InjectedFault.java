@@ -1,6 +1,5 @@
 package dev.ariadne.sim.story;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
@@ -14,6 +13,7 @@ import dev.ariadne.sim.world.Event;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A fault as it happened in a traced run.

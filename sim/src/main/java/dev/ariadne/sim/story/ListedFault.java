@@ -1,6 +1,5 @@
 package dev.ariadne.sim.story;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.ScriptedFault;
@@ -8,6 +7,7 @@ import dev.ariadne.sim.world.Chronicle;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

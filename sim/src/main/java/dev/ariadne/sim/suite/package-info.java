@@ -7,5 +7,5 @@
 @NullMarked
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -20,5 +20,5 @@
 @NullMarked
 package dev.ariadne.sim.thread;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

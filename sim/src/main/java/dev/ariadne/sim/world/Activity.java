@@ -1,6 +1,6 @@
 package dev.ariadne.sim.world;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * One action or event of the program on a machine, such as a file write or a timeout. A {@link Chronicle} keeps

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.world;
 
-import dev.ariadne.sim.Internal;
 import java.nio.ByteBuffer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Records the {@link Activity activities} of one process, with the calling thread as their origin. */

@@ -2,9 +2,9 @@ package dev.ariadne.sim.world;
 
 import static com.google.common.base.Verify.verify;
 
-import dev.ariadne.sim.Internal;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The local time of a job, which runs ahead of the world's clock. A job runs immediately, as plain blocking code. Each

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.world;
 
 import com.google.common.collect.ImmutableSet;
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * An event of a run, with its cause.

@@ -3,8 +3,8 @@ package dev.ariadne.sim.world;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
-import dev.ariadne.sim.Internal;
 import java.util.Arrays;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A priority queue of actions, ordered by time, then lane, then insertion. It is a 4-ary heap with primitive keys. */

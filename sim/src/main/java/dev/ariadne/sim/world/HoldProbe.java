@@ -1,8 +1,8 @@
 package dev.ariadne.sim.world;
 
-import dev.ariadne.sim.Internal;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Collects what a run does after one pass of a code site, so that a hold at that pass can be moved or shortened. It does not change the run. */
 @Internal

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.world;
 
-import dev.ariadne.sim.Internal;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** 64-bit hash functions for random streams and trace hashes. The results are the same on every JVM. */
 @Internal

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.world;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Describes the data of one TCP connection in the terms of its protocol, for example as SQL statements and their results. Each end of the

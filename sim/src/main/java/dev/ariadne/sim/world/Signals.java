@@ -1,8 +1,8 @@
 package dev.ariadne.sim.world;
 
-import dev.ariadne.sim.Internal;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Records when a run first reached each situation, code site and log statement, so that a search can continue from there. Recording does

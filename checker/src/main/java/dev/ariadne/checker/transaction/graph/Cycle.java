@@ -1,7 +1,7 @@
 package dev.ariadne.checker.transaction.graph;
 
-import dev.ariadne.checker.Internal;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A dependency cycle: each transaction precedes the next, and the last precedes the first.

@@ -1,7 +1,7 @@
 package dev.ariadne.checker.transaction.graph;
 
-import dev.ariadne.checker.Internal;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The classes of cycles that isolation levels forbid, worst first. Each class is defined by the kinds of dependencies

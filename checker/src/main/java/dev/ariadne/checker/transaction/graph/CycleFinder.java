@@ -1,6 +1,5 @@
 package dev.ariadne.checker.transaction.graph;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Graph.Time;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -8,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Finds the shortest cycle of each class in each component, worst class first. It skips a class if a cycle that was

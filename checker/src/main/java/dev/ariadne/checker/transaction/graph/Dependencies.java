@@ -1,12 +1,12 @@
 package dev.ariadne.checker.transaction.graph;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Graph.Time;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The dependency graph of a history, with queries for its cycles and for the levels that they violate. */
 @Internal

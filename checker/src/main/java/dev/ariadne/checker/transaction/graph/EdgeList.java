@@ -1,7 +1,7 @@
 package dev.ariadne.checker.transaction.graph;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.history.Ints;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Collects edges in the order in which they are found.

@@ -1,7 +1,7 @@
 package dev.ariadne.checker.transaction.graph;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The dependency graph of a history, as adjacency lists with implicit time edges.

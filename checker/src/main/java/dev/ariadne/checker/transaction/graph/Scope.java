@@ -1,7 +1,7 @@
 package dev.ariadne.checker.transaction.graph;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The subset of a history's transactions that a graph covers, renumbered from 0 in the same order. */

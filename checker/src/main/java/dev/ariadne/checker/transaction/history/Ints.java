@@ -1,7 +1,7 @@
 package dev.ariadne.checker.transaction.history;
 
-import dev.ariadne.checker.Internal;
 import java.util.Arrays;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** A growable list of ints. */
 @Internal

@@ -1,6 +1,5 @@
 package dev.ariadne.checker.transaction.history;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.edn.EdnWriter;
 import dev.ariadne.checker.history.Outcome;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

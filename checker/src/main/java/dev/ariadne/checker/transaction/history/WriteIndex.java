@@ -1,7 +1,7 @@
 package dev.ariadne.checker.transaction.history;
 
-import dev.ariadne.checker.Internal;
 import java.util.function.BiConsumer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** A hash index of writes and appends by key and value. Each key has its own region of one table, for memory locality. */
 @Internal

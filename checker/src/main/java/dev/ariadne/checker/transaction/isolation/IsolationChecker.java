@@ -1,7 +1,6 @@
 package dev.ariadne.checker.transaction.isolation;
 
 import com.google.common.collect.Maps;
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Cycle;
 import dev.ariadne.checker.transaction.graph.CycleClass;
 import dev.ariadne.checker.transaction.graph.Dependency;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Decides which consistency models a history of transactions satisfies. */
 public final class IsolationChecker {

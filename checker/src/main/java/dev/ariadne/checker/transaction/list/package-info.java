@@ -3,5 +3,5 @@
 @NullMarked
 package dev.ariadne.checker.transaction.list;
 
-import dev.ariadne.checker.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

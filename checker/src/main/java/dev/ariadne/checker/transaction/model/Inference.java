@@ -1,10 +1,10 @@
 package dev.ariadne.checker.transaction.model;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Dependencies;
 import dev.ariadne.checker.transaction.graph.Dependency;
 import dev.ariadne.checker.transaction.graph.Graph.Time;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The facts that can be inferred from a history of transactions on one kind of object. */

@@ -18,11 +18,11 @@ import static dev.ariadne.checker.transaction.model.ConsistencyModel.STRONG_SNAP
 import static dev.ariadne.checker.transaction.model.ConsistencyModel.UPDATE_ATOMIC;
 
 import com.google.common.collect.ImmutableList;
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Cycle;
 import dev.ariadne.checker.transaction.graph.CycleClass;
 import dev.ariadne.checker.transaction.graph.Graph.Time;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The anomalies that consistency models forbid, worst first. The names are those of Adya (1999) and Elle. */
 public enum Phenomenon {

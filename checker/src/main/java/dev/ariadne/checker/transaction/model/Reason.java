@@ -1,8 +1,8 @@
 package dev.ariadne.checker.transaction.model;
 
-import dev.ariadne.checker.Internal;
 import dev.ariadne.checker.transaction.graph.Dependency;
 import dev.ariadne.checker.transaction.history.TransactionHistory;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

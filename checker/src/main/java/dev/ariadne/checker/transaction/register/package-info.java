@@ -6,5 +6,5 @@
 @NullMarked
 package dev.ariadne.checker.transaction.register;
 
-import dev.ariadne.checker.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

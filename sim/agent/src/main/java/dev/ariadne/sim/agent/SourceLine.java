@@ -1,6 +1,5 @@
 package dev.ariadne.sim.agent;
 
-import dev.ariadne.sim.Internal;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A line of the user's code, with the variables that it uses. Rewritten code refers to a line by its {@link #index}, which differs between JVMs. */

@@ -18,5 +18,5 @@
 @NullMarked
 package dev.ariadne.sim.agent;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

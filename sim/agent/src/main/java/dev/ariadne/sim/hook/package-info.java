@@ -10,5 +10,5 @@
 @NullMarked
 package dev.ariadne.sim.hook;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -8,5 +8,5 @@
 @NullMarked
 package dev.ariadne.sim.library;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -3,4 +3,5 @@
 @NullMarked
 package dev.ariadne.maven;
 
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

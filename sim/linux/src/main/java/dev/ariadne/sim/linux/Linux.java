@@ -1,6 +1,5 @@
 package dev.ariadne.sim.linux;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.linux.tracer.Tracer;
 import dev.ariadne.sim.linux.tracer.TracerException;
 import dev.ariadne.sim.machine.JavaProgram;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Finds a Linux program, so that a machine can run it like a Java program. The threads, child processes, clocks and random numbers of the

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.mysql;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.linux.server.Console;
@@ -9,6 +8,7 @@ import dev.ariadne.sim.machine.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The machine of a MySQL or MariaDB server. {@link MySql} and the containers add their own accounts and databases to it. */

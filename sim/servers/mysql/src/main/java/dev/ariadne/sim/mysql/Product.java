@@ -1,6 +1,5 @@
 package dev.ariadne.sim.mysql;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.linux.server.Images;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The servers that speak MySQL's protocol. */
 @Internal

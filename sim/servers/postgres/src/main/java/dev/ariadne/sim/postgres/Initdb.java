@@ -1,6 +1,5 @@
 package dev.ariadne.sim.postgres;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The options with which a cluster is created. A container has its own, as its image would.
