@@ -7,9 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a package, type or member that is public only because another part of Ariadne uses it. Such an element is not
- * part of the API, and the published Javadoc omits it. A mark on a package or type also applies to everything inside it.
+ * Marks a package, type or member that is not part of the API.
+ *
+ * @deprecated Ariadne now marks its internals with {@code org.jetbrains.annotations.ApiStatus.Internal}, which IDEs recognize.
  */
+@Deprecated
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.PACKAGE, ElementType.TYPE, ElementType.CONSTRUCTOR, ElementType.METHOD, ElementType.FIELD})

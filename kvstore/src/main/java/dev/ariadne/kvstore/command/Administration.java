@@ -2,12 +2,12 @@ package dev.ariadne.kvstore.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.ConfChange.Single;
 import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** An administrative request to the cluster. All such requests are safe to retry. */
 public sealed interface Administration extends Operation, KvRequest.Body {

@@ -17,7 +17,6 @@ import dev.ariadne.kvstore.command.KvOperation.Read;
 import dev.ariadne.kvstore.command.KvOperation.Stale;
 import dev.ariadne.kvstore.command.KvOperation.Update;
 import dev.ariadne.kvstore.command.KvOperation.Watch;
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.codec.CodecException;
@@ -28,6 +27,7 @@ import dev.ariadne.raft.membership.NodeId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes commands, results, requests and replies. */

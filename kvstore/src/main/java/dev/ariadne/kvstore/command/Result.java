@@ -2,10 +2,10 @@ package dev.ariadne.kvstore.command;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The result of an {@link Operation}. Most results come from the state machine when it applies a {@link Command}. */

@@ -1,11 +1,11 @@
 package dev.ariadne.kvstore.command;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.log.Bytes;
 import java.util.zip.CRC32C;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Wraps every encoded value in an envelope. A value together with its envelope is called a form. A form consists of a

@@ -1,9 +1,9 @@
 package dev.ariadne.kvstore.host;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.core.RaftConfig.Limits;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.storage.WalOptions;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Derives a node's default limits from the size of its heap. The limits on the log and on request bodies count payload

@@ -4,9 +4,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.internal.http.ConnectionLimits;
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.host.OpenFiles;
 import java.time.Duration;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Limits on the resources that HTTP clients can use on a node.

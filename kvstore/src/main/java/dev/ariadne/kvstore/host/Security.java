@@ -6,7 +6,6 @@ import static java.nio.file.Files.mismatch;
 import dev.ariadne.kvstore.internal.http.AccessControl;
 import dev.ariadne.kvstore.internal.http.ServerSecurity;
 import dev.ariadne.kvstore.internal.http.Tokens;
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.Pem;
 import dev.ariadne.raft.host.Wire;
@@ -16,6 +15,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

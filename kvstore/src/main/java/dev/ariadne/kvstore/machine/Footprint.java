@@ -1,8 +1,8 @@
 package dev.ariadne.kvstore.machine;
 
 import dev.ariadne.kvstore.command.Result;
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.Bytes;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Estimates the heap bytes that stored data occupies. The estimates are the same on every replica and JVM. */

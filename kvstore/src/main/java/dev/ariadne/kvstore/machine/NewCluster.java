@@ -1,6 +1,5 @@
 package dev.ariadne.kvstore.machine;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.storage.Bootstrap;
@@ -9,6 +8,7 @@ import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.storage.Image;
 import dev.ariadne.raft.storage.Restoration;
 import java.io.IOException;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Initializes a new cluster with the data of an old one. */
 @Internal

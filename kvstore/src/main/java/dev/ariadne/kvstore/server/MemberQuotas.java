@@ -1,6 +1,5 @@
 package dev.ariadne.kvstore.server;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
@@ -8,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Tracks the quotas that the members have reported. Every member stores all data, so the smallest quota applies. */
 @Internal

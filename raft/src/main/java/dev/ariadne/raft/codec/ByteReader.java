@@ -2,12 +2,12 @@ package dev.ariadne.raft.codec;
 
 import static java.nio.ByteOrder.BIG_ENDIAN;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.Bytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Decodes the values that a {@link ByteWriter} wrote. Malformed input causes only {@link CodecException}. */
 @Internal

@@ -2,10 +2,10 @@ package dev.ariadne.raft.codec;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Encodes values into a growing byte array, for decoding with a {@link ByteReader}. */
 @Internal

@@ -6,7 +6,6 @@ import static dev.ariadne.raft.codec.RecordCodec.readEntryId;
 import static dev.ariadne.raft.codec.RecordCodec.readNodeId;
 import static dev.ariadne.raft.codec.RecordCodec.readSnapshot;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.core.Campaign;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.Message.AppendEntries;
@@ -33,6 +32,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Encodes and decodes messages. Each message is one frame:

@@ -1,6 +1,5 @@
 package dev.ariadne.raft.codec;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.core.HardState;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
@@ -14,6 +13,7 @@ import dev.ariadne.raft.membership.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

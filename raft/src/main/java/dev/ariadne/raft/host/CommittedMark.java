@@ -5,7 +5,6 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.common.base.Strings;
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.storage.Identity;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A file next to the log in which the host periodically records the commit index. A log that lost its last records

@@ -1,11 +1,11 @@
 package dev.ariadne.raft.host;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.storage.Identity;
 import java.io.IOException;
 import java.io.OutputStream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A query for the highest {@linkplain AddressBook#format format} that a node understands. It follows a {@link Roster}

@@ -1,11 +1,11 @@
 package dev.ariadne.raft.host;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.storage.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** A {@link Disk} decorator that reports the duration of each file sync. */
 @Internal

@@ -2,7 +2,6 @@ package dev.ariadne.raft.host;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import dev.ariadne.raft.Internal;
 import java.io.Closeable;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -10,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package dev.ariadne.raft.host;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import dev.ariadne.raft.Internal;
 import java.lang.management.ManagementFactory;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Computes shares of this process's limit on open files and sockets. A flood of connections must not exhaust the limit,

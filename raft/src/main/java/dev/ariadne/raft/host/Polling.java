@@ -2,9 +2,9 @@ package dev.ariadne.raft.host;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.raft.Internal;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * An adaptive wait strategy for one thread. As long as its waits are short, the thread polls briefly before it sleeps.

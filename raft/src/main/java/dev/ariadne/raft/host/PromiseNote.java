@@ -2,7 +2,6 @@ package dev.ariadne.raft.host;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.Promised;
 import dev.ariadne.raft.storage.Identity;
@@ -13,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A file next to the log in which the host periodically saves the {@link Promised} state of the peers, so that it

@@ -1,6 +1,5 @@
 package dev.ariadne.raft.host;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.Contact;
@@ -14,6 +13,7 @@ import java.net.Socket;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A slow leader's request that a follower test whether it would reach a quorum faster. The leader cannot tell from its

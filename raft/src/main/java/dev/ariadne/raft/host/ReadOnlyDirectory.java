@@ -1,6 +1,5 @@
 package dev.ariadne.raft.host;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.storage.DirectoryLock;
 import dev.ariadne.raft.storage.Disk;
 import dev.ariadne.raft.storage.FileErrors;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

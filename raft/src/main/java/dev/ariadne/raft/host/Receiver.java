@@ -1,11 +1,11 @@
 package dev.ariadne.raft.host;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.Promised;
 import dev.ariadne.raft.storage.Identity;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Receives messages and events from the transport. Its methods are called on several threads. */

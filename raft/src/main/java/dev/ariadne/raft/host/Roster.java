@@ -3,7 +3,6 @@ package dev.ariadne.raft.host;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.codec.CodecException;
@@ -15,6 +14,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import javax.net.ssl.SSLException;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

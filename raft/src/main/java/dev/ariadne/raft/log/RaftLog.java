@@ -2,9 +2,9 @@ package dev.ariadne.raft.log;
 
 import static com.google.common.base.Verify.verify;
 
-import dev.ariadne.raft.Internal;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package dev.ariadne.raft.membership;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.membership.ConfChange.Single;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Computes the configuration that results from a membership change (§6 of the paper, §4.3 of the dissertation). A

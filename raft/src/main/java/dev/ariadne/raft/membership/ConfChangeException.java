@@ -1,6 +1,6 @@
 package dev.ariadne.raft.membership;
 
-import dev.ariadne.raft.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Thrown if a membership change is not valid for the current configuration. The one-line messages are etcd's. */
 @Internal

@@ -2,11 +2,11 @@ package dev.ariadne.raft.membership;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.raft.Internal;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The membership of a cluster: the result of applying the membership changes in a prefix of the log. The constructor

@@ -1,10 +1,10 @@
 package dev.ariadne.raft.membership;
 
-import dev.ariadne.raft.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The quorum rule of joint consensus. Every decision needs a majority of both halves (§6), so neither the old nor the

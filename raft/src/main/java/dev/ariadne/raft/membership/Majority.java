@@ -1,10 +1,10 @@
 package dev.ariadne.raft.membership;
 
-import dev.ariadne.raft.Internal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A majority quorum over a set of voters. Any two majorities overlap (§5.2).

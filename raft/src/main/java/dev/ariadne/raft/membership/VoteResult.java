@@ -1,6 +1,6 @@
 package dev.ariadne.raft.membership;
 
-import dev.ariadne.raft.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** The outcome of an election, given the votes received so far. */
 @Internal

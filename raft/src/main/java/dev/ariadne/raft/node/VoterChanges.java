@@ -1,6 +1,5 @@
 package dev.ariadne.raft.node;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.core.ProgressState;
 import dev.ariadne.raft.core.ProgressView;
 import dev.ariadne.raft.log.Bytes;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeSet;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

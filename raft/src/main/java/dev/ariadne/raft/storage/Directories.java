@@ -1,12 +1,12 @@
 package dev.ariadne.raft.storage;
 
-import dev.ariadne.raft.Internal;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Operations on directories of the real file system. */
 @Internal

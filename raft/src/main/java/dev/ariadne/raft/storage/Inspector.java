@@ -1,11 +1,11 @@
 package dev.ariadne.raft.storage;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package dev.ariadne.raft.storage;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.codec.RecordCodec;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package dev.ariadne.raft.storage;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Carries the state of an old cluster over to a new cluster. */
 @Internal

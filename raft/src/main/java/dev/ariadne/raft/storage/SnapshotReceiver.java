@@ -3,11 +3,11 @@ package dev.ariadne.raft.storage;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.storage.Disk.DiskFile;
 import java.io.IOException;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Reassembles a snapshot file from the chunks that another node sends. The snapshot takes effect when {@link #install}

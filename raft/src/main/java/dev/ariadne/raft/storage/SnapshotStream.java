@@ -1,6 +1,5 @@
 package dev.ariadne.raft.storage;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Snapshot;
@@ -8,6 +7,7 @@ import dev.ariadne.raft.storage.SnapshotFormat.Header;
 import dev.ariadne.raft.storage.SnapshotFormat.Trailer;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Produces the bytes of a snapshot file frame by frame, for callers that store a snapshot elsewhere. */
 @Internal

@@ -1,6 +1,5 @@
 package dev.ariadne.raft.storage;
 
-import dev.ariadne.raft.Internal;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Snapshot;
@@ -8,6 +7,7 @@ import dev.ariadne.raft.storage.Disk.DiskFile;
 import dev.ariadne.raft.storage.SnapshotFormat.Header;
 import dev.ariadne.raft.storage.SnapshotFormat.Trailer;
 import java.io.IOException;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Writes a snapshot file piece by piece, so that log appends can be interleaved. The snapshot takes effect when

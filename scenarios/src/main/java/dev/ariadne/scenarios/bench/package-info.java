@@ -3,5 +3,5 @@
 @NullMarked
 package dev.ariadne.scenarios.bench;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

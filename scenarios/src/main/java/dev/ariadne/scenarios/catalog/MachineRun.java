@@ -5,7 +5,6 @@ import dev.ariadne.checker.history.History;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.workload.Workload;
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -15,6 +14,7 @@ import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A finished run of a {@link Workload} against servers on machines.

@@ -3,10 +3,10 @@ package dev.ariadne.scenarios.catalog;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.primitives.Ints;
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.disk.DiskModel;
 import java.util.Map;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Reads the knobs of a plan whose servers run on machines. An invalid knob causes an {@link IllegalArgumentException}. */
 @Internal

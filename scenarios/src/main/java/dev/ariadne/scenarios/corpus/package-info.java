@@ -21,5 +21,5 @@
 @NullMarked
 package dev.ariadne.scenarios.corpus;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

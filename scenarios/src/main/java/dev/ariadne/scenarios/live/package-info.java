@@ -11,5 +11,5 @@
 @NullMarked
 package dev.ariadne.scenarios.live;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

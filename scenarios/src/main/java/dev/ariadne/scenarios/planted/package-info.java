@@ -13,5 +13,5 @@
 @NullMarked
 package dev.ariadne.scenarios.planted;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -10,5 +10,5 @@
 @NullMarked
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

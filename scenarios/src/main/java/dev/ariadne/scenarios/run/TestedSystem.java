@@ -13,12 +13,12 @@ import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.scenarios.zookeeper.Release;
 import dev.ariadne.scenarios.zookeeper.ZooKeeper;
 import dev.ariadne.scenarios.zookeeper.ZooKeeperRun;
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,5 +6,5 @@
 @NullMarked
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

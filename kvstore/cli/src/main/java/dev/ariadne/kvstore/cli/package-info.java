@@ -6,5 +6,5 @@
 @NullMarked
 package dev.ariadne.kvstore.cli;
 
-import dev.ariadne.raft.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

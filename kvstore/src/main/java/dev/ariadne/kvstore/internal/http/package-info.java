@@ -7,5 +7,5 @@
 @NullMarked
 package dev.ariadne.kvstore.internal.http;
 
-import dev.ariadne.raft.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -3,5 +3,5 @@
 @NullMarked
 package dev.ariadne.kvstore.internal.metrics;
 
-import dev.ariadne.raft.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;
