@@ -2,9 +2,9 @@ package dev.ariadne.sim.harness;
 
 import dev.ariadne.sim.machine.Machine;
 import java.util.ArrayDeque;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 final class BootOrder {
     /** The machines that never connect to a database at their start. */
-    private final Set<Machine> infrastructure = new HashSet<>();
+    private final List<Machine> infrastructure = new ArrayList<>();
 
     private final Queue<Runnable> unfinishedBoots = new ArrayDeque<>();
     private boolean isEnabled = true;
