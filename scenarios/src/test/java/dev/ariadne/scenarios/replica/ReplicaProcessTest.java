@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.replica;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +31,8 @@ class ReplicaProcessTest {
             var unused = node.submit(Bytes.utf8("throw"));
             Thread.sleep(60_000);
         });
-        sim.runFor(ofSeconds(1));
+        sim.await("the start", ofSeconds(5), () -> log.text().contains("started"));
+        sim.runFor(ofMillis(100)); // the hook is added just after that line
         machine.stop();
         sim.await("the shutdown", ofSeconds(5), () -> machine.exitStatus().isPresent());
         assertThat(log.text()).contains("stopping: the node was closed");
