@@ -1,5 +1,6 @@
 package dev.ariadne.raft.host;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.Contact;
@@ -12,8 +13,12 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A slow leader's request that a follower test whether it would reach a quorum faster. The leader cannot tell from its
@@ -66,13 +71,25 @@ public record QuorumTrial(NodeId leader, int bytes, long limitNanos, long delayN
         JointConfig quorum = membership.configuration().quorum();
         Map<NodeId, Boolean> fast = new TreeMap<>(Map.of(self, true));
         fast.put(leader, false);
+        BlockingQueue<Map.Entry<NodeId, Boolean>> results = new LinkedBlockingQueue<>();
         for (NodeId voter : quorum.voters()) {
-            if (!fast.containsKey(voter) && quorum.vote(fast) == VoteResult.PENDING) {
-                Contact contact = membership.addresses().get(voter);
-                fast.put(voter, contact != null && Address.isOne(contact.address()) && isFast(contact, wire));
+            if (!fast.containsKey(voter)) {
+                startEcho(membership.addresses().get(voter), wire, isFast -> results.add(Map.entry(voter, isFast)));
             }
         }
+        while (quorum.vote(fast) == VoteResult.PENDING) {
+            Map.Entry<NodeId, Boolean> result = Uninterruptibles.takeUninterruptibly(results);
+            fast.put(result.getKey(), result.getValue());
+        }
         return quorum.vote(fast) == VoteResult.WON;
+    }
+
+    /** Each request has its own thread, so that a slow voter does not delay the others. */
+    private void startEcho(@Nullable Contact voter, Wire wire, Consumer<Boolean> result) {
+        Thread thread = new Thread(
+                () -> result.accept(voter != null && Address.isOne(voter.address()) && isFast(voter, wire)), "echo");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     private boolean isFast(Contact voter, Wire wire) {

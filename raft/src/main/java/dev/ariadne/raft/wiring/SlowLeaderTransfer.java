@@ -12,6 +12,8 @@ import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +56,6 @@ final class SlowLeaderTransfer {
 
     private long term;
     private long nextTick;
-    private boolean isTrialRunning;
     private @Nullable Transfer transfer;
     private @Nullable PassedTrial passed;
 
@@ -116,9 +117,19 @@ final class SlowLeaderTransfer {
         if (detector.takeSlowDisk()) {
             delays.successor(now, node)
                     .ifPresent(to -> startTransfer(now, to, "its disk is much slower than the followers' disks"));
-        } else if (slowNanos > 0 && !isTrialRunning && !isSendingSnapshot()) {
-            delays.successor(now, node).ifPresent(to -> startTrial(to, slowNanos));
+        } else if (slowNanos > 0 && !isSendingSnapshot()) {
+            // Behind a slow leader's links, all followers look alike. The first one to pass its trial takes over.
+            upToDateVoters().forEach(to -> startTrial(to, slowNanos));
         }
+    }
+
+    private List<NodeId> upToDateVoters() {
+        return node.status().progress().entrySet().stream()
+                .filter(peer -> !peer.getKey().equals(node.id())
+                        && node.configuration().voters().contains(peer.getKey())
+                        && peer.getValue().match() >= node.commit())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private long uncommittedBytes() {
@@ -142,19 +153,18 @@ final class SlowLeaderTransfer {
         long trialTerm = term;
         Thread thread = new Thread(
                 () -> {
-                    boolean isFaster = trial.runAt(Address.parse(contact.address()), config.wire());
-                    loop.post(now -> endTrial(now, trialTerm, isFaster ? successor : null, delayNanos));
+                    if (trial.runAt(Address.parse(contact.address()), config.wire())) {
+                        loop.post(now -> trialPassed(now, trialTerm, successor, delayNanos));
+                    }
                 },
                 "trial-" + successor);
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((t, bug) -> loop.fail(t.getName() + ": " + bug, bug));
-        isTrialRunning = true;
         thread.start();
     }
 
-    private void endTrial(long now, long trialTerm, @Nullable NodeId faster, long delayNanos) {
-        isTrialRunning = false;
-        if (faster != null && node.isLeader() && node.term() == trialTerm && transfer == null) {
+    private void trialPassed(long now, long trialTerm, NodeId faster, long delayNanos) {
+        if (node.isLeader() && node.term() == trialTerm && transfer == null) {
             startTransfer(
                     now,
                     faster,
