@@ -128,6 +128,11 @@ final class Executions<R extends @Nullable Object> {
         }
     }
 
+    /** Fails the waiting commands. The next tick drops them. */
+    void failAll(Reason reason, String detail) {
+        waiting.values().forEach(execution -> execution.request.fail(reason, detail, null));
+    }
+
     /** Repeats all commands at the next tick, because a connection or a snapshot may have hidden their outcomes. */
     void retrySoon() {
         waiting.values().forEach(execution -> execution.retryTick = ticks + 1);

@@ -50,6 +50,12 @@ final class Reads {
         }
     }
 
+    void failAll(Reason reason, String detail) {
+        while (!waiting.isEmpty()) {
+            waiting.remove().request().fail(reason, detail, null);
+        }
+    }
+
     void serve(long round) {
         while (!waiting.isEmpty() && waiting.element().round() <= round) {
             waiting.remove().serve();

@@ -59,6 +59,9 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     /** Whether a snapshot has been restored since the last flush. It may include commands that requests wait for. */
     private boolean restored;
 
+    /** Whether the latest contact for this ID had this incarnation. A new node replays the removal of its predecessor. */
+    private boolean wasMember;
+
     private boolean stopped;
     private volatile @Nullable Thread loopThread;
 
@@ -198,6 +201,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         List<LongConsumer> batch = requests.take(mayStartRequests() ? BATCH_MAX : 0);
         long now = loop.now(); // a lease must be checked against a time after the arrival of the reads
         batch.forEach(start -> start.accept(now));
+        failIfRemoved();
         reads.startRoundIfDue(now, node);
         if (restored) {
             restored = false;
@@ -215,6 +219,21 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
             commands.failIfDeposed(node);
             changes.failIfDeposed();
             transfers.reportOutcome();
+        }
+    }
+
+    /**
+     * Fails the requests that wait for later entries, if this node has applied its own removal. It receives no more
+     * entries, but keeps running until the other members have confirmed the removal.
+     */
+    private void failIfRemoved() {
+        Contact contact = node.addresses().get(node.id());
+        if (contact != null) {
+            wasMember = contact.incarnation() == identity().incarnation();
+        } else if (wasMember) {
+            String detail = "node " + node.id() + " was removed from the cluster";
+            executions.failAll(Reason.STOPPED, detail);
+            reads.failAll(Reason.STOPPED, detail);
         }
     }
 
