@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.replica;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Arrays;
@@ -22,7 +23,7 @@ final class OldVersionProxy {
         try (server) {
             while (true) {
                 Socket peer = server.accept();
-                Socket node = new Socket("127.0.0.1", nodePort);
+                Socket node = new Socket(InetAddress.getLoopbackAddress(), nodePort);
                 new Thread(() -> copy(peer, node)).start();
                 new Thread(() -> copy(node, peer)).start();
             }
