@@ -9,7 +9,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs the regression plans of the scenarios on machines, and the seeds that follow those of {@link ScenarioTest} and {@link ProductionSeedsTest}. */
+/** Runs the regression plans of the scenarios on machines, and the seeds that follow those of {@link ScenarioTest}. */
 @Tag("live")
 class LongNodeScenarioTest {
     /** Ten consecutive seeds have every kind of long outage. */
@@ -27,7 +27,7 @@ class LongNodeScenarioTest {
     Stream<DynamicTest> production() {
         return plansAndSeeds(
                 new ProductionScenario(ProductionScenario.STORE_NAME),
-                ProductionSeedsTest.STORE_SEEDS,
+                ScenarioTest.STORE_SEEDS,
                 LAST_PRODUCTION_SEED);
     }
 
@@ -35,7 +35,7 @@ class LongNodeScenarioTest {
     Stream<DynamicTest> production_replica() {
         return plansAndSeeds(
                 new ProductionScenario(ProductionScenario.REPLICA_NAME),
-                ProductionSeedsTest.REPLICA_SEEDS,
+                ScenarioTest.REPLICA_SEEDS,
                 LAST_PRODUCTION_SEED);
     }
 

@@ -40,7 +40,7 @@ final class ScenarioBatches {
     /** Has a folder for each scenario, with the plans that failed in the past or that an earlier release has saved. */
     private static final String REGRESSIONS = "/regressions/";
 
-    private static final String ROW = "%-16s %6s %7s %19s %18s";
+    private static final String ROW = "%-18s %6s %7s %19s %18s";
 
     private final Map<String, Statistics> results = new TreeMap<>();
     private final CorpusConditions conditions = new CorpusConditions();
