@@ -18,6 +18,10 @@
  * corrupt transfer restarts from the first byte. A local snapshot is taken from an immutable view of the state and
  * written in slices, with log writes in between.
  *
+ * <p>A link may need longer for one message than any timeout. The leader therefore repeats a large message only after
+ * the follower has responded to a later heartbeat, and keeps the snapshot and the log that a follower is catching up
+ * from. The host should call {@code receiving} while a long message arrives, because heartbeats wait behind it.
+ *
  * <p>The members and their addresses are stored in the log, from the first entry on, and in snapshots. A node therefore
  * needs no configuration except its own identity. A membership change takes effect when it is applied.
  * {@code mayReceive} and {@code maySend} filter messages by incarnation, because a node that has a member's ID but a
