@@ -82,7 +82,8 @@ public final class Promises {
             Map.entry("Throughput", "A sick minority halves the throughput for at most 10 s."),
             Map.entry(
                     "Transactions",
-                    "A transaction has the same effect everywhere, and follows all transactions known when it was requested."));
+                    "A transaction has the same effect everywhere, and follows all transactions known when it was requested."),
+            Map.entry("Uncaught", "No thread of a server ends with an exception or a failed assertion."));
 
     private Promises() {}
 
