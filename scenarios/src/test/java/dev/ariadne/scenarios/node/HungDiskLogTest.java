@@ -14,8 +14,20 @@ import org.junit.jupiter.api.Tag;
 class HungDiskLogTest {
     @SimTest(seeds = 1, hangSeconds = 300)
     void leader_logs_its_hung_disk_its_resignation_and_the_recovery(Sim sim) {
+        assertThat(logOfStalledLeader(sim, 300))
+                .containsSubsequence("disk hung", "gave up leadership", "disk responds again");
+    }
+
+    @SimTest(seeds = 1, hangSeconds = 300)
+    void leader_logs_its_transfer_before_the_disk_timeout(Sim sim) {
+        assertThat(logOfStalledLeader(sim, 5_000))
+                .containsSubsequence("because its disk is much slower", "became follower", "disk hung");
+    }
+
+    private static String logOfStalledLeader(Sim sim, int diskTimeoutMillis) {
         List<Machine> nodes = sim.cluster("n", 3, StoreMain.class, node -> {
-                    String flags = "node --insecure --poll-micros 0 --data /data --id %d --cluster %s";
+                    String flags = "node --insecure --poll-micros 0 --data /data --id %d --cluster %s"
+                            + " --disk-timeout-millis " + diskTimeoutMillis;
                     return List.of(flags.formatted(node.index(), node.cluster().addresses(9021))
                             .split(" "));
                 })
@@ -32,8 +44,7 @@ class HungDiskLogTest {
                 .faults()
                 .stall(now, now + ofSeconds(10).toNanos());
         sim.runFor(ofSeconds(11));
-
-        assertThat(leader.log()).containsSubsequence("disk hung", "gave up leadership", "disk responds again");
+        return leader.log();
     }
 
     private static boolean hasLed(Machine node) {
