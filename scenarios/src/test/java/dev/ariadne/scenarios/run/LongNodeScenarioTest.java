@@ -26,9 +26,7 @@ class LongNodeScenarioTest {
     @TestFactory
     Stream<DynamicTest> production() {
         return plansAndSeeds(
-                new ProductionScenario(ProductionScenario.STORE_NAME),
-                ScenarioTest.STORE_SEEDS,
-                LAST_PRODUCTION_SEED);
+                new ProductionScenario(ProductionScenario.STORE_NAME), ScenarioTest.STORE_SEEDS, LAST_PRODUCTION_SEED);
     }
 
     @TestFactory
