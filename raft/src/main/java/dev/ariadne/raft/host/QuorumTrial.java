@@ -21,8 +21,8 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A slow leader's request that a follower test whether it would reach a quorum faster. The leader cannot tell from its
- * own measurements whether it is slow itself or the whole cluster is.
+ * Measures, at the request of a slow leader, whether a follower would reach a quorum faster. The leader's own
+ * measurements do not show whether only the leader is slow or the whole cluster is.
  *
  * <p>The follower sends an <em>echo</em> request with a payload to the voters other than the leader. A voter responds
  * after one turn of its node loop. Both requests follow a {@link Roster} request, and both responses are one byte. A

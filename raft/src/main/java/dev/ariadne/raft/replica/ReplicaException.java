@@ -31,7 +31,7 @@ public final class ReplicaException extends IOException {
         STOPPED,
         /** The requested node did not become the leader. */
         TRANSFER_FAILED,
-        /** The request ID is too old to tell whether its command was applied. This attempt did not apply it. */
+        /** The request ID has expired. This attempt did not apply the command, but an earlier attempt may have. */
         EXPIRED,
         /** An earlier attempt applied the command, but its result is not available. */
         RESULT_UNAVAILABLE,
