@@ -20,19 +20,25 @@ paths:
       parameters:
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/keyElsewhere'
+        - $ref: '#/components/parameters/ifMatch'
+        - $ref: '#/components/parameters/ifNoneMatch'
       responses:
         "200":
           description: The value.
           headers:
             Revision:
               $ref: '#/components/headers/Revision'
+            ETag:
+              $ref: '#/components/headers/ETag'
           content:
             application/octet-stream:
               schema:
                 type: string
                 format: binary
+        "304": {description: If-None-Match matches the key's entity tag.}
         "400": {$ref: '#/components/responses/Error'}
         "404": {$ref: '#/components/responses/Error'}
+        "412": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/NotDone'}
         "504": {$ref: '#/components/responses/Error'}
         default: {$ref: '#/components/responses/Error'}
@@ -45,6 +51,8 @@ paths:
         - $ref: '#/components/parameters/session'
         - $ref: '#/components/parameters/sequence'
         - $ref: '#/components/parameters/keyElsewhere'
+        - $ref: '#/components/parameters/ifMatch'
+        - $ref: '#/components/parameters/ifNoneMatch'
       requestBody:
         required: true
         content:
@@ -59,6 +67,8 @@ paths:
           headers:
             Revision:
               $ref: '#/components/headers/Revision'
+            ETag:
+              $ref: '#/components/headers/ETag'
         "400": {$ref: '#/components/responses/Error'}
         "409": {$ref: '#/components/responses/Error'}
         "412": {$ref: '#/components/responses/Error'}
@@ -74,6 +84,8 @@ paths:
         - $ref: '#/components/parameters/session'
         - $ref: '#/components/parameters/sequence'
         - $ref: '#/components/parameters/keyElsewhere'
+        - $ref: '#/components/parameters/ifMatch'
+        - $ref: '#/components/parameters/ifNoneMatch'
       responses:
         "204": {description: The key existed and was deleted.}
         "400": {$ref: '#/components/responses/Error'}
@@ -374,7 +386,7 @@ components:
       in: query
       description: Write only if the key does not exist. A request can have at most one condition.
       allowEmptyValue: true
-      schema: {type: string}
+      schema: {type: boolean}
     expect:
       name: expect
       in: query
@@ -385,6 +397,16 @@ components:
       in: query
       description: Write only if the key has this revision. An absent key has revision 0.
       schema: {type: integer, format: int64, minimum: 0}
+    ifMatch:
+      name: If-Match
+      in: header
+      description: Proceed only if the key has one of these entity tags, or with * if it exists. A session permits only one tag.
+      schema: {type: string}
+    ifNoneMatch:
+      name: If-None-Match
+      in: header
+      description: Proceed only if the key has none of these entity tags, or with * if it is absent. A session permits only *.
+      schema: {type: string}
     session:
       name: session
       in: query
@@ -424,8 +446,11 @@ components:
       in: query
       description: Keep the new node as a learner, without a vote.
       allowEmptyValue: true
-      schema: {type: string}
+      schema: {type: boolean}
   headers:
+    ETag:
+      description: The revision of the key in double quotes.
+      schema: {type: string}
     Revision:
       description: The revision of the key. Revisions increase with every change to the store and are the same on all nodes.
       schema: {type: integer, format: int64}

@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.internal.http;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.gson.JsonObject;
 import dev.ariadne.raft.log.Bytes;
 import java.util.Map;
@@ -57,7 +58,13 @@ record ApiResponse(
         return line(503, reason).with("Retry-After", "1");
     }
 
-    static ApiResponse notAllowed(String allowed) {
+    static ApiResponse notModified(Map<String, String> headers) {
+        return new ApiResponse(304, "", Bytes.EMPTY, headers);
+    }
+
+    /** @param methods omits HEAD, which every GET route supports */
+    static ApiResponse notAllowed(String methods) {
+        String allowed = methods.replace("GET", "GET, HEAD");
         return line(405, "the allowed methods are " + allowed).with("Allow", allowed);
     }
 
@@ -65,6 +72,13 @@ record ApiResponse(
         Map<String, String> all = new TreeMap<>(headers);
         all.put(header, value);
         return new ApiResponse(status, contentType, body, all, rest);
+    }
+
+    /** Returns this response with the headers that identify the revision of a key. */
+    ApiResponse ofRevision(long revision) {
+        Map<String, String> identity =
+                ImmutableMap.of(TagConditions.ETAG, TagConditions.tag(revision), "Revision", Long.toString(revision));
+        return new ApiResponse(status, contentType, body, identity, rest);
     }
 
     /** Returns this response as a completed future. */
@@ -89,7 +103,7 @@ record ApiResponse(
 
     private static String error(int status) {
         return switch (status) {
-            case 400 -> "malformed";
+            case 400, 415, 501 -> "malformed";
             case 401 -> "unauthorized";
             case 403 -> "forbidden";
             case 404 -> "not-found";

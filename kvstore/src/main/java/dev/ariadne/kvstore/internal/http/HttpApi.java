@@ -1,7 +1,10 @@
 package dev.ariadne.kvstore.internal.http;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.gson.JsonObject;
 import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.KvOperation.Get;
 import dev.ariadne.kvstore.command.KvOperation.Put;
 import dev.ariadne.kvstore.command.KvOperation.Read;
@@ -107,7 +110,7 @@ public final class HttpApi {
 
     /** Handles a request from a client that never disconnects. */
     CompletableFuture<ApiResponse> answer(String method, String target, Bytes body, AccessLevel right) {
-        return answer(method, target, body, right, new CompletableFuture<>());
+        return answer(method, target, TagConditions.NONE, body, right, new CompletableFuture<>());
     }
 
     /**
@@ -118,12 +121,20 @@ public final class HttpApi {
      * @param gone completes when the client disconnects
      */
     CompletableFuture<ApiResponse> answer(
-            String method, String target, Bytes body, AccessLevel right, CompletableFuture<Void> gone) {
+            String method,
+            String target,
+            TagConditions conditions,
+            Bytes body,
+            AccessLevel right,
+            CompletableFuture<Void> gone) {
         String path = target.indexOf('?') < 0 ? target : target.substring(0, target.indexOf('?'));
         long start = System.nanoTime();
         CompletableFuture<ApiResponse> answer;
         try {
-            answer = dispatch(method, path, target, body, right, gone);
+            answer = dispatch(method, path, target, conditions, body, right, gone);
+            if (method.equals("GET") && !conditions.isEmpty()) {
+                answer = answer.thenApply(conditions::applyTo);
+            }
         } catch (IllegalArgumentException e) {
             answer = CompletableFuture.failedFuture(e);
         }
@@ -153,13 +164,28 @@ public final class HttpApi {
     }
 
     private CompletableFuture<ApiResponse> dispatch(
-            String method, String path, String target, Bytes body, AccessLevel right, CompletableFuture<Void> gone) {
-        if (path.startsWith(V1Api.V1)) {
-            return v1.answer(method, path, target.substring(path.length()), body, right, gone);
+            String method,
+            String path,
+            String target,
+            TagConditions conditions,
+            Bytes body,
+            AccessLevel right,
+            CompletableFuture<Void> gone) {
+        boolean isV1 = path.startsWith(V1Api.V1);
+        boolean isForKey = isV1 ? path.startsWith(V1Api.KV + "/") : method.equals("PUT");
+        checkArgument(
+                conditions.isEmpty() || isForKey || method.equals("GET"),
+                "If-Match and If-None-Match apply only to keys; remove the header");
+        if (isForKey && method.equals("PUT") && body.length() > KvOperation.VALUE_BYTES_MAX) {
+            return ApiResponse.line(
+                            413, "a value of " + body.length() + " bytes exceeds " + KvOperation.VALUE_BYTES_MAX)
+                    .atOnce();
+        } else if (isV1) {
+            return v1.answer(method, path, target.substring(path.length()), conditions, body, right, gone);
         } else if (OperationsApi.has(path)) {
             return operations.answer(method, path);
         } else {
-            return answerPlain(method, target, body);
+            return answerPlain(method, target, conditions, body);
         }
     }
 
@@ -177,12 +203,13 @@ public final class HttpApi {
         return target.startsWith(V1Api.V1) ? answer.lineInJson() : answer;
     }
 
-    private CompletableFuture<ApiResponse> answerPlain(String method, String target, Bytes body) {
+    private CompletableFuture<ApiResponse> answerPlain(
+            String method, String target, TagConditions conditions, Bytes body) {
         Bytes key = Bytes.utf8(target);
         boolean isNode = NODE_ID.matcher(target).matches();
         return switch (method) {
             case "GET" -> OutcomeResponses.execute(backend, new Get(key));
-            case "PUT" -> OutcomeResponses.execute(backend, new Put(key, body));
+            case "PUT" -> ConditionalUpdates.execute(backend, conditions, new Put(key, body));
             case "POST" ->
                 isNode
                         ? members.add(MembersApi.id(target.substring(1)), body, true)

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.ssl.SslHandler;
@@ -100,6 +101,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
      */
     private @Nullable ApiResponse refusal;
 
+    /** Whether the request that is being read, or has been rejected, has the method HEAD. Its error has no body. */
+    private boolean isReadingHeadRequest;
+
     private boolean lastAnswer;
 
     /** The remaining parts of the response that is being streamed, or null if there is none. */
@@ -172,6 +176,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {
             if (refusal == null && message instanceof HttpRequest begun) {
+                isReadingHeadRequest = begun.method().equals(HttpMethod.HEAD);
                 if (connectionRejection != null) {
                     refuse(context, RequestReader.formatError(begun.uri(), connectionRejection));
                     return;
@@ -193,6 +198,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (step.objection() != null) {
             refuse(context, step.objection());
         } else if (step.request() != null) {
+            isReadingHeadRequest = false;
             waiting.add(step.request());
             if (waiting.size() >= limits.pipelinedMax()) {
                 context.channel().config().setAutoRead(false);
@@ -236,7 +242,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private CompletableFuture<ApiResponse> ask(Request request) {
         try {
             String method = isForHead(request) ? "GET" : request.method();
-            return shared.api.answer(method, request.target(), request.body(), request.right(), gone);
+            return shared.api.answer(
+                    method, request.target(), request.conditions(), request.body(), request.right(), gone);
         } catch (RuntimeException bug) {
             return CompletableFuture.failedFuture(bug);
         }
@@ -333,6 +340,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /** Stops reading requests, and sends the error after the responses to all earlier requests. */
     private void refuse(ChannelHandlerContext context, ApiResponse answer) {
         refusal = answer;
+        isReadingHeadRequest |= decoder.isHeadRequest();
         decoder.discardInput();
         next(context);
     }
@@ -340,7 +348,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private void end(ChannelHandlerContext context, ApiResponse last) {
         turn(Phase.DRAINING);
         context.channel().config().setAutoRead(true);
-        context.writeAndFlush(HttpResponses.whole(context.alloc(), last, false))
+        context.writeAndFlush(
+                        isReadingHeadRequest
+                                ? HttpResponses.head(context.alloc(), last, false, false)
+                                : HttpResponses.whole(context.alloc(), last, false))
                 .addListener((ChannelFuture written) -> {
                     if (written.isSuccess() && context.channel() instanceof SocketChannel socket) {
                         SslHandler tls = socket.pipeline().get(SslHandler.class);

@@ -69,7 +69,7 @@ final class HttpResponses {
         head.append(' ').append(status.reasonPhrase()).append(END);
         if (chunked) {
             header(head, "transfer-encoding", "chunked");
-        } else if (answer.rest() == null && !status.equals(HttpResponseStatus.NO_CONTENT)) {
+        } else if (answer.rest() == null && status.code() != 204 && status.code() != 304) {
             header(head, "content-length", Integer.toString(answer.body().length()));
         }
         header(head, "date", date());

@@ -40,7 +40,7 @@ final class OperationsApi {
         if (!method.equals("GET")) {
             String reserved =
                     path + " is reserved; to access the key with this name, use /v1/kv/%2F" + path.substring(1);
-            return ApiResponse.line(405, reserved).with("Allow", "GET").atOnce();
+            return ApiResponse.line(405, reserved).with("Allow", "GET, HEAD").atOnce();
         }
         CompletableFuture<Optional<NodeSample>> sampled = backend.sample();
         return switch (path) {

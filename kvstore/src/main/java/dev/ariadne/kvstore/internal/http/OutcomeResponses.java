@@ -14,8 +14,6 @@ import java.util.stream.Collectors;
 
 /** Converts the outcome of an operation to an HTTP response. */
 final class OutcomeResponses {
-    private static final String REVISION = "Revision";
-
     private OutcomeResponses() {}
 
     static CompletableFuture<ApiResponse> execute(HttpApi.Backend backend, Operation operation) {
@@ -56,11 +54,11 @@ final class OutcomeResponses {
             Bytes bytes = value.value();
             return bytes == null
                     ? ApiResponse.line(404, "there is no such key")
-                    : ApiResponse.bytes(bytes).with(REVISION, Long.toString(value.revision()));
+                    : ApiResponse.bytes(bytes).ofRevision(value.revision());
         } else if (result instanceof Result.Written written) {
-            return ApiResponse.NO_CONTENT.with(REVISION, Long.toString(written.revision()));
+            return ApiResponse.NO_CONTENT.ofRevision(written.revision());
         } else if (result instanceof Result.Swapped swapped) {
-            return ApiResponse.NO_CONTENT.with(REVISION, Long.toString(swapped.revision()));
+            return ApiResponse.NO_CONTENT.ofRevision(swapped.revision());
         } else if (result instanceof Result.MembersChanged || result instanceof Result.TransferBegun) {
             return ApiResponse.NO_CONTENT;
         } else if (result instanceof Result.Deleted deleted) {
@@ -87,7 +85,7 @@ final class OutcomeResponses {
                             differs.actual() == 0
                                     ? "nothing was changed: there is no such key"
                                     : "nothing was changed: the key has revision " + differs.actual())
-                    .with(REVISION, Long.toString(differs.actual()));
+                    .with("Revision", Long.toString(differs.actual()));
         } else if (result instanceof Result.NotCaughtUp not) {
             return ApiResponse.line(
                     409,

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.raft.log.Bytes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ final class Query {
     Query(String query, String... names) {
         List<String> known = Arrays.asList(names);
         for (String pair :
-                query.isEmpty() ? List.<String>of() : List.of(query.substring(1).split("&", -1))) {
+                isEmpty(query) ? List.<String>of() : List.of(query.substring(1).split("&", -1))) {
             int equals = pair.indexOf('=');
             String name = equals < 0 ? pair : pair.substring(0, equals);
             checkArgument(
@@ -39,7 +40,23 @@ final class Query {
 
     /** @throws IllegalArgumentException if there is any parameter */
     static void none(String query) {
-        checkArgument(query.isEmpty(), "unknown parameter in '%s'; this route accepts none", query);
+        checkArgument(isEmpty(query), "unknown parameter in '%s'; this route accepts none", query);
+    }
+
+    private static boolean isEmpty(String query) {
+        return query.isEmpty() || query.equals("?");
+    }
+
+    /** Returns a parameter that is true if it has no value, and false if it is absent. */
+    boolean flag(String name) {
+        String value = values.getOrDefault(name, "false");
+        return switch (value.toLowerCase(Locale.ROOT)) {
+            case "", "true", "1" -> true;
+            case "false", "0" -> false;
+            default ->
+                throw new IllegalArgumentException(
+                        "parameter '" + name + "' must be true or false, or have no value, not '" + value + "'");
+        };
     }
 
     boolean has(String name) {

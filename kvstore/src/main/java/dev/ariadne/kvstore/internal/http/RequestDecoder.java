@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -51,6 +52,11 @@ final class RequestDecoder extends HttpRequestDecoder {
         return words.length < 2 ? "" : words[1];
     }
 
+    /** Returns whether the partial request's method is HEAD. */
+    boolean isHeadRequest() {
+        return new String(prefix, 0, prefixLength, StandardCharsets.ISO_8859_1).startsWith("HEAD ");
+    }
+
     /** Discards all further input without decoding it. */
     void discardInput() {
         discarding = true;
@@ -94,10 +100,11 @@ final class RequestDecoder extends HttpRequestDecoder {
         return super.createMessage(requestLine);
     }
 
-    /** Replaces Netty's placeholder target with the beginning of the real one. */
+    /** Replaces Netty's placeholder method and target, on which the format of the error response depends. */
     @Override
     protected HttpMessage createInvalidMessage() {
-        return ((HttpRequest) super.createInvalidMessage()).setUri(targetPrefix());
+        HttpRequest invalid = ((HttpRequest) super.createInvalidMessage()).setUri(targetPrefix());
+        return isHeadRequest() ? invalid.setMethod(HttpMethod.HEAD) : invalid;
     }
 
     /**

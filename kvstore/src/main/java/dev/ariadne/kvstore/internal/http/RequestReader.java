@@ -39,9 +39,15 @@ final class RequestReader {
      * @param takesChunks whether the client supports chunked responses. If not, its connection is not kept alive.
      */
     record Request(
-            String method, String target, Bytes body, AccessLevel right, boolean keepAlive, boolean takesChunks) {
+            String method,
+            String target,
+            TagConditions conditions,
+            Bytes body,
+            AccessLevel right,
+            boolean keepAlive,
+            boolean takesChunks) {
         Request withoutBody() {
-            return new Request(method, target, Bytes.EMPTY, right, keepAlive, takesChunks);
+            return new Request(method, target, conditions, Bytes.EMPTY, right, keepAlive, takesChunks);
         }
     }
 
@@ -70,6 +76,8 @@ final class RequestReader {
 
     /** The path and query of {@link #head}. */
     private String target = "";
+
+    private TagConditions conditions = TagConditions.NONE;
 
     /** The access level of the client that sent {@link #head}. */
     private AccessLevel right = AccessLevel.NOTHING;
@@ -173,7 +181,12 @@ final class RequestReader {
         } else if (length > 0 && allBodyBytes.get() + length > limits.bodiesBytesMax()) {
             return overloaded();
         }
-        return null;
+        try {
+            conditions = TagConditions.of(begun.headers());
+        } catch (IllegalArgumentException e) {
+            return ApiResponse.line(400, String.valueOf(e.getMessage()));
+        }
+        return UnsupportedHeaders.objection(begun);
     }
 
     /**
@@ -257,7 +270,9 @@ final class RequestReader {
         head = null;
         boolean keepAlive = !isOld(begun) && HttpUtil.isKeepAlive(begun);
         return new Step(
-                new Request(begun.method().name(), target, Bytes.wrap(whole), right, keepAlive, !isOld(begun)), null);
+                new Request(
+                        begun.method().name(), target, conditions, Bytes.wrap(whole), right, keepAlive, !isOld(begun)),
+                null);
     }
 
     /**

@@ -147,8 +147,8 @@ class HttpApiTest implements EmptyBackend {
 
     @Test
     void errors_are_one_line_long() {
-        assertThat(ask("PATCH", "/a").headers()).isEqualTo(Map.of("Allow", "PUT, GET, POST, DELETE"));
-        wrong("PATCH", "/a", "405 the allowed methods are PUT, GET, POST, DELETE");
+        assertThat(ask("PATCH", "/a").headers()).isEqualTo(Map.of("Allow", "PUT, GET, HEAD, POST, DELETE"));
+        wrong("PATCH", "/a", "405 the allowed methods are PUT, GET, HEAD, POST, DELETE");
         wrong("POST", "/4", "400 'body' is not an address like 127.0.0.1:9021");
         wrong("POST", "/0", "400 a node ID must be between 1 and 2147483647, not 0");
         wrong("DELETE", "/0x1F", "404 node 31 is not a member");
@@ -163,8 +163,8 @@ class HttpApiTest implements EmptyBackend {
         wrong(
                 "POST",
                 "/v1/kv/a",
-                "405 {\"error\":\"not-allowed\",\"message\":\"the allowed methods are PUT, GET, DELETE\"}");
-        wrong("PUT", "/v1/status", "405 {\"error\":\"not-allowed\",\"message\":\"the allowed methods are GET\"}");
+                "405 {\"error\":\"not-allowed\",\"message\":\"the allowed methods are PUT, GET, HEAD, DELETE\"}");
+        wrong("PUT", "/v1/status", "405 {\"error\":\"not-allowed\",\"message\":\"the allowed methods are GET, HEAD\"}");
         wrong("GET", "/v1/rpc", "405 {\"error\":\"not-allowed\",\"message\":\"the allowed methods are POST\"}");
         wrong("POST", "/v1/rpc", "400 {\"error\":\"malformed\",\"message\":\"the body is not a valid request");
         wrong("GET", "/v1/kv/%4", "400 {\"error\":\"malformed\",\"message\":\"'%4' ends within a percent-encoded byte");
@@ -198,9 +198,9 @@ class HttpApiTest implements EmptyBackend {
         asks("PUT", "/v1/kv/a?revision=7", new IfRevision(7, new Put(a, Bytes.utf8("body"))));
         asks("PUT", "/v1/kv/a?revision=0", new IfRevision(0, new Put(a, Bytes.utf8("body"))));
         asks("DELETE", "/v1/kv/a?revision=7", new IfRevision(7, new Delete(a)));
-        assertThat(ask("PUT", "/v1/kv/a").headers()).isEqualTo(Map.of("Revision", "7"));
+        assertThat(ask("PUT", "/v1/kv/a").headers()).isEqualTo(Map.of("Revision", "7", "ETag", "\"7\""));
         next = new Done(new Result.Value(a, 8));
-        assertThat(ask("GET", "/v1/kv/a").headers()).isEqualTo(Map.of("Revision", "8"));
+        assertThat(ask("GET", "/v1/kv/a").headers()).isEqualTo(Map.of("Revision", "8", "ETag", "\"8\""));
         next = new Done(new Result.RevisionDiffers(9));
         assertThat(ask("PUT", "/v1/kv/a?revision=7").headers()).isEqualTo(Map.of("Revision", "9"));
         String failed = "412 {\"error\":\"condition-failed\",\"message\":\"nothing was changed: ";

@@ -20,6 +20,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that requests from clients and proxies are interpreted as RFC 9112 requires. */
 class HttpProtocolTest implements EmptyBackend {
@@ -78,6 +81,55 @@ class HttpProtocolTest implements EmptyBackend {
                 .contains("Revision: 7")
                 .endsWith("\r\n\r\n");
         assertThat(asked).isEqualTo(new Get(Bytes.utf8("colour")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HEAD /a HTTP/1.1\r\n\r\n", "HEAD /a HTTP/1.1\r\nHost a\r\n\r\n", "HEAD /a b c\r\n\r\n"})
+    void error_for_a_head_request_has_no_body(String request) {
+        assertThat(say(request)).startsWith(MET + "400 ").endsWith("\r\n\r\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Transfer-Encoding: gzip, chunked                  | 501
+            Content-Encoding: gzip                            | 415
+            Content-Range: bytes 0-0/2                        | 400
+            If-Unmodified-Since: Sat, 29 Oct 1994 19:43:31 GMT | 400
+            If: (["7"])                                       | 400
+            Idempotency-Key: "a"                              | 400
+            X-HTTP-Method-Override: DELETE                    | 400
+            If-Match: 7                                       | 400
+            If-Match: "7" "8"                                 | 400
+            If-None-Match: *, "7"                             | 400
+            If-Match:                                         | 400
+            """)
+    void header_that_the_store_would_misread_is_rejected(String header, int status) {
+        assertThat(say("PUT /v1/kv/a HTTP/1.1\r\nHost: a\r\n" + header + "\r\n\r\n"))
+                .startsWith(MET + status + " ")
+                .contains(header.substring(0, header.indexOf(':')));
+        assertThat(asked).isNull();
+    }
+
+    @Test
+    void conditional_get_has_no_body_if_the_tag_matches() {
+        String get = "GET /v1/kv/a HTTP/1.1\r\nHost: a\r\nIf-None-Match: ";
+        assertThat(say(get + "\"7\"\r\n\r\n"))
+                .startsWith(MET + "304 ")
+                .contains("ETag: \"7\"")
+                .doesNotContain("content-length")
+                .endsWith("\r\n\r\n");
+        assertThat(say(get + "\"6\"\r\n\r\n")).startsWith(MET + "200 ").endsWith("blue");
+    }
+
+    @Test
+    void flag_can_be_false_and_query_can_be_empty() {
+        for (String query : List.of("?absent=false", "?")) {
+            assertThat(say("PUT /v1/kv/a" + query + " HTTP/1.1\r\nHost: a\r\n\r\n"))
+                    .startsWith(MET + "204 ");
+            assertThat(asked).isEqualTo(new Put(Bytes.utf8("a"), Bytes.EMPTY));
+        }
+        assertThat(say("PUT /v1/kv/a?absent=perhaps HTTP/1.1\r\nHost: a\r\n\r\n"))
+                .startsWith(MET + "400 ");
     }
 
     @Test

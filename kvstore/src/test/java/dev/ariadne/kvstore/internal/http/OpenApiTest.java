@@ -49,7 +49,9 @@ class OpenApiTest implements EmptyBackend {
         if (operation.get("parameters") instanceof List<?> references) {
             for (Object reference : references) {
                 Map<?, ?> parameter = (Map<?, ?>) find((String) ((Map<?, ?>) reference).get("$ref"));
-                names.add((String) parameter.get("name"));
+                if (parameter.get("in").equals("query")) {
+                    names.add((String) parameter.get("name"));
+                }
             }
         }
         return names;
@@ -64,7 +66,10 @@ class OpenApiTest implements EmptyBackend {
                         .join();
                 assertThat(answer.status() != 405).as(method + " " + path).isEqualTo(methods.containsKey(method));
                 if (answer.status() == 405) {
-                    assertThat(answer.headers().get("Allow").split(", "))
+                    assertThat(answer.headers()
+                                    .get("Allow")
+                                    .replace("GET, HEAD", "GET")
+                                    .split(", "))
                             .as(path)
                             .containsExactlyInAnyOrderElementsOf(methods.keySet());
                 }
