@@ -22,6 +22,11 @@ enum Condition {
     LEADER_TRANSFERRED,
     LEADER_REMOVED,
     LEADER_SHUT_DOWN,
+    /** A leader chose its successor while a follower was down. */
+    SUCCESSOR_CHOSEN,
+    LEADER_CUT_OFF,
+    /** A write that a follower had forwarded to a failed leader succeeded. */
+    WRITE_OUTLIVED_LEADER,
     SOLE_FOUNDER_WIPED,
     MEMBER_WIPED,
     WIPED_AND_ISOLATED,

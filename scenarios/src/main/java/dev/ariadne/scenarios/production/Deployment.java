@@ -65,6 +65,9 @@ final class Deployment {
     /** The nodes that the operator regards as members, and to which the clients send requests. */
     final List<Server> members = new ArrayList<>();
 
+    /** Whether a follower forwards writes to the leader, instead of rejecting them. */
+    final boolean forwardsWrites;
+
     private final Queue<Server> unused = new ArrayDeque<>();
     private final Class<?> program;
     private final KeepAliveClient http;
@@ -83,11 +86,8 @@ final class Deployment {
                 sim.supervisor().spare(machine); // a planned power loss must not start an unused machine
             }
         }
-        load = new Load(
-                sim,
-                !runsStore && settings.commands() == ProductionSettings.Commands.EXECUTE,
-                () -> machinesOf(members),
-                counts);
+        forwardsWrites = runsStore || settings.commands() == ProductionSettings.Commands.EXECUTE;
+        load = new Load(sim, !runsStore && forwardsWrites, () -> machinesOf(members), counts);
         http = new KeepAliveClient(sim, OPERATOR, "operator");
         sim.nemesis().resolveWith(word -> word.equals(KvCluster.LEADER) ? servers.leader() : OptionalInt.empty());
         supervise();

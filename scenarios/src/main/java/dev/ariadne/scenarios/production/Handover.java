@@ -4,6 +4,7 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.scenarios.node.NodeServers.Membership;
 import dev.ariadne.scenarios.node.NodeServers.Server;
 import java.time.Duration;
+import java.util.List;
 
 /** Changes the leader of a healthy cluster on purpose, which may stop the writes only briefly. */
 final class Handover implements Situation {
@@ -13,13 +14,15 @@ final class Handover implements Situation {
     private enum Means {
         TRANSFER,
         REMOVAL,
-        SHUTDOWN
+        SHUTDOWN,
+        /** The leader chooses its successor while one follower is down. */
+        ABDICATION
     }
 
     private final Means means;
 
     Handover(Parameters parameters) {
-        means = parameters.choice("by", Means.class);
+        means = parameters.choice("by", List.of(Means.TRANSFER, Means.REMOVAL, Means.SHUTDOWN));
     }
 
     @Override
@@ -28,6 +31,7 @@ final class Handover implements Situation {
         ServiceLevel level = ServiceLevel.whenHealthy(cluster);
         cluster.sim.runFor(Duration.ofNanos(cluster.draws.nextLong(Deployment.RETRY_PAUSE.toNanos())));
         Server leader = cluster.leader();
+        Server stopped = leader;
         switch (means) {
             case TRANSFER -> {
                 Server next = cluster.anyFollower();
@@ -37,6 +41,13 @@ final class Handover implements Situation {
             }
             case REMOVAL -> cluster.recipes.remove(leader);
             case SHUTDOWN -> cluster.stop(leader);
+            case ABDICATION -> {
+                stopped = cluster.anyFollower();
+                cluster.kill(stopped);
+                cluster.sim.runFor(AFTERMATH);
+                cluster.record("asks " + leader.machine() + " to transfer the leadership");
+                cluster.send(leader, "POST", ReplicaRoutes.ABDICATION, Bytes.EMPTY);
+            }
         }
         cluster.await(() -> cluster.leader() != leader, () -> leader.machine() + " is still the leader");
         cluster.sim.runFor(AFTERMATH);
@@ -44,8 +55,9 @@ final class Handover implements Situation {
         cluster.reached(Condition.LEADER_TRANSFERRED, means == Means.TRANSFER);
         cluster.reached(Condition.LEADER_REMOVED, means == Means.REMOVAL);
         cluster.reached(Condition.LEADER_SHUT_DOWN, means == Means.SHUTDOWN);
-        if (means == Means.SHUTDOWN) {
-            cluster.start(leader, Membership.VOTER);
+        cluster.reached(Condition.SUCCESSOR_CHOSEN, means == Means.ABDICATION);
+        if (means == Means.SHUTDOWN || means == Means.ABDICATION) {
+            cluster.start(stopped, Membership.VOTER);
         }
     }
 }

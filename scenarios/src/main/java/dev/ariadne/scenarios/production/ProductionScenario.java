@@ -65,7 +65,8 @@ public record ProductionScenario(String text) implements PlanSource {
         MIGRATE,
         SECOND_BURST,
         SLOW_CLUSTER,
-        RESTORE
+        RESTORE,
+        FAILOVER
     }
 
     public ProductionScenario {
@@ -103,9 +104,11 @@ public record ProductionScenario(String text) implements PlanSource {
         ProductionSettings settings = new ProductionSettings(
                 nodes,
                 grows ? 1 : nodes,
-                !hasBurst && draws.nextInt(5) == 0 ? 10_000 : (theme == Theme.CATCH_UP ? 6 : 12) << draws.nextInt(3),
+                !hasBurst && draws.nextInt(theme == Theme.FAILOVER ? 2 : 5) == 0
+                        ? 10_000
+                        : (theme == Theme.CATCH_UP ? 6 : 12) << draws.nextInt(3),
                 1024 >> (2 * draws.nextInt(3)),
-                replicaDraws.nextInt(3) == 0 ? Commands.SUBMIT : Commands.EXECUTE,
+                replicaDraws.nextInt(theme == Theme.FAILOVER ? 2 : 3) == 0 ? Commands.SUBMIT : Commands.EXECUTE,
                 hasBurst && replicaDraws.nextBoolean() ? 3 : 1_000,
                 DiskModel.defaultFor(Draws.of(seed, "disk.model")),
                 Scheduling.RANDOM);
@@ -130,11 +133,20 @@ public record ProductionScenario(String text) implements PlanSource {
             case SLOW_CLUSTER -> List.of(Kind.SLOW.generate("nodes=all", draws));
             case CATCH_UP -> List.of(Kind.CATCH_UP.generate("", draws));
             case LARGE_COMMAND -> List.of(Kind.LARGE_COMMAND.generate("", draws));
-            case HANDOVER -> List.of(Kind.HANDOVER.generate("", draws), Kind.HANDOVER.generate("", draws));
+            case HANDOVER -> List.of(Kind.HANDOVER.generate("", draws), Kind.HANDOVER.generate(handover(draws), draws));
+            case FAILOVER ->
+                Stream.generate(() -> Kind.FAILOVER.generate("", draws))
+                        .limit(3)
+                        .toList();
             case WRONG_DIRECTORY -> List.of(Kind.WRONG_DIRECTORY.generate("", draws));
             case MIGRATE -> List.of(Kind.MIGRATE.generate(migration(draws), draws));
             case RESTORE -> List.of(Kind.RESTORE.generate("", draws));
         };
+    }
+
+    /** The store has no route with which a leader chooses its successor. */
+    private String handover(Draws draws) {
+        return text.equals(REPLICA_NAME) && draws.nextBoolean() ? "by=abdication" : "";
     }
 
     /** Replica has no recipe for moving a member. */

@@ -25,6 +25,9 @@ final class ReplicaRoutes {
     /** The parameter with which a client makes a write safe to retry. */
     static final String REQUEST_ID = "request=";
 
+    /** The route of a transfer without a named successor. The store does not have it. */
+    static final String ABDICATION = "/v1/abdication";
+
     private final Replica<Registers, String> replica;
     private final Registers state;
     private final Commands commands;
@@ -47,6 +50,10 @@ final class ReplicaRoutes {
                 case "kv" -> key(method, path.get(1), target.length > 1 ? target[1] : "", request.body());
                 case "members" -> members(method, path, request.body());
                 case "status" -> text(200, "{\"applied\":" + state.revision() + "}");
+                case "abdication" ->
+                    replica.transferLeadership()
+                            .thenApply(done -> text(204, ""))
+                            .join();
                 case "snapshot" -> backup();
                 default -> text(500, "unknown route");
             };

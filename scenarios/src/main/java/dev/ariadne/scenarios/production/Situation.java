@@ -17,6 +17,7 @@ interface Situation {
         CATCH_UP,
         LARGE_COMMAND,
         HANDOVER,
+        FAILOVER,
         WRONG_DIRECTORY,
         MIGRATE,
         RESTORE;
@@ -27,6 +28,7 @@ interface Situation {
                 case CATCH_UP -> new CatchUp(parameters);
                 case LARGE_COMMAND -> new LargeCommand(parameters);
                 case HANDOVER -> new Handover(parameters);
+                case FAILOVER -> new Failover(parameters);
                 case WRONG_DIRECTORY -> new WrongDirectory(parameters);
                 case MIGRATE -> new Migration(parameters);
                 case RESTORE -> new Restore(parameters);
