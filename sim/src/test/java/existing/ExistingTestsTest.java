@@ -30,7 +30,7 @@ class ExistingTestsTest {
                         entry("ignores_failures_of_other_threads()", "SUCCESSFUL"),
                         entry("skips_an_argument(int)[1]", "SUCCESSFUL"),
                         entry("skips_an_argument(int)[2]", "ABORTED Assumption failed: only the first"),
-                        entry("disabled()", "ABORTED an example of a disabled test"),
+                        entry("disabled()", "ABORTED skipped: an example of a disabled test"),
                         entry("simulated_already(Sim)[1]", "SUCCESSFUL"));
         assertThat(summary()).doesNotContain("Passing");
     }

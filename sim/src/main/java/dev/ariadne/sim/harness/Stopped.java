@@ -5,6 +5,6 @@ final class Stopped extends Error {
     private static final long serialVersionUID = 1;
 
     Stopped(String why) {
-        super(why, null, false, false);
+        super(why, null, true, false);
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.BadSettingException;
@@ -76,6 +77,10 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
         return source().getJavaClass();
     }
 
+    TestShape shape() {
+        return TestShape.of(node);
+    }
+
     Method method() {
         return source().getJavaMethod();
     }
@@ -123,7 +128,8 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
                 .results()
                 .map(number -> "-" + number.group(1))
                 .collect(Collectors.joining());
-        return new OutputFolder(ReplayLine.nameOf(type()) + "." + method().getName() + invocations);
+        return new OutputFolder(
+                JupiterIds.className(node.getUniqueId(), type()) + "." + method().getName() + invocations);
     }
 
     /** Returns the error for a mistake in the test's declaration. */
@@ -133,7 +139,7 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
 
     /** Returns the command that runs the test again, with the options for threads and limits that the user has set. */
     ReplayLine replayLine() {
-        ReplayLine command = ReplayLine.ofTest(type(), method().getName());
+        ReplayLine command = JupiterIds.replayLine(node.getUniqueId(), type(), method().getName());
         for (SimOption option : SimOption.values()) {
             String value = options().get(option).orElse(null);
             if (value != null && option.scope == SimOption.Scope.SCHEDULE) {

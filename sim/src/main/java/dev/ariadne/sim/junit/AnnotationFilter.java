@@ -1,5 +1,7 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.junit.launch.CopiedNode;
+import dev.ariadne.sim.junit.launch.JupiterIds;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -7,7 +9,6 @@ import org.junit.platform.commons.JUnitException;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
-import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
@@ -23,11 +24,17 @@ public final class AnnotationFilter implements PostDiscoveryFilter {
 
     @Override
     public FilterResult apply(TestDescriptor test) {
-        String engine = engineOf(test);
-        if (engine.equals("junit-jupiter")) {
-            if (test.getUniqueId().getLastSegment().getType().equals("engine")) {
+        String engine = JupiterIds.engineOf(test.getUniqueId());
+        String kind = test.getUniqueId().getLastSegment().getType();
+        if (engine.equals(JupiterIds.ENGINE)) {
+            if (kind.equals("engine") && !(test instanceof CopiedNode)) {
                 insertProxies(test);
             }
+        } else if (kind.equals("suite")
+                && AnnotatedTest.elementOf(test) instanceof Class<?> suite
+                && AnnotationSupport.isAnnotated(suite, OnMachine.class)) {
+            throw new JUnitException(suite.getName() + " has @OnMachine, but the tests of a suite would run without a"
+                    + " simulation. Annotate the test classes instead, or use -Dsim.all.");
         } else if (test.getSource().orElse(null) instanceof MethodSource source) {
             for (AnnotatedElement element : elementsOf(source)) {
                 for (var annotation : List.of(SimTest.class, OnMachine.class)) {
@@ -60,15 +67,6 @@ public final class AnnotationFilter implements PostDiscoveryFilter {
                         && node.mayRegisterTests()
                         && node.getChildren().isEmpty())
                 || node.getChildren().stream().anyMatch(AnnotationFilter::mayBeSimulated);
-    }
-
-    /** Returns the innermost engine, because a suite engine runs its tests through other engines. */
-    private static String engineOf(TestDescriptor test) {
-        String engine = "";
-        for (UniqueId.Segment segment : test.getUniqueId().getSegments()) {
-            engine = segment.getType().equals("engine") ? segment.getValue() : engine;
-        }
-        return engine;
     }
 
     /** Returns the class and the method of a test, as far as they exist. Engines such as Spock and Cucumber report made-up names. */

@@ -1,11 +1,17 @@
 package dev.ariadne.sim.junit;
 
+import com.google.common.base.Throwables;
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.UnfinishedWork;
+import dev.ariadne.sim.run.RunResult;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -20,13 +26,18 @@ final class DirectCall {
     /** One of the test's instances. A {@code @Nested} test has several. */
     private record Level(Constructor<?> constructor, List<Method> before, List<Method> after) {}
 
-    private record Call(Object instance, Method method) {}
+    private record Call(Object instance, Method method) {
+        void invoke() {
+            ReflectionSupport.invokeMethod(method, instance);
+        }
+    }
 
     private final List<Level> levels = new ArrayList<>();
     private final Method test;
 
-    DirectCall(Class<?> type, String method) {
-        for (Class<?> owner : TestShape.instanceTypes(type)) {
+    /** @param instanceTypes the classes of the test's instances, outermost first */
+    DirectCall(List<Class<?>> instanceTypes, String method) {
+        for (Class<?> owner : instanceTypes) {
             Constructor<?> constructor = owner.getDeclaredConstructors()[0];
             constructor.setAccessible(true);
             levels.add(new Level(
@@ -34,17 +45,16 @@ final class DirectCall {
                     AnnotationSupport.findAnnotatedMethods(owner, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN),
                     AnnotationSupport.findAnnotatedMethods(owner, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP)));
         }
-        test = ReflectionSupport.findMethod(type, method, Sim.class).orElseThrow();
+        test = ReflectionSupport.findMethod(Iterables.getLast(instanceTypes), method, Sim.class)
+                .orElseThrow();
     }
 
-    @SuppressWarnings("try")
     void run(Sim sim) throws Exception {
         List<Call> before = new ArrayList<>();
         List<Call> after = new ArrayList<>();
         Object instance = null;
         for (Level level : levels) {
-            Constructor<?> constructor = level.constructor();
-            Object made = instance == null ? constructor.newInstance() : constructor.newInstance(instance);
+            Object made = create(level.constructor(), instance);
             level.before().forEach(method -> before.add(new Call(made, method)));
             after.addAll(
                     0,
@@ -52,23 +62,46 @@ final class DirectCall {
             instance = made;
         }
         Object innermost = instance;
-        try (TearDown ignored = new TearDown(after)) {
-            before.forEach(call -> ReflectionSupport.invokeMethod(call.method(), call.instance()));
+        Throwable failure = attempt(null, () -> {
+            before.forEach(Call::invoke);
             UnfinishedWork.checkAfter(sim, () -> ReflectionSupport.invokeMethod(test, innermost, sim));
+        });
+        for (Call call : after) {
+            failure = attempt(failure, call::invoke);
+        }
+        if (failure != null) {
+            rethrow(failure);
         }
     }
 
-    /** Calls every {@code @AfterEach} method, even if one throws. */
-    private record TearDown(List<Call> calls) implements AutoCloseable {
-        @Override
-        @SuppressWarnings("try")
-        public void close() {
-            if (!calls.isEmpty()) {
-                try (TearDown ignored = new TearDown(calls.subList(1, calls.size()))) {
-                    ReflectionSupport.invokeMethod(
-                            calls.get(0).method(), calls.get(0).instance());
-                }
-            }
+    private static Object create(Constructor<?> constructor, @Nullable Object outer) throws Exception {
+        try {
+            return outer == null ? constructor.newInstance() : constructor.newInstance(outer);
+        } catch (InvocationTargetException e) {
+            rethrow(Objects.requireNonNull(e.getCause()));
+            throw e;
         }
+    }
+
+    /** Runs a step, and returns the exception that decides the result so far. As in Jupiter, that is the first failure, or else the first assumption. */
+    private static @Nullable Throwable attempt(@Nullable Throwable earlier, Runnable step) {
+        try {
+            step.run();
+            return earlier;
+        } catch (Throwable thrown) {
+            if (earlier == null || earlier.equals(thrown)) {
+                return thrown;
+            } else if (RunResult.isAssumption(earlier) && !RunResult.isAssumption(thrown)) {
+                thrown.addSuppressed(earlier);
+                return thrown;
+            }
+            earlier.addSuppressed(thrown);
+            return earlier;
+        }
+    }
+
+    static void rethrow(Throwable thrown) throws Exception {
+        Throwables.throwIfInstanceOf(thrown, Error.class);
+        throw thrown instanceof Exception exception ? exception : new IllegalStateException(thrown);
     }
 }

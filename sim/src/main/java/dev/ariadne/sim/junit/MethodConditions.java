@@ -43,11 +43,11 @@ final class MethodConditions {
         Stream<Class<? extends Extension>> detected = test.detectsExtensions()
                 ? ServiceLoader.load(Extension.class).stream().map(ServiceLoader.Provider::type)
                 : Stream.empty();
-        Stream<Object> declared = Stream.concat(detected, TestShape.extensions(test.type(), test.method()))
+        Stream<Object> declared = Stream.concat(detected, test.shape().extensions(test.method()))
                 .filter(ExecutionCondition.class::isAssignableFrom)
                 .distinct()
                 .map(ReflectionSupport::newInstance);
-        Stream<Object> registered = TestShape.instanceTypes(test.type()).stream()
+        Stream<Object> registered = test.shape().instanceTypes().stream()
                 .flatMap(type -> AnnotationSupport.findAnnotatedFieldValues(type, RegisterExtension.class).stream());
         return Stream.concat(declared, registered)
                 .filter(ExecutionCondition.class::isInstance)

@@ -7,6 +7,7 @@ import dev.ariadne.sim.junit.launch.Executions;
 import dev.ariadne.sim.junit.launch.Launchers;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.List;
@@ -15,7 +16,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor.Invocation;
+import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -35,13 +39,12 @@ final class NestedJupiter {
 
     static final String TIMEOUT_MODE = "junit.jupiter.execution.timeout.mode";
 
-    private static final ThreadLocal<Sim> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable NestedJupiter> CURRENT = new ThreadLocal<>();
     private static final String IS_NESTED = SimOption.NESTED.property;
     private static final TestEngine JUPITER = jupiter();
 
-    /** The outer execution has already evaluated JUnit's execution conditions, and it enforces timeouts in real time. */
-    private static final Map<String, String> OVERRIDES =
-            Map.of(IS_NESTED, "true", MethodConditions.DEACTIVATE, "*", TIMEOUT_MODE, "disabled");
+    /** The outer execution enforces timeouts in real time. */
+    private static final Map<String, String> OVERRIDES = Map.of(IS_NESTED, "true", TIMEOUT_MODE, "disabled");
 
     final Execution execution;
 
@@ -51,6 +54,15 @@ final class NestedJupiter {
     private final Executions results;
 
     /**
+     * Whether the run executes only one invocation of a custom template. The provider outside the run cannot see the result. If a handler hid a
+     * failure in order to retry the test, no retry would follow.
+     */
+    private final boolean isFailureFinal;
+
+    private @Nullable Throwable firstFailure;
+    private @Nullable Sim sim;
+
+    /**
      * Discovers the test. Discovery does not initialize the test class, so it can happen outside the machine that executes the test.
      *
      * @param id the unique ID of the method, or of one of its invocations
@@ -58,11 +70,22 @@ final class NestedJupiter {
      * @param isOnMachine whether a machine executes the test
      */
     NestedJupiter(AnnotatedTest test, String id, Map<String, String> settings, boolean isOnMachine) {
+        boolean isCustom = TestShape.isCustomTemplate(test.method());
+        isFailureFinal = (isCustom && AnnotationSupport.isAnnotated(test.method(), SimTest.class))
+                || test.shape().hasCustomClassTemplate();
+        // The outer execution has evaluated the conditions, except those for the invocations of a custom template.
+        String inactiveConditions = isCustom
+                ? "org.junit.*,"
+                        + test.context()
+                                .getConfigurationParameter(MethodConditions.DEACTIVATE)
+                                .orElse("")
+                : "*";
         plan = launcher.discover(LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectUniqueId(id))
                 .enableImplicitConfigurationParameters(false)
                 .configurationParameters(Launchers.SEQUENTIAL)
                 .configurationParameters(OVERRIDES)
+                .configurationParameter(MethodConditions.DEACTIVATE, inactiveConditions)
                 .configurationParameters(settings)
                 .parentConfigurationParameters(new OuterParameters(test.context(), isOnMachine))
                 .build());
@@ -82,14 +105,21 @@ final class NestedJupiter {
      * has aborted it.
      */
     void execute(Sim sim, TestExecutionListener... listeners) throws Exception {
-        CURRENT.set(sim);
+        this.sim = sim;
+        CURRENT.set(this);
         try (session) {
             launcher.execute(plan, ObjectArrays.concat(listeners, results));
         } finally {
             CURRENT.remove();
         }
+        if (execution.failure == null) {
+            execution.failure = firstFailure;
+        }
         execution.throwIfFailed();
-        if (execution.skipReason != null) {
+        if (execution.isDisabled && execution.test.id().endsWith(")]")) {
+            throw new BadSettingException("A condition enables " + execution.test.name()
+                    + " on the real JVM, but disables it on a machine: " + execution.skipReason);
+        } else if (execution.skipReason != null) {
             throw new TestAbortedException(execution.skipReason);
         } else if (!execution.hasEnded) {
             throw new BadSettingException("JUnit did not find the test again inside the simulation."
@@ -99,7 +129,25 @@ final class NestedJupiter {
 
     /** Returns the run whose test the current thread executes. */
     static Sim currentRun() {
-        return Objects.requireNonNull(CURRENT.get(), "an extension has moved the simulated test to another thread");
+        NestedJupiter current = CURRENT.get();
+        return Objects.requireNonNull(
+                current == null ? null : current.sim, "an extension has moved the simulated test to another thread");
+    }
+
+    /** Calls a method of the test, and sees its exception before any handler does. */
+    static void observe(Invocation<Void> method) throws Throwable {
+        try {
+            method.proceed();
+        } catch (Throwable thrown) {
+            NestedJupiter current = CURRENT.get();
+            if (current != null
+                    && current.isFailureFinal
+                    && current.firstFailure == null
+                    && !RunResult.isAssumption(thrown)) {
+                current.firstFailure = thrown;
+            }
+            throw thrown;
+        }
     }
 
     private static TestEngine jupiter() {

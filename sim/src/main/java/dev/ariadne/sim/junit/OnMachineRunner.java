@@ -91,7 +91,7 @@ final class OnMachineRunner {
         return listed;
     }
 
-    /** Runs the seeds until one fails. For a test factory, returns the results of the dynamic tests in the last run. */
+    /** Runs the seeds until one fails. For a test factory or a custom template, returns the results of the dynamic tests in the last run. */
     ResultNode.Results run() {
         Map<Long, List<String>> warnings = new TreeMap<>();
         Execution passed = null;
@@ -114,7 +114,7 @@ final class OnMachineRunner {
                 return execution
                         .filter(failed -> failed.dynamic.values().stream()
                                 .anyMatch(node -> failure.where().equals(node.failure)))
-                        .map(failed -> new ResultNode.Results(failed.dynamicByParent(), reportsOf(sim, failure)))
+                        .map(failed -> new ResultNode.Results(failed.dynamicByParent(), reportsOf(sim, failure), null))
                         .orElseThrow(() -> diagnose(result));
             } else if (result.assumption() == null) {
                 passed = execution.orElseThrow();
@@ -123,11 +123,19 @@ final class OnMachineRunner {
                 assumption = result.assumption();
             }
         }
+        Function<Throwable, SimFailure> report = thrown -> new SimFailure(List.of(), thrown);
         if (passed == null) {
-            throw SimTestParts.forJupiter(Objects.requireNonNull(assumption));
+            // An assumption in the clean-up of a factory leaves the results of its dynamic tests valid.
+            return new ResultNode.Results(
+                    runs.latest()
+                            .filter(aborted -> aborted.skipReason != null && aborted.failure == null)
+                            .map(Execution::dynamicByParent)
+                            .orElse(Map.of()),
+                    report,
+                    SimTestParts.forJupiter(Objects.requireNonNull(assumption)));
         }
         Warnings.ofSeeds(warnings).forEach(warning -> System.out.println(runner.folder.test() + ": " + warning));
-        return new ResultNode.Results(passed.dynamicByParent(), thrown -> new SimFailure(List.of(), thrown));
+        return new ResultNode.Results(passed.dynamicByParent(), report, null);
     }
 
     private SimFailure diagnose(RunResult failed) {

@@ -6,6 +6,7 @@ import dev.ariadne.sim.report.SimFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.support.hierarchical.EngineExecutionContext;
 import org.junit.platform.engine.support.hierarchical.Node;
@@ -20,10 +21,22 @@ final class ResultNode extends CopiedNode implements Node<EngineExecutionContext
      * The dynamic nodes of one execution.
      *
      * @param report converts an exception into the one to be reported
+     * @param ending the exception of the test itself, or null
      */
-    record Results(Map<String, List<Dynamic>> byParent, Function<Throwable, SimFailure> report) {
+    record Results(
+            Map<String, List<Dynamic>> byParent,
+            Function<Throwable, SimFailure> report,
+            @Nullable RuntimeException ending) {
+        /** Reports the dynamic nodes of a test, and then ends as the test did. */
+        void repeat(TestDescriptor test, String id, DynamicTestExecutor executor) {
+            reportBelow(test, id, executor);
+            if (ending != null) {
+                throw ending;
+            }
+        }
+
         /** Reports the children that the node with the given ID had on the machine. */
-        void reportBelow(TestDescriptor parent, String id, DynamicTestExecutor executor) {
+        private void reportBelow(TestDescriptor parent, String id, DynamicTestExecutor executor) {
             byParent.getOrDefault(id, List.of())
                     .forEach(child -> executor.execute(new ResultNode(parent, child, this)));
         }
@@ -34,6 +47,11 @@ final class ResultNode extends CopiedNode implements Node<EngineExecutionContext
         this.result = result;
         this.all = all;
         setParent(parent);
+    }
+
+    @Override
+    public SkipResult shouldBeSkipped(EngineExecutionContext context) {
+        return result.isDisabled() ? SkipResult.skip(result.skipReason) : SkipResult.doNotSkip();
     }
 
     @Override

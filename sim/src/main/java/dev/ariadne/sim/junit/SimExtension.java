@@ -3,12 +3,10 @@ package dev.ariadne.sim.junit;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.UnfinishedWork;
 import dev.ariadne.sim.settings.BadSettingException;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
@@ -51,7 +49,10 @@ final class SimExtension
         if (node != null) {
             node.preventInstance();
         }
-        if (!NestedJupiter.contains(context) && SpringTests.contain(factory.getTestClass())) {
+        TestShape shape = node == null
+                ? new TestShape(List.of(factory.getTestClass()))
+                : node.test().shape();
+        if (!NestedJupiter.contains(context) && SpringTests.contain(shape)) {
             SpringTests.objectToOuterContext(
                     factory.getTestClass(),
                     node != null && isSimTest(node.test().method()));
@@ -82,7 +83,7 @@ final class SimExtension
         if (isSimTest(method) && !NestedJupiter.contains(context)) {
             validate(templateOf(context).test());
         }
-        return isSimTest(method) && !hasOtherTemplate(method);
+        return isSimTest(method) && !TestShape.hasOtherTemplate(method);
     }
 
     private static SimulatedNode templateOf(ExtensionContext context) {
@@ -105,16 +106,6 @@ final class SimExtension
         if (TestShape.has(test.method(), "ParameterizedTest") && parameters.get(0) == Sim.class) {
             throw test.rejection("in a @ParameterizedTest, Sim must follow the parameters that the source supplies");
         }
-    }
-
-    /** Returns whether another annotation provides the invocations. Each invocation then runs all seeds. */
-    private static boolean hasOtherTemplate(Method method) {
-        return Stream.of(method.getAnnotations())
-                .map(Annotation::annotationType)
-                .anyMatch(kind -> kind != SimTest.class
-                        && AnnotationSupport.isAnnotated(kind, TestTemplate.class)
-                        && (!AnnotationSupport.isAnnotated(kind, SimTest.class)
-                                || TestShape.has(kind, "ParameterizedTest", "RepeatedTest")));
     }
 
     @Override
@@ -147,9 +138,30 @@ final class SimExtension
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
             throws Throwable {
         if (isSimTest(call.getExecutable())) {
-            UnfinishedWork.checkAfter(NestedJupiter.currentRun(), invocation::proceed);
+            UnfinishedWork.checkAfter(NestedJupiter.currentRun(), () -> NestedJupiter.observe(invocation));
         } else {
-            invocation.proceed();
+            NestedJupiter.observe(invocation);
         }
+    }
+
+    @Override
+    public void interceptTestMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
+            throws Throwable {
+        NestedJupiter.observe(invocation);
+    }
+
+    @Override
+    public void interceptBeforeEachMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
+            throws Throwable {
+        NestedJupiter.observe(invocation);
+    }
+
+    @Override
+    public void interceptAfterEachMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
+            throws Throwable {
+        NestedJupiter.observe(invocation);
     }
 }

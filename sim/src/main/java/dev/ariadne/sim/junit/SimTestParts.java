@@ -62,7 +62,7 @@ final class SimTestParts {
         Options options = test.options();
         AnnotatedTestCount.begin(options, OptionCheck.TestKind.SIM_TEST);
         TestRuns runs = new TestRuns(
-                test, invocation, declared.interleaveFields(), SpringTests.contain(test.type()) ? NO_LIMIT : null);
+                test, invocation, declared.interleaveFields(), SpringTests.contain(test.shape()) ? NO_LIMIT : null);
         if (runs.isIsolated()) {
             JvmOptionsHint.printOnce();
         }

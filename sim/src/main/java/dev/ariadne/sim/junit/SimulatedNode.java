@@ -2,6 +2,7 @@ package dev.ariadne.sim.junit;
 
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.batch.TestParts;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,7 +50,7 @@ final class SimulatedNode extends ProxyNode {
 
     SimulatedNode(TestDescriptor original) {
         super(original);
-        needsInstance = TestShape.hasConditionField(((MethodSource) getSource().orElseThrow()).getJavaClass());
+        needsInstance = TestShape.of(original).hasConditionField();
     }
 
     /** Passes a context to the node that has called Jupiter, and returns that node. Returns null if Jupiter acts for a class. */
@@ -145,14 +146,18 @@ final class SimulatedNode extends ProxyNode {
     public EngineExecutionContext execute(EngineExecutionContext prepared, DynamicTestExecutor executor)
             throws Exception {
         String kind = getUniqueId().getLastSegment().getType();
-        if (kind.equals("test-template")) {
+        Method method = ((MethodSource) getSource().orElseThrow()).getJavaMethod();
+        boolean isSimTest = AnnotationSupport.isAnnotated(method, SimTest.class);
+        // The invocations of a custom template share one run, like those of a factory, so that their provider sees
+        // their results.
+        if (kind.equals("test-template") && (isSimTest || !TestShape.isCustomTemplate(method))) {
             return asCurrent(() -> steps.execute(prepared, proxying(executor)));
         }
         AnnotatedTest test = test();
         if (part != null) {
             withinTimeout(Executors.callable(part.body()));
-        } else if (!AnnotationSupport.isAnnotated(test.method(), SimTest.class)) {
-            withinTimeout(new OnMachineRunner(test)::run).reportBelow(this, test.id(), executor);
+        } else if (!isSimTest) {
+            withinTimeout(new OnMachineRunner(test)::run).repeat(this, test.id(), executor);
         } else if (kind.equals("test-template-invocation")) {
             withinTimeout(Executors.callable(() -> SimTestParts.runAsOne(test)));
         } else {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class SpringTests {
     private SpringTests() {}
 
-    static boolean contain(Class<?> test) {
-        return TestShape.hasExtension(test, Spring.JUPITER_EXTENSION);
+    static boolean contain(TestShape test) {
+        return test.hasExtension(Spring.JUPITER_EXTENSION);
     }
 
     /** Returns the error to report if a context has failed to start because no machine offers one of its servers. */

@@ -16,51 +16,89 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.TestDescriptor;
-import org.junit.platform.engine.support.descriptor.MethodSource;
 
-/** Determines which JUnit features a test uses. Annotations are matched by name, because some are missing from older JUnit versions. */
-final class TestShape {
+/**
+ * Determines which JUnit features a test uses. Annotations are matched by name, because some are missing from older JUnit versions.
+ *
+ * @param instanceTypes the classes of the test's instances, outermost first
+ */
+record TestShape(List<Class<?>> instanceTypes) {
     private static final String[] MANAGED_FIELDS = {"RegisterExtension", "TempDir", "AutoClose"};
 
-    private TestShape() {}
+    /** Takes the classes from Jupiter's tree, because an inherited {@code @Nested} class is enclosed by a subclass of the class that declares it. */
+    static TestShape of(TestDescriptor node) {
+        List<Class<?>> types = new ArrayList<>();
+        for (TestDescriptor each = node;
+                each != null && AnnotatedTest.elementOf(each) != null;
+                each = each.getParent().orElse(null)) {
+            boolean isInvocation = each.getUniqueId().getLastSegment().getType().endsWith("-invocation");
+            if (!isInvocation && AnnotatedTest.elementOf(each) instanceof Class<?> type) {
+                types.add(0, type);
+            }
+        }
+        return new TestShape(types);
+    }
 
     /** Returns whether a test uses only the per-run JUnit features that {@link DirectCall} supports. */
-    static boolean isPlain(Class<?> type, Method test) {
+    boolean isPlain(Method test) {
         return List.of(test.getParameterTypes()).equals(List.of(Sim.class))
                 && !hasExtension(test)
                 && !hasExtension(test.getParameters()[0])
-                && !has(test, "RepeatedTest")
-                && instanceTypes(type).stream()
+                && !hasOtherTemplate(test)
+                && instanceTypes.stream()
                         .flatMap(owner -> Stream.of(owner.getDeclaredConstructors()))
                         .allMatch(made -> made.getParameterCount() == (isInner(made.getDeclaringClass()) ? 1 : 0))
-                && types(type).noneMatch(owner -> hasExtension(owner) || isPerClass(owner))
-                && fields(type)
-                        .noneMatch(field -> hasExtension(field)
-                                || has(field, "RegisterExtension")
-                                || (!isStatic(field) && has(field, MANAGED_FIELDS)))
-                && methods(type)
+                && types().noneMatch(owner -> hasExtension(owner) || isPerClass(owner))
+                && fields().noneMatch(field -> hasExtension(field)
+                        || has(field, "RegisterExtension")
+                        || (!isStatic(field) && has(field, MANAGED_FIELDS)))
+                && methods()
                         .noneMatch(method -> method.getParameterCount() > 0 && has(method, "BeforeEach", "AfterEach"));
     }
 
     /** Returns whether a test has {@code @BeforeAll} or {@code @AfterAll} methods. */
-    static boolean hasClassLifecycle(Class<?> type) {
-        return methods(type).anyMatch(method -> has(method, "BeforeAll", "AfterAll"));
+    boolean hasClassLifecycle() {
+        return methods().anyMatch(method -> has(method, "BeforeAll", "AfterAll"));
     }
 
-    /** Returns whether JUnit starts, sets or closes static fields of a test. Concurrent executions cannot share such fields. */
-    static boolean hasManagedStatics(Class<?> type) {
-        return fields(type).anyMatch(field -> isStatic(field) && has(field, MANAGED_FIELDS));
+    /** Returns whether JUnit starts, sets or closes static fields of a test, or calls static methods for each invocation of its class. Runs cannot share them. */
+    boolean hasManagedStatics() {
+        return fields().anyMatch(field -> isStatic(field) && has(field, MANAGED_FIELDS))
+                || methods()
+                        .anyMatch(method ->
+                                has(method, "BeforeParameterizedClassInvocation", "AfterParameterizedClassInvocation"));
+    }
+
+    /** Returns whether an extension that is not part of JUnit provides the invocations of a method. They may depend on each other, as retries do. */
+    static boolean isCustomTemplate(Method test) {
+        return !has(test, "ParameterizedTest", "RepeatedTest") && hasOtherTemplate(test);
+    }
+
+    /** Returns whether an annotation other than {@link SimTest} makes a method a template. */
+    static boolean hasOtherTemplate(Method test) {
+        return Stream.of(test.getAnnotations())
+                .map(Annotation::annotationType)
+                .anyMatch(kind -> kind != SimTest.class
+                        && (kind == TestTemplate.class || AnnotationSupport.isAnnotated(kind, TestTemplate.class))
+                        && (!AnnotationSupport.isAnnotated(kind, SimTest.class)
+                                || has(kind, "ParameterizedTest", "RepeatedTest")));
+    }
+
+    /** Returns whether a test is in a class template that is not part of JUnit. */
+    boolean hasCustomClassTemplate() {
+        return instanceTypes.stream().anyMatch(type -> has(type, "ClassTemplate") && !has(type, "ParameterizedClass"));
     }
 
     /** Returns whether a field of a test's instance holds a condition. */
-    static boolean hasConditionField(Class<?> type) {
-        return fields(type)
-                .anyMatch(field -> !isStatic(field) && ExecutionCondition.class.isAssignableFrom(field.getType()));
+    boolean hasConditionField() {
+        return fields().anyMatch(
+                        field -> !isStatic(field) && ExecutionCondition.class.isAssignableFrom(field.getType()));
     }
 
     /** Returns whether the set-up of a node must run outside the simulation. A class without children is parameterized. */
@@ -75,20 +113,12 @@ final class TestShape {
                 || Stream.of(element.getAnnotations())
                         .anyMatch(each -> each.annotationType().getSimpleName().equals("ArgumentsSource"))) {
             return true;
-        } else if (node.getSource().orElse(null) instanceof MethodSource source) {
+        } else if (element instanceof Method) {
             return !(node instanceof SimulatedNode)
-                    || hasConditionField(source.getJavaClass())
-                    || (AnnotationSupport.isAnnotated(element, SimTest.class)
-                            && !SpringTests.contain(source.getJavaClass()));
+                    || of(node).hasConditionField()
+                    || (AnnotationSupport.isAnnotated(element, SimTest.class) && !SpringTests.contain(of(node)));
         }
         return needsOuterSetUp(node);
-    }
-
-    /** Returns the classes of a test's instances, outermost first. */
-    static List<Class<?>> instanceTypes(Class<?> type) {
-        List<Class<?>> types = isInner(type) ? instanceTypes(type.getEnclosingClass()) : new ArrayList<>();
-        types.add(type);
-        return types;
     }
 
     /** Returns a class with all its superclasses and interfaces. */
@@ -113,24 +143,23 @@ final class TestShape {
     }
 
     /** Returns whether a test class, or a class that it extends or is nested in, declares the extension with the given class name. */
-    static boolean hasExtension(Class<?> type, String name) {
-        return types(type)
-                .flatMap(TestShape::extensions)
+    boolean hasExtension(String name) {
+        return types().flatMap(TestShape::declaredExtensions)
                 .anyMatch(extension -> extension.getName().equals(name));
     }
 
     /** Returns the extensions that the annotations of a test method and of its classes declare. */
-    static Stream<Class<? extends Extension>> extensions(Class<?> type, Method test) {
-        return Stream.concat(types(type), Stream.of(test)).flatMap(TestShape::extensions);
+    Stream<Class<? extends Extension>> extensions(Method test) {
+        return Stream.concat(types(), Stream.of(test)).flatMap(TestShape::declaredExtensions);
     }
 
-    private static Stream<Class<? extends Extension>> extensions(AnnotatedElement element) {
+    private static Stream<Class<? extends Extension>> declaredExtensions(AnnotatedElement element) {
         return AnnotationSupport.findRepeatableAnnotations(element, ExtendWith.class).stream()
                 .flatMap(annotation -> Arrays.stream(annotation.value()));
     }
 
     private static boolean hasExtension(AnnotatedElement element) {
-        return extensions(element)
+        return declaredExtensions(element)
                 .anyMatch(extension -> extension != SimExtension.class
                         && !extension.getName().startsWith("org.junit.jupiter.api.condition."));
     }
@@ -141,16 +170,16 @@ final class TestShape {
                 .isPresent();
     }
 
-    private static Stream<Class<?>> types(Class<?> type) {
-        return instanceTypes(type).stream().flatMap(owner -> hierarchy(owner).stream());
+    private Stream<Class<?>> types() {
+        return instanceTypes.stream().flatMap(owner -> hierarchy(owner).stream());
     }
 
-    private static Stream<Field> fields(Class<?> type) {
-        return types(type).flatMap(owner -> Stream.of(owner.getDeclaredFields()));
+    private Stream<Field> fields() {
+        return types().flatMap(owner -> Stream.of(owner.getDeclaredFields()));
     }
 
-    private static Stream<Method> methods(Class<?> type) {
-        return types(type).flatMap(owner -> Stream.of(owner.getDeclaredMethods()));
+    private Stream<Method> methods() {
+        return types().flatMap(owner -> Stream.of(owner.getDeclaredMethods()));
     }
 
     private static boolean isStatic(Member member) {

@@ -46,6 +46,7 @@ public enum BuildTool {
      *
      * @param type the name of the class with its package
      * @param shortType the name of the class without its package
+     * @param method empty for all tests of the class
      * @param options values by the names of their system properties
      */
     String line(String type, String shortType, String method, Map<String, String> options) {
@@ -54,11 +55,17 @@ public enum BuildTool {
         options.forEach((name, value) -> variables.append(SimOption.variableOf(name) + "=" + quoted(value) + " "));
         return switch (this) {
             case MAVEN ->
-                MavenCommand.forTest(withSlashes(top().relativize(module())), shortType + "#" + method) + properties;
-            case GRADLE -> variables + gradle() + " --tests " + quoted(type + "." + method);
+                MavenCommand.forTest(withSlashes(top().relativize(module())), member(shortType, "#", method))
+                        + properties;
+            case GRADLE -> variables + gradle() + " --tests " + quoted(member(type, ".", method));
             case IDE ->
-                "run " + shortType + "." + method + (options.isEmpty() ? "" : " with the VM options" + properties);
+                "run " + member(shortType, ".", method)
+                        + (options.isEmpty() ? "" : " with the VM options" + properties);
         };
+    }
+
+    static String member(String type, String separator, String method) {
+        return method.isEmpty() ? type : type + separator + method;
     }
 
     /** Returns the options as {@code -D} arguments, each after a space. */

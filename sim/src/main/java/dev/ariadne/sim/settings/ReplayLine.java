@@ -20,10 +20,18 @@ public record ReplayLine(Function<Map<String, String>, String> format, Map<Strin
         return new ReplayLine(options -> text(testClass, method, options), Map.of());
     }
 
+    /** Like {@link #ofTest}, but the command runs all tests of a class. */
+    public static ReplayLine ofClass(Class<?> testClass) {
+        return ofTest(testClass, "");
+    }
+
     private static String text(Class<?> testClass, String method, Map<String, String> options) {
         String launcher = SimOption.COMMAND.value().orElse(null);
         if (launcher != null) {
-            return withSelection(launcher, System.getProperty("test") != null, nameOf(testClass) + "#" + method)
+            return withSelection(
+                            launcher,
+                            System.getProperty("test") != null,
+                            BuildTool.member(nameOf(testClass), "#", method))
                     + BuildTool.MAVEN.properties(options);
         }
         String line = BuildTool.current().line(testClass.getName(), nameOf(testClass), method, options);

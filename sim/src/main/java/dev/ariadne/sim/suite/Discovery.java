@@ -2,6 +2,7 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.junit.OnMachine;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.junit.launch.Launchers;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.settings.BadSettingException;
@@ -38,6 +39,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 final class Discovery {
     private final EngineDiscoveryRequest request;
     private final TestDescriptor root;
+    private final ClassTemplates templates = new ClassTemplates();
     private final Catalog catalog;
     private final Set<String> taken = new HashSet<>();
 
@@ -111,6 +113,7 @@ final class Discovery {
         return LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectors)
                 .filters(filters)
+                .filters(templates)
                 .enableImplicitConfigurationParameters(false)
                 .parentConfigurationParameters(request.getConfigurationParameters())
                 .build();
@@ -125,11 +128,11 @@ final class Discovery {
             @Nullable Class<?> outerClass) {
         TestSource source = original.getSource().orElse(null);
         Class<?> type = source instanceof ClassSource ofClass ? ofClass.getJavaClass() : outerClass;
-        if (isSimulatedAlready(engine, source)) {
+        if (isSimulatedAlready(original.getUniqueIdObject(), source)) {
             hasAnnotatedTests = true;
             return;
         }
-        Set<TestIdentifier> children = plan.getChildren(original);
+        List<TestIdentifier> children = templates.childrenOf(original, plan);
         if (children.isEmpty()) {
             Class<?> owner = type == null ? engine.getClass() : type; // Cucumber's tests, for example, have no class
             parent.addChild(new TestNode(original, testOf(engine, original, owner)));
@@ -145,20 +148,21 @@ final class Discovery {
     }
 
     private SelectedTest testOf(TestEngine engine, TestIdentifier original, Class<?> type) {
-        SelectedTest known = catalog.byId.get(original.getUniqueId());
+        String testId = JupiterIds.withoutClassInvocations(original.getUniqueId());
+        SelectedTest known = catalog.byId.get(testId);
         if (known != null) {
             return known;
         }
         String method = original.getSource().orElse(null) instanceof MethodSource source ? source.getMethodName() : "*";
         UniqueId id = original.getUniqueIdObject();
         boolean isMovable = switch (engine.getId()) {
-            case "junit-jupiter" -> !hasMethodOrder && !declaresOrder(type);
+            case JupiterIds.ENGINE -> !hasMethodOrder && !declaresOrder(type) && !JupiterIds.isInClassTemplate(id);
             case "junit-vintage" -> id.getSegments().size() == 3 && !declaresOrder(type);
             default -> false; // the tests of other engines can depend on each other in their own ways
         };
         SelectedTest test = new SelectedTest(
                 engine.getClass().getName(),
-                original.getUniqueId(),
+                testId,
                 type,
                 method,
                 catalog.countsByName.merge(type.getName() + "#" + method, 1, Integer::sum),
@@ -181,8 +185,8 @@ final class Discovery {
         return declares || (type.getEnclosingClass() != null && declaresOrder(type.getEnclosingClass()));
     }
 
-    private static boolean isSimulatedAlready(TestEngine engine, @Nullable TestSource source) {
-        if (!engine.getId().equals("junit-jupiter")) {
+    private static boolean isSimulatedAlready(UniqueId id, @Nullable TestSource source) {
+        if (!JupiterIds.engineOf(id).equals(JupiterIds.ENGINE)) {
             return false;
         }
         if (source instanceof MethodSource method) {

@@ -11,6 +11,7 @@ import dev.ariadne.sim.harness.TestMachine;
 import dev.ariadne.sim.hook.thread.ThreadHooks;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.Executions;
+import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.junit.launch.Launchers;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.library.TestLibraries;
@@ -37,6 +38,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.UniqueId;
 
 /**
  * The simulation that executes existing tests with their own engines, in one process on one machine. As on a real JVM, a failed test does not end
@@ -82,8 +84,10 @@ final class SimulatedTests implements SeededTest {
     }
 
     private String replayLine(SelectedTest test, Map<String, String> options) {
-        ReplayLine line =
-                new ReplayLine(ReplayLine.ofTest(test.type(), test.method()).format(), settings.replayOptions());
+        ReplayLine line = new ReplayLine(
+                JupiterIds.replayLine(UniqueId.parse(test.id()), test.type(), test.method())
+                        .format(),
+                settings.replayOptions());
         line = setup.intensity.addTo(setup.conditions.addTo(line));
         if (faults != null) {
             line = line.with(SimOption.ALL, "faults");

@@ -3,6 +3,8 @@ package dev.ariadne.sim.suite;
 import dev.ariadne.sim.library.TestEngines;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.settings.Options;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import org.junit.platform.engine.FilterResult;
@@ -23,6 +25,9 @@ public final class TakenTestFilter implements PostDiscoveryFilter, LauncherDisco
 
     /** The engine filters of the current discovery, which an engine's own request does not reveal. */
     private static final ThreadLocal<List<EngineFilter>> ENGINE_FILTERS = ThreadLocal.withInitial(List::of);
+
+    /** The suites from which the current discovery has taken tests, innermost first. */
+    private static final ThreadLocal<Deque<TestDescriptor>> SUITES = ThreadLocal.withInitial(ArrayDeque::new);
 
     /** Called by the service loader. */
     public TakenTestFilter() {}
@@ -49,6 +54,15 @@ public final class TakenTestFilter implements PostDiscoveryFilter, LauncherDisco
 
     @Override
     public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
+        // The launcher keeps a suite that has no tests left. Such a suite would run its set-up outside the simulation,
+        // and then fail.
+        for (TestDescriptor suite : SUITES.get()) {
+            if (suite.getParent().isPresent()
+                    && suite.getChildren().stream().noneMatch(TestDescriptor::containsTests)) {
+                suite.removeFromHierarchy();
+            }
+        }
+        SUITES.remove();
         TAKEN.remove();
         ENGINE_FILTERS.remove();
     }
@@ -57,6 +71,10 @@ public final class TakenTestFilter implements PostDiscoveryFilter, LauncherDisco
     public FilterResult apply(TestDescriptor test) {
         if (!TAKEN.get().contains(test.getUniqueId().toString())) {
             return FilterResult.included(null);
+        }
+        if (test.getUniqueId().getLastSegment().getType().equals("suite")) {
+            SUITES.get().push(test);
+            test.accept(ClassTemplates::reveal);
         }
         test.getParent()
                 .filter(parent -> parent.getUniqueId().equals(UniqueId.forEngine(TestEngines.KOTEST)))

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.junit.launch.CopiedNode;
+import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +12,10 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /** A test or container that {@link SuiteEngine} has taken over from another engine. */
 final class TestNode extends CopiedNode {
-    /** The test, or null if this node only groups tests or was registered during a run. */
-    final @Nullable SelectedTest test;
+    final String originalId;
+
+    /** The test, or the tests that a class template has hidden. It is empty if this node only groups tests or was registered during a run. */
+    private List<SelectedTest> tests;
 
     TestNode(TestIdentifier original, @Nullable SelectedTest test) {
         super(
@@ -20,7 +23,26 @@ final class TestNode extends CopiedNode {
                         UniqueId.forEngine(SuiteEngine.ID),
                         original.getUniqueIdObject().getSegments()),
                 original);
-        this.test = test;
+        originalId = original.getUniqueId();
+        tests = test == null ? List.of() : List.of(test);
+    }
+
+    List<SelectedTest> tests() {
+        return tests;
+    }
+
+    boolean isClassTemplate() {
+        return JupiterIds.isClassTemplate(getUniqueId());
+    }
+
+    /** Like the original, a class template shows its tests to the build's filters and then hides them. Its invocations register copies of them. */
+    @Override
+    public void prune() {
+        if (isClassTemplate()) {
+            tests = testsBelow(this).stream().distinct().toList();
+            List.copyOf(getChildren()).forEach(this::removeChild);
+        }
+        super.prune();
     }
 
     /** Returns the ID that a test has in its own engine. An ID of another engine is returned unchanged. */
@@ -35,8 +57,8 @@ final class TestNode extends CopiedNode {
     static List<SelectedTest> testsBelow(TestDescriptor root) {
         List<SelectedTest> tests = new ArrayList<>();
         root.accept(descriptor -> {
-            if (descriptor instanceof TestNode node && node.test != null) {
-                tests.add(node.test);
+            if (descriptor instanceof TestNode node) {
+                tests.addAll(node.tests);
             }
         });
         return tests;
@@ -52,6 +74,6 @@ final class TestNode extends CopiedNode {
 
     @Override
     public boolean mayRegisterTests() {
-        return test != null && isContainer();
+        return !tests.isEmpty() && isContainer();
     }
 }

@@ -82,8 +82,10 @@ public final class AcceptedTests {
         }
     }
 
+    /** An entry with an asterisk covers all methods of its class, because version 0.3.0 wrote such an entry for a parameterized class. */
     public boolean accepts(String test, Outcome outcome) {
-        return entries.containsKey(new Entry(outcome.category, test));
+        return entries.containsKey(new Entry(outcome.category, test))
+                || entries.containsKey(new Entry(outcome.category, test.replaceFirst("#.*", "#*")));
     }
 
     /** @param isWholeBuild whether the results are those of all tests, so that a missing test no longer exists */

@@ -10,6 +10,7 @@ import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
+import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.EngineDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestIdentifier;
@@ -42,6 +43,19 @@ class AnnotationFilterTest {
                 .hasMessageContaining("has @OnMachine");
         assertThatThrownBy(() -> discover(AnnotatedClass.class.getName(), "a feature name"))
                 .hasMessageContaining("has @OnMachine");
+    }
+
+    @Test
+    void annotated_suite_is_rejected() {
+        UniqueId id = UniqueId.forEngine("junit-platform-suite").append("suite", "name");
+        TestDescriptor suite = new AbstractTestDescriptor(id, "name", ClassSource.from(AnnotatedClass.class)) {
+            @Override
+            public Type getType() {
+                return Type.CONTAINER;
+            }
+        };
+        assertThatThrownBy(() -> new AnnotationFilter().apply(suite))
+                .hasMessageContaining("the tests of a suite would run without a simulation");
     }
 
     @Test

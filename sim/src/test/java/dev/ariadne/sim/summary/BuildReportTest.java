@@ -81,6 +81,13 @@ class BuildReportTest {
     }
 
     @Test
+    void entry_with_an_asterisk_covers_the_methods_of_its_class() throws IOException {
+        Files.writeString(top.resolve(AcceptedTests.FILE), "flaky a.ATest#*");
+        assertThat(new AcceptedTests(top).accepts("a.ATest#x", Outcome.RACE)).isTrue();
+        assertThat(new AcceptedTests(top).accepts("a.BTest#x", Outcome.RACE)).isFalse();
+    }
+
+    @Test
     void file_is_read_as_editors_on_windows_save_it() throws IOException {
         String text = "flaky\ta.ATest#x \r\n\r\nno-verdict a.ATest#y\r\n";
         for (byte[] bytes : List.of(("\ufeff" + text).getBytes(UTF_8), text.getBytes(UTF_16))) {

@@ -1,16 +1,21 @@
 package dev.ariadne.sim.library;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
- * The internals of the test descriptors of Kotest and of the Vintage engine. This class uses reflection, because only the user's class path has
- * those engines. Tested with Kotest 6.1.11, and with Vintage 5.14.5 and JUnit 4.13.2.
+ * The internals of the test descriptors of Kotest, Jupiter and the Vintage engine. This class uses reflection, because only the user's class path has
+ * those engines. Tested with Kotest 6.1.11, with Jupiter 5.14.5 and 6.1.3, and with Vintage 5.14.5 and JUnit 4.13.2.
  */
 public final class TestEngines {
     public static final String KOTEST = "kotest";
@@ -24,6 +29,28 @@ public final class TestEngines {
                 .findFirst()
                 .orElseThrow(NoSuchMethodException::new);
         ((List<?>) getter.invoke(root)).clear();
+    }
+
+    /** Removes the descriptors that a pruned class template of Jupiter keeps for its invocations, and returns them. */
+    public static Set<Object> takeHiddenChildren(Object template) throws ReflectiveOperationException {
+        Collection<?> ofAll = (Collection<?>) field(template, "childrenPrototypes");
+        Map<?, ?> byInvocation = (Map<?, ?>) field(template, "childrenPrototypesByIndex");
+        Set<Object> children = new LinkedHashSet<>(ofAll);
+        for (Object ofInvocation : byInvocation.values()) {
+            for (Object child : (Collection<?>) ofInvocation) {
+                children.add(
+                        ((Optional<?>) child.getClass().getMethod("getParent").invoke(child)).orElseThrow());
+            }
+        }
+        ofAll.clear();
+        byInvocation.clear();
+        return children;
+    }
+
+    private static Object field(Object owner, String name) throws ReflectiveOperationException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(owner);
     }
 
     /** Makes the runner behind the descriptor of a JUnit 4 class execute the methods in the order of their ranks. */

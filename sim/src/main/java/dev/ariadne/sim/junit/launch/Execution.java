@@ -18,8 +18,15 @@ public final class Execution {
 
         public @Nullable String skipReason;
 
+        boolean hasStarted;
+
         Dynamic(TestIdentifier original) {
             this.original = original;
+        }
+
+        /** Returns whether a condition has skipped the node before it started. */
+        public boolean isDisabled() {
+            return !hasStarted && skipReason != null;
         }
     }
 
@@ -33,6 +40,9 @@ public final class Execution {
 
     /** Why the test was disabled or aborted, or null if it ran. */
     public @Nullable String skipReason;
+
+    /** Whether a condition has skipped the test or its class before it started. */
+    public boolean isDisabled;
 
     public boolean hasEnded;
 
@@ -58,9 +68,16 @@ public final class Execution {
         }
     }
 
-    /** Returns the dynamic nodes by the IDs of their parents. */
-    public Map<String, List<Dynamic>> dynamicByParent() {
+    /** Returns the dynamic nodes that have started or were disabled. The failed set-up of a container leaves its children in neither state. */
+    public List<Dynamic> executedDynamic() {
         return dynamic.values().stream()
+                .filter(each -> each.hasStarted || each.isDisabled())
+                .toList();
+    }
+
+    /** Returns the executed dynamic nodes by the IDs of their parents. */
+    public Map<String, List<Dynamic>> dynamicByParent() {
+        return executedDynamic().stream()
                 .collect(Collectors.groupingBy(
                         each -> each.original.getParentId().orElse("")));
     }

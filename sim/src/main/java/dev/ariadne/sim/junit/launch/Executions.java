@@ -53,14 +53,17 @@ public final class Executions implements TestExecutionListener {
 
     @Override
     public synchronized void dynamicTestRegistered(TestIdentifier node) {
-        Execution owner = ownerOf(node);
-        if (owner != null) {
-            owner.dynamic.put(node.getUniqueId(), new Execution.Dynamic(node));
-        }
+        ownersOf(node).forEach(owner -> owner.dynamic.put(node.getUniqueId(), new Execution.Dynamic(node)));
     }
 
     @Override
     public synchronized void executionStarted(TestIdentifier node) {
+        for (Execution owner : ownersOf(node)) {
+            Execution.Dynamic dynamic = owner.dynamic.get(node.getUniqueId());
+            if (dynamic != null) {
+                dynamic.hasStarted = true;
+            }
+        }
         Collection<Execution> enclosed = enclosedBy(node.getUniqueId());
         if (!isStopped.getAsBoolean()
                 && !enclosed.isEmpty()
@@ -88,8 +91,8 @@ public final class Executions implements TestExecutionListener {
 
     @Override
     public synchronized void reportingEntryPublished(TestIdentifier node, ReportEntry entry) {
-        Execution owner = ownerOf(node);
-        (owner == null ? enclosedBy(node.getUniqueId()) : List.of(owner))
+        Collection<Execution> owners = ownersOf(node);
+        (owners.isEmpty() ? enclosedBy(node.getUniqueId()) : owners)
                 .forEach(execution -> execution.entries.add(entry.getKeyValuePairs()));
     }
 
@@ -98,15 +101,15 @@ public final class Executions implements TestExecutionListener {
             return;
         }
         String id = node.getUniqueId();
-        Execution owner = ownerOf(node);
-        Execution.Dynamic dynamic = owner == null ? null : owner.dynamic.get(id);
-        if (owner != null && dynamic != null) {
-            dynamic.failure = failure;
-            dynamic.skipReason = skipReason;
-            owner.failure = owner.failure == null ? failure : owner.failure;
-            return;
+        for (Execution owner : ownersOf(node)) {
+            Execution.Dynamic dynamic = owner.dynamic.get(id);
+            if (dynamic != null) {
+                dynamic.failure = failure;
+                dynamic.skipReason = skipReason;
+                owner.failure = owner.failure == null ? failure : owner.failure;
+            }
         }
-        open.remove(id);
+        boolean hasStarted = open.remove(id);
         for (Execution execution : enclosedBy(id)) {
             if (failure != null && execution.failure == null) {
                 execution.failure = failure;
@@ -117,10 +120,12 @@ public final class Executions implements TestExecutionListener {
             if (!execution.hasEnded
                     && (failure != null
                             || skipReason != null
-                            || execution.test.id().equals(id))) {
+                            || execution.test.id().equals(id)
+                            || !execution.dynamic.isEmpty())) { // the test of a class template ends with the template
                 long activity = backgroundActivity.getAsLong();
                 execution.hasEnded = true;
                 execution.skipReason = skipReason;
+                execution.isDisabled = skipReason != null && !hasStarted;
                 execution.isConcurrent = activity != activitySoFar;
                 execution.blocked = List.copyOf(blocked);
                 activitySoFar = activity;
@@ -139,16 +144,28 @@ public final class Executions implements TestExecutionListener {
         return List.copyOf(blocked);
     }
 
-    /** Returns the execution of the test that has registered a dynamic node, or null if the node is not below a test. */
-    private @Nullable Execution ownerOf(TestIdentifier node) {
+    /**
+     * Returns the executions to which a dynamic node belongs, or none for another node. The owner is usually the test that has registered the node.
+     * A class template registers copies of its tests for each invocation, and all those tests own the invocation.
+     */
+    private Collection<Execution> ownersOf(TestIdentifier node) {
         String id = node.getUniqueId();
+        String planned = JupiterIds.withoutClassInvocations(id);
+        Collection<Execution> owners = above(id);
+        if (owners.isEmpty() && !planned.equals(id) && enclosedBy(id).isEmpty()) {
+            return above(planned).isEmpty() ? enclosedBy(planned) : above(planned);
+        }
+        return owners;
+    }
+
+    private Collection<Execution> above(String id) {
         for (int end = id.lastIndexOf('/'); end > 0; end = id.lastIndexOf('/', end - 1)) {
             Execution owner = byId.get(id.substring(0, end));
             if (owner != null) {
-                return owner;
+                return List.of(owner);
             }
         }
-        return null;
+        return List.of();
     }
 
     private Collection<Execution> enclosedBy(String id) {
