@@ -19,6 +19,7 @@ enum Condition {
     CATCH_UP_INTERRUPTED,
     /** A command took longer than the shortest election timeout. */
     LONG_COMMAND,
+    LONG_COMMAND_FORWARDED,
     LEADER_TRANSFERRED,
     LEADER_REMOVED,
     LEADER_SHUT_DOWN,

@@ -27,9 +27,13 @@ final class LargeCommand implements Situation {
         String cause = "a value of " + kib + " KiB on links with " + kibPerSecond + " KiB/s";
         cluster.record("writes " + cause);
         String name = cluster.ballast.reserve(kib);
+        // A forwarded value crosses two links, one after the other.
+        boolean isForwarded = cluster.forwardsWrites && kib <= 2 * kibPerSecond;
         long start = cluster.now();
-        Response response = cluster.send(cluster.leader(), "PUT", Ballast.path(name), Ballast.value(name));
+        Response response = cluster.send(
+                isForwarded ? cluster.anyFollower() : cluster.leader(), "PUT", Ballast.path(name), Ballast.value(name));
         cluster.reached(Condition.LONG_COMMAND, cluster.since(start).compareTo(ELECTION_TIMEOUT) > 0);
+        cluster.reached(Condition.LONG_COMMAND_FORWARDED, isForwarded);
         ServiceLevel.whenHealthy(cluster);
         level.checkElections(0, cause);
         cluster.check("Liveness", response.status() == 204, () -> "the write of " + cause + " got " + response);
