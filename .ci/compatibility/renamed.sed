@@ -1,0 +1,5 @@
+# Some usage tests of earlier releases also call internals. These commands give those internals their current names.
+s/\bsim\.story\.Causes;/sim.cause.Patterns;/
+s/\bCauses\.of\((.*), true\)/Patterns.of(\1)/
+s/\bCauses\.of\(/Patterns.of(/
+s/\b((\w+(\(\))?\.)*\w+(\(\))?)\.lowLevel\(\)/dev.ariadne.sim.harness.Simulator.of(\1)/g
