@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProtocolTest {
     @Test
@@ -83,6 +87,32 @@ class ProtocolTest {
         assertThat(conversation.received(array("subscribe", "b"))).isNull();
         assertThat(conversation.received(array("message", "a", "text"))).isNull();
         assertThat(conversation.received(array("pong", ""))).isSameAs(ping);
+    }
+
+    /** The replies are those of Redis 7.0, with a bar for each line end. The last column names the command of each message. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', textBlock = """
+            SUBSCRIBE a; UNSUBSCRIBE; LRANGE l 0 0; PING ~ *3|$9|subscribe|$1|a|:1|*3|$11|unsubscribe|$1|a|:0|*1|$7|message|+PONG| ~ SUBSCRIBE UNSUBSCRIBE LRANGE PING
+            SUBSCRIBE a; RESET; LRANGE l 0 0 ~ *3|$9|subscribe|$1|a|:1|+RESET|*1|$7|message| ~ SUBSCRIBE RESET LRANGE
+            HELLO 3; SUBSCRIBE a; LRANGE l 0 0 ~ %1|$5|proto|:3|>3|$9|subscribe|$1|a|:1|>3|$7|message|$1|a|$1|x|*1|$7|message| ~ HELLO SUBSCRIBE push LRANGE
+            SUBSCRIBE a b; SUBSCRIBE c ~ *3|$9|subscribe|$1|a|:1|*3|$9|subscribe|$1|b|:2|*3|$9|subscribe|$1|c|:3| ~ SUBSCRIBE push SUBSCRIBE
+            SUBSCRIBE; LRANGE l 0 0 ~ -ERR wrong number of arguments|*1|$9|subscribe| ~ SUBSCRIBE LRANGE
+            PSUBSCRIBE *; UNSUBSCRIBE; PING ~ *3|$10|psubscribe|$1|*|:1|*3|$11|unsubscribe|$-1|:1|*4|$8|pmessage|$1|*|$1|a|$1|x|*2|$4|pong|$0|| ~ PSUBSCRIBE UNSUBSCRIBE push PING
+            MULTI; SUBSCRIBE a; EXEC; PING ~ +OK|+QUEUED|*1|*3|$9|subscribe|$1|a|:1|*3|$7|message|$1|a|$1|x|*2|$4|pong|$0|| ~ MULTI SUBSCRIBE EXEC push PING
+            MONITOR; PING ~ +OK|+1.5 [0 lua] "time"|+PONG| ~ MONITOR push PING
+            """)
+    void each_reply_is_paired_with_its_command(String commands, String stream, String expected) {
+        Conversation conversation = new Conversation();
+        Stream.of(commands.split("; ")).forEach(line -> conversation.sent(Command.of(line.split(" ", -1))));
+        RespBuffer buffer = new RespBuffer();
+        byte[] data = bytes(stream.replace("|", "\r\n"));
+        buffer.append(data, data.length);
+
+        assertThat(Stream.generate(buffer::nextReply)
+                        .takeWhile(Objects::nonNull)
+                        .map(conversation::received)
+                        .map(command -> command == null ? "push" : command.name()))
+                .containsExactly(expected.split(" ", -1));
     }
 
     @Test
