@@ -46,6 +46,31 @@ class LostCommitResponseTest {
         return lost;
     }
 
+    @SimTest(seeds = 1)
+    void fault_hits_the_commit_of_a_prepared_transaction_and_not_its_preparation(Sim sim) {
+        Postgres db = Postgres.on(sim, "db", Schema.sql("create table step (number int)"))
+                .setting("max_prepared_transactions", 1);
+        db.lostCommitResponse().begin(() -> {});
+        int lost = sim.call(() -> {
+            int failures = 0;
+            for (int i = 0; i < 2; i++) {
+                try (Connection first = Jdbc.connect();
+                        Connection second = Jdbc.connect()) {
+                    first.createStatement().execute("begin; insert into step values (1); prepare transaction 'a'");
+                    try {
+                        second.createStatement().execute("commit prepared 'a'");
+                    } catch (SQLException e) {
+                        failures++;
+                    }
+                }
+            }
+            return failures;
+        });
+
+        assertThat(lost).isPositive();
+        assertThat(db.queryLong("select count(*) from step")).isEqualTo(2);
+    }
+
     static void retryWithFewerWrites(Sim sim) {
         Postgres db =
                 Postgres.on(sim, "db", Schema.sql("create table charge (id text); create table paid (id text unique)"));

@@ -51,6 +51,7 @@ final class Conversation {
     private static final Portal UNKNOWN = Portal.of(new Prepared("(unknown)", List.of()));
 
     private final LongSupplier clock;
+    private final Map<String, List<Statement>> undecided;
     private final Listener listener;
     private final MessageStream responses = new MessageStream(false);
     private final Map<String, Prepared> prepared = new HashMap<>();
@@ -65,7 +66,9 @@ final class Conversation {
     private boolean isEstablished;
     private byte[] cancelKey = {};
 
-    Conversation(LongSupplier clock, Listener listener) {
+    /** @param undecided the statements of the server's prepared transactions by identifier; any connection can end such a transaction */
+    Conversation(LongSupplier clock, Map<String, List<Statement>> undecided, Listener listener) {
+        this.undecided = undecided;
         this.clock = clock;
         this.listener = listener;
     }
@@ -253,11 +256,23 @@ final class Conversation {
         statement.completedAt = clock.getAsLong();
         transaction.add(statement);
         listener.completed(statement);
-        if (statement.error == null && statement.tag.equals("COMMIT")) {
-            endTransaction(true, position);
-        } else if (statement.tag.equals("ROLLBACK")
-                && SqlToken.split(statement.sql).stream().noneMatch(token -> token.is("to"))) {
-            endTransaction(false, position);
+        switch (statement.ending) {
+            case "COMMIT" -> endTransaction(true, position);
+            case "ROLLBACK" -> {
+                if (SqlToken.split(statement.sql).stream().noneMatch(token -> token.is("to"))) {
+                    endTransaction(false, position);
+                }
+            }
+            case "PREPARE TRANSACTION" -> {
+                undecided.put(statement.transactionId(), transaction);
+                transaction = new ArrayList<>();
+            }
+            case "COMMIT PREPARED", "ROLLBACK PREPARED" -> {
+                transaction.addAll(
+                        0, Objects.requireNonNullElse(undecided.remove(statement.transactionId()), List.of()));
+                endTransaction(statement.ending.startsWith("COMMIT"), position);
+            }
+            default -> {}
         }
     }
 

@@ -16,10 +16,16 @@ import java.util.Set;
 final class History {
     private record Ended(ClientConnection client, List<Statement> statements, boolean isCommitted, long position) {}
 
+    /** The statements of the prepared transactions by identifier. A run without a trace keeps them too, because a fault depends on them. */
+    final Map<String, List<Statement>> undecided = new HashMap<>();
+
     private final boolean isOn;
 
     /** Numbers the statements in the order of their completion, because several statements can complete at the same simulated time. */
     private final Map<Statement, Integer> order = new HashMap<>();
+
+    /** The sender of each statement. A prepared transaction can have been committed by another connection. */
+    private final Map<Statement, ClientConnection> senders = new HashMap<>();
 
     private final List<Ended> ended = new ArrayList<>();
 
@@ -36,9 +42,10 @@ final class History {
         return history;
     }
 
-    void add(Statement completed) {
+    void add(ClientConnection client, Statement completed) {
         if (isOn) {
             order.put(completed, order.size());
+            senders.put(completed, client);
         }
     }
 
@@ -54,8 +61,9 @@ final class History {
         Map<ClientConnection, ClientConnection.Sends> connections = new HashMap<>();
         Map<Statement, Activity> sends = new HashMap<>();
         for (Ended next : committed) {
-            ClientConnection.Sends all = connections.computeIfAbsent(next.client, client -> client.sends(chronicle));
             for (Statement statement : next.statements) {
+                ClientConnection.Sends all =
+                        connections.computeIfAbsent(senders.get(statement), client -> client.sends(chronicle));
                 Activity send = all.containing(statement.position, statement.receivedAt);
                 if (send != null) {
                     sends.put(statement, send);

@@ -22,7 +22,7 @@ final class SessionObserver implements Conversation.Listener {
         this.client = client;
         this.history = history;
         this.fault = fault;
-        conversation = new Conversation(clock, this);
+        conversation = new Conversation(clock, history.undecided, this);
     }
 
     /** Processes the server's next output, and returns false if the connection must be reset instead. */
@@ -49,7 +49,7 @@ final class SessionObserver implements Conversation.Listener {
     @Override
     public void completed(Statement statement) {
         reported.add(statement);
-        history.add(statement);
+        history.add(client, statement);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.ariadne.sim.postgres;
 import dev.ariadne.sim.linux.server.Texts;
 import dev.ariadne.sim.world.ProtocolDecoder;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 
 /** Shows the data of a connection as statements and results, in the trace and on the page. */
@@ -10,7 +11,7 @@ final class SqlDecoder implements ProtocolDecoder, Conversation.Listener {
     private static final int TEXT_MAX = 1_000;
 
     private final MessageStream requests = new MessageStream(true);
-    private final Conversation conversation = new Conversation(() -> 0, this);
+    private final Conversation conversation = new Conversation(() -> 0, new HashMap<>(), this);
     private final List<String> parts = new ArrayList<>();
 
     @Override

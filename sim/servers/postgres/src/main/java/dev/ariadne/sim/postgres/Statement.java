@@ -16,6 +16,7 @@ final class Statement {
     private static final int VALUE_MAX = 60;
     private static final Pattern WRITE_TAG =
             Pattern.compile("(INSERT \\d+|UPDATE|DELETE|MERGE|COPY) [1-9]\\d*|CALL|DO");
+    private static final Pattern ENDING_TAG = Pattern.compile("(COMMIT|ROLLBACK)( PREPARED)?|PREPARE TRANSACTION");
     private static final Pattern WRITE_IN_WITH =
             Pattern.compile("(?is)\\s*with\\b.*\\(\\s*(insert|update|delete)\\s.*");
 
@@ -42,6 +43,9 @@ final class Statement {
     /** The command tag, such as "UPDATE 1". A simple query with several statements has the last tag. */
     String tag = "";
 
+    /** The tag that has ended a transaction, or an empty string. In a simple query, statements that change nothing may follow that tag. */
+    String ending = "";
+
     private boolean hasWritten;
 
     @Nullable
@@ -67,6 +71,13 @@ final class Statement {
 
     void addTag(String next) {
         tag = next;
+        if (ENDING_TAG.matcher(next).matches()) {
+            ending = next;
+        } else if (next.equals("BEGIN")
+                || next.equals("START TRANSACTION")
+                || WRITE_TAG.matcher(next).matches()) {
+            ending = "";
+        }
         if (next.startsWith("SELECT")) {
             hasWritten |= WRITE_IN_WITH.matcher(sql).matches();
         } else if (!next.startsWith("COPY") || SqlToken.split(sql).stream().anyMatch(token -> token.is("stdin"))) {
@@ -77,6 +88,18 @@ final class Statement {
     /** Returns whether the statement is known to have changed rows. Writes made by a function that the statement calls are not detected. */
     boolean hasWritten() {
         return hasWritten;
+    }
+
+    /** Returns the identifier in PREPARE TRANSACTION, COMMIT PREPARED or ROLLBACK PREPARED. */
+    String transactionId() {
+        List<SqlToken> tokens = SqlToken.split(sql);
+        for (int i = tokens.size() - 1; i > 0; i--) {
+            if (tokens.get(i).isLiteral()
+                    && (tokens.get(i - 1).is("transaction") || tokens.get(i - 1).is("prepared"))) {
+                return tokens.get(i).value();
+            }
+        }
+        return "";
     }
 
     /** Returns the statement on one line, with the values of its parameters. */
