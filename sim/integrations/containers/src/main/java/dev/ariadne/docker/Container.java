@@ -47,12 +47,21 @@ final class Container {
     final Map<String, String> environment = new LinkedHashMap<>();
     final Map<String, String> labels = new LinkedHashMap<>();
     final Map<String, ContainerFile> files = new LinkedHashMap<>();
+    String name;
+
+    /** Whether the test has chosen the name. Only such a name is reserved, because Docker would have generated another default. */
+    boolean hasChosenName;
+
+    /** The ID or the name of the container's network. */
+    String networkMode = "bridge";
+
     boolean hasTemporaryFolders;
     boolean isRemoved;
 
     /** The host port for each published port, which is written like {@code 5432/tcp}. */
     private final Map<String, Integer> ports = new LinkedHashMap<>();
 
+    private final long createdSeconds = Instant.now().getEpochSecond();
     private @Nullable ContainerServer server;
     private String status = "created";
     private String startedAt = NEVER;
@@ -65,6 +74,7 @@ final class Container {
         this.hostName = hostName;
         this.image = image;
         this.kind = kind;
+        name = hostName;
     }
 
     void publish(String port, String hostPort) {
@@ -210,12 +220,78 @@ final class Container {
         return status.equals("running") || status.equals("paused");
     }
 
+    void checkRunning() {
+        ApiError.unless(isRunning(), ApiError.CONFLICT, "container " + id + " is not running");
+    }
+
+    void checkNotPaused() {
+        ApiError.unless(!status.equals("paused"), ApiError.CONFLICT, "container " + id + " is paused");
+    }
+
+    /** Rejects a request unless the container is running and not paused. */
+    void checkActive() {
+        checkRunning();
+        checkNotPaused();
+    }
+
+    int exitCode() {
+        return isRunning() ? 0 : exitCode;
+    }
+
+    String networkName() {
+        return networkMode.equals("default") ? "bridge" : Daemon.INSTANCE.networkName(networkMode);
+    }
+
     String status() {
         return status;
     }
 
     String log() {
         return kind.log(starts);
+    }
+
+    private String address() {
+        return server == null ? "" : server.machine().address().getHostAddress();
+    }
+
+    private Map<String, Object> networks() {
+        return Map.of(networkName(), Map.of("IPAddress", address()));
+    }
+
+    /** Returns the container's entry in a list. Its status omits the durations that Docker adds. */
+    Map<String, Object> summary() {
+        List<Object> published = new ArrayList<>();
+        ports.forEach((port, hostPort) -> {
+            String[] parts = port.split("/", 2);
+            published.add(Map.of(
+                    "IP",
+                    "0.0.0.0",
+                    "PrivatePort",
+                    Integer.parseInt(parts[0]),
+                    "PublicPort",
+                    hostPort,
+                    "Type",
+                    parts[1]));
+        });
+        String text = switch (status) {
+            case "running" -> "Up";
+            case "paused" -> "Up (Paused)";
+            case "exited" -> "Exited (" + exitCode + ")";
+            default -> "Created";
+        };
+        return Map.ofEntries(
+                Map.entry("Id", id),
+                Map.entry("Names", List.of("/" + name)),
+                Map.entry("Image", image),
+                Map.entry("ImageID", image),
+                Map.entry("Command", String.join(" ", command)),
+                Map.entry("Created", createdSeconds),
+                Map.entry("State", status),
+                Map.entry("Status", text),
+                Map.entry("Labels", labels),
+                Map.entry("Ports", isRunning() ? published : List.of()),
+                Map.entry("HostConfig", Map.of("NetworkMode", networkMode)),
+                Map.entry("NetworkSettings", Map.of("Networks", networks())));
     }
 
     /** Returns the document of {@code docker inspect}. */
@@ -228,7 +304,6 @@ final class Container {
         });
         List<String> variables =
                 environment.entrySet().stream().map(String::valueOf).toList();
-        String address = server == null ? "" : server.machine().address().getHostAddress();
         Map<String, Object> state = Map.of(
                 "Status",
                 status,
@@ -237,7 +312,7 @@ final class Container {
                 "Paused",
                 status.equals("paused"),
                 "ExitCode",
-                isRunning() ? 0 : exitCode,
+                exitCode(),
                 "StartedAt",
                 startedAt,
                 "FinishedAt",
@@ -248,7 +323,7 @@ final class Container {
                 "Id",
                 id,
                 "Name",
-                "/" + hostName,
+                "/" + name,
                 "Image",
                 image,
                 "State",
@@ -268,14 +343,8 @@ final class Container {
                         "ExposedPorts",
                         exposed),
                 "HostConfig",
-                Map.of("NetworkMode", "bridge", "PortBindings", bindings),
+                Map.of("NetworkMode", networkMode, "PortBindings", bindings),
                 "NetworkSettings",
-                Map.of(
-                        "Ports",
-                        bindings,
-                        "IPAddress",
-                        address,
-                        "Networks",
-                        Map.of("bridge", Map.of("IPAddress", address))));
+                Map.of("Ports", bindings, "IPAddress", address(), "Networks", networks()));
     }
 }

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves the requests of Docker's Engine API on the calling thread. */
 final class EngineApi implements DockerHttpClient {
-    private static final Pattern OF_CONTAINER = Pattern.compile("/containers/(\\d+)(.*)");
-    private static final Pattern OF_EXECUTION = Pattern.compile("/exec/(\\d+)/(start|json)");
+    private static final Pattern OF_CONTAINER = Pattern.compile("/containers/(?!(?:json|create|prune)$)([^/]+)(.*)");
+    private static final Pattern OF_EXECUTION = Pattern.compile("/exec/([^/]+)/(start|json)");
 
     /** Matches the members of a request for a container that apply, or that only concern its terminal and its networks. */
     private static final String KNOWN_MEMBERS =
@@ -52,9 +51,18 @@ final class EngineApi implements DockerHttpClient {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Reply(int getStatusCode, byte[] body) implements Response {
         static final Reply EMPTY = new Reply(200, new byte[0]);
+        static final Reply NO_CONTENT = new Reply(204, new byte[0]);
 
         static Reply of(Object document) {
-            return new Reply(200, JsonText.of(document).getBytes(UTF_8));
+            return of(200, document);
+        }
+
+        static Reply of(int status, Object document) {
+            return new Reply(status, JsonText.of(document).getBytes(UTF_8));
+        }
+
+        static Reply created(String id) {
+            return of(201, Map.of("Id", id));
         }
 
         @Override
@@ -86,10 +94,12 @@ final class EngineApi implements DockerHttpClient {
             } else if (!ofContainer.matches()) {
                 return serveDaemon(request, path);
             }
-            Container container = Daemon.INSTANCE.find(ofContainer.group(1)).orElse(null);
-            return container == null
-                    ? new Reply(404, "No such container".getBytes(UTF_8))
-                    : serveContainer(request, container, ofContainer.group(2));
+            Container container = Daemon.INSTANCE
+                    .find(ofContainer.group(1))
+                    .orElseThrow(() -> new ApiError(ApiError.NOT_FOUND, "No such container: " + ofContainer.group(1)));
+            return serveContainer(request, container, ofContainer.group(2));
+        } catch (ApiError e) {
+            return Reply.of(e.status, Map.of("message", String.valueOf(e.getMessage())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -104,20 +114,35 @@ final class EngineApi implements DockerHttpClient {
     private static Reply serveDaemon(Request request, String path) throws IOException {
         String route = request.method() + " "
                 + path.replaceFirst("^/(images|networks)/(?!json$|create$).+?(/json)?$", "/$1/*$2");
+        Query query = new Query(request.path());
+        String lastName = path.substring(path.lastIndexOf('/') + 1);
         return switch (route) {
             case "GET /info", "GET /version" -> Reply.of(VERSION);
-            case "GET /_ping", "DELETE /networks/*" -> Reply.EMPTY;
-            case "GET /images/json", "GET /containers/json", "GET /networks" -> Reply.of(List.of());
+            case "GET /_ping" -> Reply.EMPTY;
+            case "GET /images/json" -> Reply.of(Listings.images(query));
             case "GET /images/*/json" -> inspectImage(path.replaceAll("^/images/|/json$", ""));
             case "POST /images/create" -> Reply.of(Map.of("status", "Status: Image is up to date"));
-            case "POST /containers/create" -> Reply.of(Map.of("Id", create(body(request)).id));
-            case "POST /networks/create" -> Reply.of(Map.of("Id", "simulated")); // all machines share one network
+            case "GET /containers/json" -> Reply.of(Listings.containers(query));
+            case "POST /containers/create" ->
+                Reply.created(create(body(request), query.get("name").orElse("")).id);
+            case "GET /networks" -> Reply.of(Listings.networks(query));
+            case "POST /networks/create" ->
+                Reply.created(createNetwork(body(request)).id());
+            case "GET /networks/*" -> {
+                Network network = Daemon.INSTANCE.network(lastName);
+                yield Reply.of(network.describe(network.members()));
+            }
+            case "DELETE /networks/*" -> {
+                Daemon.INSTANCE.removeNetwork(lastName);
+                yield Reply.NO_CONTENT;
+            }
             default -> throw Daemon.unsupported("the request " + route);
         };
     }
 
     private static Reply serveContainer(Request request, Container container, String path) throws IOException {
         String route = request.method() + " " + path;
+        Query query = new Query(request.path());
         switch (route) {
             case "GET /json" -> {
                 return Reply.of(container.inspect());
@@ -128,19 +153,57 @@ final class EngineApi implements DockerHttpClient {
             case "POST /exec" -> {
                 return createExecution(container, body(request));
             }
-            case "PUT /archive" -> copyFiles(request, container);
-            case "POST /start" -> container.start();
-            case "POST /stop" -> container.stop(stopTimeout(request));
-            case "POST /kill" -> signal(container, parameter(request, "signal").orElse("KILL"));
-            case "POST /restart" -> {
-                container.stop(stopTimeout(request));
+            case "PUT /archive" -> {
+                copyFiles(request, query.get("path").orElse("/"), container);
+                return Reply.EMPTY;
+            }
+            default -> {
+                changeState(container, route, query);
+                return Reply.NO_CONTENT;
+            }
+        }
+    }
+
+    /** Docker's API has no status for the unpausing of a container that is not paused, and the daemon responds with 500. */
+    private static void changeState(Container container, String route, Query query) {
+        switch (route) {
+            case "POST /start" -> {
+                container.checkNotPaused();
+                ApiError.unless(!container.isRunning(), ApiError.NOT_MODIFIED, "container already started");
                 container.start();
             }
-            case "POST /pause", "POST /unpause" -> container.pause(path.equals("/pause"));
-            case "DELETE " -> container.remove();
+            case "POST /stop" -> {
+                ApiError.unless(container.isRunning(), ApiError.NOT_MODIFIED, "container already stopped");
+                container.stop(stopTimeout(query));
+            }
+            case "POST /restart" -> {
+                container.stop(stopTimeout(query));
+                container.start();
+            }
+            case "POST /kill" -> {
+                container.checkRunning();
+                signal(container, query.get("signal").orElse("KILL"));
+            }
+            case "POST /pause" -> {
+                container.checkActive();
+                container.pause(true);
+            }
+            case "POST /unpause" -> {
+                ApiError.unless(
+                        container.status().equals("paused"),
+                        ApiError.SERVER_ERROR,
+                        "container " + container.id + " is not paused");
+                container.pause(false);
+            }
+            case "DELETE " -> {
+                ApiError.unless(
+                        !container.isRunning() || query.isOn("force"),
+                        ApiError.CONFLICT,
+                        "container " + container.id + " is " + container.status() + "; stop it or force its removal");
+                container.remove();
+            }
             default -> throw Daemon.unsupported("the request " + route + " for a container");
         }
-        return Reply.EMPTY;
     }
 
     private static Reply inspectImage(String image) {
@@ -149,16 +212,38 @@ final class EngineApi implements DockerHttpClient {
     }
 
     private static Reply describeImage(String image) {
-        return Reply.of(Map.of("Id", image, "Created", "2026-01-01T00:00:00Z", "Os", "linux", "Architecture", "amd64"));
+        return Reply.of(Map.of("Id", image, "Created", Daemon.IMAGES_CREATED, "Os", "linux", "Architecture", "amd64"));
     }
 
-    private static Container create(Map<String, @Nullable Object> config) {
+    private static Network createNetwork(Map<String, @Nullable Object> config) {
+        Map<String, String> members = Documents.stringMap(config);
+        return Daemon.INSTANCE.createNetwork(
+                members.getOrDefault("Name", ""),
+                members.getOrDefault("Driver", "bridge"),
+                Documents.stringMap(config.get("Labels")));
+    }
+
+    /** @param name empty if the daemon chooses the name */
+    private static Container create(Map<String, @Nullable Object> config, String name) {
+        String plainName = name.replaceFirst("^/", "");
+        ApiError.unless(
+                Daemon.INSTANCE
+                        .find(plainName)
+                        .filter(other -> other.hasChosenName)
+                        .isEmpty(),
+                ApiError.CONFLICT,
+                "the container name " + name + " is already in use");
         Container container = Daemon.INSTANCE.create(String.valueOf(config.get("Image")));
+        if (!plainName.isEmpty()) {
+            container.name = plainName;
+            container.hasChosenName = true;
+        }
         container.command.addAll(Documents.strings(config.get("Cmd")));
         container.setEntryPoint(Documents.strings(config.get("Entrypoint")));
         container.environment.putAll(Documents.stringMap(config.get("Env")));
         container.labels.putAll(Documents.stringMap(config.get("Labels")));
         Map<String, @Nullable Object> host = Documents.map(config.get("HostConfig"));
+        container.networkMode = Documents.stringMap(host).getOrDefault("NetworkMode", "bridge");
         Map<String, @Nullable Object> bindings = Documents.map(host.get("PortBindings"));
         for (String port : Documents.map(config.get("ExposedPorts")).keySet()) {
             String hostPort = Documents.list(bindings.get(port)).stream()
@@ -183,9 +268,8 @@ final class EngineApi implements DockerHttpClient {
 
     private static Reply createExecution(Container container, Map<String, @Nullable Object> config) {
         Map<String, String> members = Documents.stringMap(config);
-        if (!container.status().equals("running")) {
-            return new Reply(409, ("Container " + container.id + " is not running").getBytes(UTF_8));
-        } else if ("true".equals(members.get("AttachStdin"))) {
+        container.checkActive();
+        if ("true".equals(members.get("AttachStdin"))) {
             throw Daemon.unsupported("the standard input of a command in a container");
         }
         Command command = new Command(
@@ -193,7 +277,7 @@ final class EngineApi implements DockerHttpClient {
                 Documents.stringMap(config.get("Env")),
                 members.getOrDefault("User", "root").replaceFirst(":.*", ""),
                 members.getOrDefault("WorkingDir", "/"));
-        return Reply.of(Map.of("Id", Daemon.INSTANCE.add(new Execution(container, command))));
+        return Reply.created(Daemon.INSTANCE.add(new Execution(container, command)));
     }
 
     /** The command runs to its end before its output is returned. */
@@ -205,16 +289,12 @@ final class EngineApi implements DockerHttpClient {
         return Reply.of(Map.of("ExitCode", execution.exitCode(), "Running", false));
     }
 
-    private static Optional<String> parameter(Request request, String name) {
-        return Stream.of(String.valueOf(URI.create(request.path()).getQuery()).split("&", -1))
-                .filter(pair -> pair.startsWith(name + "="))
-                .map(pair -> pair.substring(name.length() + 1))
-                .findFirst();
-    }
-
     /** Docker waits without a limit if the timeout is negative. */
-    private static Duration stopTimeout(Request request) {
-        return parameter(request, "t")
+    private static Duration stopTimeout(Query query) {
+        if (query.get("signal").isPresent()) {
+            throw Daemon.unsupported("another stop signal for a container");
+        }
+        return query.get("t")
                 .map(Long::parseLong)
                 .map(seconds -> seconds < 0 ? Duration.ofHours(1) : Duration.ofSeconds(seconds))
                 .orElse(Container.STOP_TIMEOUT);
@@ -230,13 +310,12 @@ final class EngineApi implements DockerHttpClient {
         }
     }
 
-    private static void copyFiles(Request request, Container container) throws IOException {
+    private static void copyFiles(Request request, String folder, Container container) throws IOException {
         // Older versions of TarArchiveInputStream have only this supertype's getNextEntry.
         ArchiveInputStream<?> archive = new TarArchiveInputStream(Objects.requireNonNull(request.body()));
         for (ArchiveEntry entry; (entry = archive.getNextEntry()) != null; ) {
             if (!entry.isDirectory()) {
-                Path path = Path.of(parameter(request, "path").orElse("/"), entry.getName())
-                        .normalize();
+                Path path = Path.of(folder, entry.getName()).normalize();
                 boolean isExecutable = (((TarArchiveEntry) entry).getMode() & 0111) != 0;
                 container.copy(path.toString(), new ContainerFile(archive.readAllBytes(), isExecutable));
             }

@@ -14,6 +14,7 @@ final class Execution {
     }
 
     Command.Result run() {
+        container.checkActive();
         Command.Result result = container.execute(command);
         exitCode = result.status();
         return result;
