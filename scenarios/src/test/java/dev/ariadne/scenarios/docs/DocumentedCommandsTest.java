@@ -88,6 +88,24 @@ class DocumentedCommandsTest {
         return all;
     }
 
+    /** Kubernetes applies a failure policy only to pods that it does not restart in place. */
+    @Test
+    void kubernetes_job_repeats_no_shard_that_has_a_result() throws IOException {
+        Path reference = DocumentedBlock.pages().stream()
+                .filter(page -> page.endsWith("cli.md"))
+                .findFirst()
+                .orElseThrow();
+        List<String> codes = Pattern.compile("(?m)^\\| ([1-9]) \\|")
+                .matcher(Files.readString(reference))
+                .results()
+                .map(row -> row.group(1))
+                .toList();
+
+        assertThat(Files.readString(reference.resolveSibling("ci/kubernetes.yaml")))
+                .contains("restartPolicy: Never", "backoffLimitPerIndex:")
+                .containsIgnoringWhitespaces("action: FailIndex onExitCodes: operator: In values: " + codes);
+    }
+
     @Test
     void every_documented_command_parses() throws IOException {
         CommandLine commandLine = Main.commandLine();
