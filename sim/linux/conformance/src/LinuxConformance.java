@@ -51,9 +51,11 @@ public final class LinuxConformance {
         String name = arguments[0];
         Path folder = Path.of(arguments[1]);
         Path scratch = Path.of(arguments[2]);
-        Suite suite = name.equals("go")
-                ? new GoSuite(scratch, Path.of(System.getenv("GO_SOURCES")))
-                : new PythonSuite(folder.resolve("run_tests.py"));
+        Suite suite = switch (name) {
+            case "go" -> new GoSuite(scratch, Path.of(System.getenv("GO_SOURCES")));
+            case "probes" -> new ProbeSuite(scratch.resolve("probes"));
+            default -> new PythonSuite(folder.resolve("run_tests.py"));
+        };
         LinuxConformance check = new LinuxConformance(suite, folder.resolve("known-" + name + ".txt"), scratch);
         for (String module : List.of(arguments).subList(3, arguments.length)) {
             check.compare(module);
@@ -69,19 +71,21 @@ public final class LinuxConformance {
     }
 
     private void compare(String module) throws IOException, InterruptedException {
-        List<String> tests = passingOnLinux(module);
+        Map<String, String> expected = onLinux(module);
+        List<String> tests = List.copyOf(expected.keySet());
         Map<String, String> outcomes = onMachine(module, tests);
         int passed = 0;
         for (String test : tests) {
             String outcome = outcomes.getOrDefault(test, "did not run");
             List<Known> entries = known.stream().filter(entry -> entry.tests.matcher(test).find()).toList();
-            if (outcome.equals(Suite.PASS)) {
+            String onLinux = expected.get(test);
+            if (outcome.equals(onLinux)) {
                 passed++;
                 if (!entries.isEmpty()) {
                     problem(test + " passes, so remove it from " + list.getFileName());
                 }
             } else if (entries.stream().noneMatch(entry -> outcome.contains(entry.symptom))) {
-                problem(test + " " + outcome);
+                problem(test + " " + outcome + (onLinux.equals(Suite.PASS) ? "" : ", but on Linux " + onLinux));
             }
         }
         if (tests.isEmpty()) {
@@ -101,8 +105,8 @@ public final class LinuxConformance {
         return scratch.resolve(module.replace('/', '_') + "." + system + ".log");
     }
 
-    /** Reuses the log of an earlier complete run. */
-    private List<String> passingOnLinux(String module) throws IOException, InterruptedException {
+    /** Returns the outcomes that a machine must reproduce. Reuses the log of an earlier complete run. */
+    private Map<String, String> onLinux(String module) throws IOException, InterruptedException {
         Path log = log(module, "linux");
         if (!Files.exists(log) || !suite.isComplete(read(log))) {
             ProcessBuilder builder = suite.onLinux(module);
@@ -117,7 +121,8 @@ public final class LinuxConformance {
             }
         }
         Map<String, String> outcomes = suite.outcomes(module, read(log), "did not finish");
-        return outcomes.keySet().stream().filter(test -> outcomes.get(test).equals(Suite.PASS)).toList();
+        outcomes.values().removeIf(outcome -> !suite.isReference(outcome));
+        return outcomes;
     }
 
     private static List<String> read(Path log) throws IOException {
@@ -145,7 +150,7 @@ public final class LinuxConformance {
                     : "ends the run: " + run.violation().detail().lines().findFirst().orElse("");
             String warnings = run.warnings().isEmpty() ? "" : " " + run.warnings();
             suite.outcomes(module, lines, end)
-                    .forEach((test, outcome) -> outcomes.put(test, outcome.equals(Suite.PASS) ? outcome : outcome + warnings));
+                    .forEach((test, outcome) -> outcomes.put(test, suite.isReference(outcome) ? outcome : outcome + warnings));
             log.addAll(lines);
             log.add(end);
             if (!left.removeAll(outcomes.keySet()) || suite.isComplete(lines)) {

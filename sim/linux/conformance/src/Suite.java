@@ -3,7 +3,7 @@ import dev.ariadne.sim.machine.Machine;
 import java.util.List;
 import java.util.Map;
 
-/** Another project's tests of the operating system. They are grouped into modules, and each module runs in one process. */
+/** Tests of the operating system. They are grouped into modules, and each module runs in one process. */
 interface Suite {
     String PASS = "pass";
 
@@ -19,6 +19,11 @@ interface Suite {
      * @param ifUnfinished the outcome of a test that was running when the output ended
      */
     Map<String, String> outcomes(String module, List<String> output, String ifUnfinished);
+
+    /** Returns whether a machine must reproduce an outcome. A test that fails on Linux is left out. */
+    default boolean isReference(String outcomeOnLinux) {
+        return outcomeOnLinux.equals(PASS);
+    }
 
     /** Returns whether the process has reached the end of its tests. */
     boolean isComplete(List<String> output);

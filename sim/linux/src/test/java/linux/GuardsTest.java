@@ -40,10 +40,17 @@ class GuardsTest {
     }
 
     @Test
-    void a_socket_option_that_is_not_simulated_ends_the_run_with_its_number() {
+    void a_socket_option_that_is_not_simulated_ends_the_run_with_its_name() {
         assertThat(Programs.run(1, Programs.compile("behaviours.c"), "unknown-option")
                         .outcome())
-                .contains("box calls setsockopt with the option 29 of the level SOCKET in behaviours");
+                .contains("box calls setsockopt with SO_PEEK_OFF in behaviours");
+    }
+
+    @Test
+    void traffic_that_a_bound_device_would_exclude_ends_the_run() {
+        assertThat(Programs.run(1, Programs.compile("behaviours.c"), "other-device")
+                        .outcome())
+                .contains("SO_BINDTODEVICE for eth0 on a socket that communicates with 127.0.0.1");
     }
 
     @Test

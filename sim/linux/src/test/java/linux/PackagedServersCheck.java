@@ -6,15 +6,18 @@ import static dev.ariadne.sim.nemesis.FaultKind.POWER_LOSS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.harness.Cluster;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.linux.Linux;
+import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Faults;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +35,24 @@ class PackagedServersCheck {
                     notes.execute('insert into notes values (?)', [request['PATH_INFO']])
                 respond('200 OK', [])
                 return [' '.join(row[0] for row in notes.execute('select text from notes')).encode()]
+            """;
+
+    private static final String GALERA = """
+            [mariadbd]
+            basedir=BASE
+            datadir=/data
+            socket=/tmp/mariadb.sock
+            skip-name-resolve
+            innodb_log_file_size=8M
+            innodb_buffer_pool_size=16M
+            binlog_format=row
+            innodb_autoinc_lock_mode=2
+            wsrep_on=ON
+            wsrep_provider=BASE/lib/galera/libgalera_smm.so
+            wsrep_provider_options="gcache.size=4M"
+            wsrep_cluster_address=gcomm://db1,db2,db3
+            wsrep_node_address=ADDRESS
+            wsrep_sst_method=rsync
             """;
 
     @SimTest(seeds = 2)
@@ -143,5 +164,83 @@ class PackagedServersCheck {
         sim.awaitReady();
         assertThat(shell(sim, "reader", "mariadb", client + "'select id from shop.orders'"))
                 .isEqualTo("1\n2\n3\n");
+    }
+
+    @SimTest(seeds = 2)
+    void openssh_keeps_a_synced_upload_across_a_power_loss(Sim sim) {
+        Machine server = sim.server("files", Linux.program("sshd"), "-D", "-e", "-f", "/sshd_config");
+        server.setup(
+                Linux.program("sh"),
+                "-ec",
+                "for key in host user; do ssh-keygen -q -t ed25519 -N '' -f /$key; done; sync");
+        server.readyOnPort(2222).write("/sshd_config", """
+                Port 2222
+                HostKey /host
+                AuthorizedKeysFile /user.pub
+                StrictModes no
+                PidFile none
+                Subsystem sftp internal-sftp
+                """);
+        sim.awaitReady();
+        String login = "printf %s '" + new String(server.readBytes("/user"), UTF_8) + "' > /key; chmod 600 /key;"
+                + " options='-q -i /key -o Port=2222 -o StrictHostKeyChecking=no'; ";
+        shell(
+                sim,
+                "writer",
+                "ssh",
+                login + "echo hello > /note; scp $options /note files:/upload; ssh $options files sync");
+        server.powerOff();
+        server.start();
+        sim.awaitReady();
+        assertThat(shell(sim, "reader", "ssh", login + "ssh $options files 'cat /upload; uname -n'"))
+                .isEqualTo("hello\nfiles\n");
+    }
+
+    /** A node joins through rsync, and its script polls the socket tables until rsync listens. */
+    @SimTest(seeds = 1)
+    void galera_transfers_its_state_and_keeps_rows_when_a_node_loses_power(Sim sim) {
+        Path installation = Linux.path("mariadbd").resolve("../..").normalize();
+        JavaProgram shell = Linux.program("sh")
+                .withFiles(installation)
+                .withEnvironment("PATH", installation + "/sbin:" + installation + "/bin:/usr/bin:/bin");
+        Cluster nodes = sim.cluster(
+                "db",
+                3,
+                shell,
+                node -> List.of(
+                        "-c",
+                        "exec mariadbd --defaults-file=/my.cnf"
+                                + (node.name().equals("db1") ? " --wsrep-new-cluster" : "")));
+        nodes.readyOnLog("Synchronized with group, ready for connections");
+        for (Machine node : nodes.machines()) {
+            node.write(
+                    "/my.cnf",
+                    GALERA.replace("BASE", installation.toString())
+                            .replace("ADDRESS", node.address().getHostAddress()));
+            node.write(
+                    "/init.sql",
+                    "flush privileges;\ncreate database shop;\ncreate user app;\ngrant all on shop.* to app;\n");
+            node.setup(
+                    shell,
+                    "-c",
+                    node.name().equals("db1")
+                            ? "mariadb-install-db --defaults-file=/my.cnf --basedir=" + installation
+                                    + " --skip-test-db --extra-file=/init.sql"
+                            : "mkdir /data");
+        }
+        sim.awaitReady();
+        String client = "mariadb -N -u app shop -h ";
+        shell(
+                sim,
+                "creator",
+                "mariadb",
+                client + "db2 -e 'create table orders(id int primary key); insert into orders values (1)'");
+        Machine last = nodes.machines().get(2);
+        last.powerOff();
+        shell(sim, "writer", "mariadb", "sleep 10; " + client + "db1 -e 'insert into orders values (2)'");
+        last.start();
+        sim.awaitReady();
+        assertThat(shell(sim, "reader", "mariadb", client + "db3 -e 'select id from orders'"))
+                .isEqualTo("1\n2\n");
     }
 }

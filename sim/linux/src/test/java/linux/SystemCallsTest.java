@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,8 +42,25 @@ class SystemCallsTest {
                 "socket_details"
             })
     void a_program_sees_the_same_results_as_on_the_real_kernel(String area, @TempDir Path folder) throws Exception {
-        String program = Programs.compile("calls.c");
-        Process real = new ProcessBuilder(program, area)
+        compare(Programs.compile("calls.c"), folder, area);
+    }
+
+    /** {@code .ci/linux-conformance probes} compares all combinations of traps, actions and masks. */
+    @Test
+    void traps_of_the_tracer_keep_the_signal_state(@TempDir Path folder) throws Exception {
+        compare(
+                Programs.compile("probes.c"),
+                folder,
+                "traps",
+                "rdtsc.once.blocked",
+                "rdtsc.default.in_handler",
+                "pause.handled.blocked",
+                "loop.handled.blocked");
+    }
+
+    private static void compare(String program, Path folder, String... arguments) throws Exception {
+        Process real = new ProcessBuilder(
+                        Stream.concat(Stream.of(program), Stream.of(arguments)).toList())
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
@@ -50,7 +69,7 @@ class SystemCallsTest {
         assertThat(expected.lines()).hasSizeGreaterThan(3);
 
         for (long seed = 1; seed <= 3; seed++) {
-            Programs.Result result = Programs.run(seed, program, area);
+            Programs.Result result = Programs.run(seed, program, arguments);
             assertThat(result.outcome()).isEqualTo("passed");
             assertThat(result.output()).isEqualTo(expected);
             assertThat(result.status()).isZero();

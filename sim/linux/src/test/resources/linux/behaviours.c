@@ -138,7 +138,19 @@ int main(int count, char **arguments) {
     if (!strcmp(name, "mapping")) write_mapping(arguments[2]);
     if (!strcmp(name, "listen")) listen_forever();
     if (!strcmp(name, "user-timeout")) sleep(1), write_with_timeout();
-    if (!strcmp(name, "unknown-option")) setsockopt(socket(AF_INET, SOCK_DGRAM, 0), SOL_SOCKET, SO_TIMESTAMP, &(int){1}, sizeof(int));
+    if (!strcmp(name, "unknown-option")) setsockopt(socket(AF_INET, SOCK_DGRAM, 0), SOL_SOCKET, SO_PEEK_OFF, &(int){1}, sizeof(int));
+    if (!strcmp(name, "other-device")) {
+        int bound = socket(AF_INET, SOCK_STREAM, 0);
+        setsockopt(bound, SOL_SOCKET, SO_BINDTODEVICE, "eth0", 4);
+        connect(bound, (struct sockaddr *) &(struct sockaddr_in){AF_INET, htons(1), {htonl(INADDR_LOOPBACK)}}, sizeof(struct sockaddr_in));
+    }
+    if (!strcmp(name, "denied")) {
+        setsockopt(socket(AF_INET, SOCK_DGRAM, 0), SOL_SOCKET, SO_ZEROCOPY, &(int){1}, sizeof(int));
+        for (int i = 0; i < 2; i++) socket(AF_INET, SOCK_RAW, IPPROTO_ICMP);
+        for (int i = 0; i < 3; i++) access("/proc/net/snmp", R_OK);
+        access("ready", R_OK);
+        for (;;) usleep(atoi(arguments[2]));
+    }
     if (!strcmp(name, "unknown-call")) syscall(SYS_msgget, 1, 0);
     if (!strcmp(name, "loop")) for (volatile long i = 0;; i++) {}
     if (!strcmp(name, "connect")) {

@@ -53,7 +53,7 @@ final class Waits {
     }
 
     private static AssertionError timedOut(Sim sim, String message, @Nullable AssertionError cause) {
-        return new AssertionError(message + states(sim.simulator.added), cause);
+        return new AssertionError(message + states(sim.simulator.added) + sim.simulator.denials(), cause);
     }
 
     /** Returns a line about each machine, for the end of a message. */

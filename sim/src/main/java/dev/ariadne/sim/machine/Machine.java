@@ -36,6 +36,7 @@ public final class Machine {
     private final Map<String, String> environment = new TreeMap<>();
     private final Map<String, String> properties = new TreeMap<>();
     private final MachineLog log = new MachineLog();
+    final Denials denials = new Denials();
     private Consumer<String> reader = line -> {};
     private final List<String> allowedNativeCode = new ArrayList<>();
     private int loopsPerSecond;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -218,6 +219,13 @@ public final class Services {
                 + (machine.exitStatus().isPresent()
                         ? " is down, with exit status " + machine.exitStatus().getAsInt() + "."
                         : " has not started.");
+    }
+
+    /** Returns the files and calls that the native programs on some machines were denied, each on a new line, for the end of a message. */
+    public static String denials(List<Machine> machines) {
+        return machines.stream()
+                .map(machine -> machine.denials.describe(machine.name()))
+                .collect(Collectors.joining());
     }
 
     /** Returns a machine's last log lines, each on a new line, for the end of a message. */

@@ -57,7 +57,8 @@ public record RunResult(
         Sim ended = late == null ? null : late.sim();
         Throwable where = ended != null && ended.checks().where() instanceof SpinningError spinning ? spinning : stack;
         String detail = "still running after " + limit.toSeconds() + " s of real time"
-                + (where instanceof SpinningError ? ": " + where.getMessage() : "");
+                + (where instanceof SpinningError ? ": " + where.getMessage() : "")
+                + (ended == null ? "" : Simulator.of(ended).denials());
         SeedFailure failure = new SeedFailure(seed, "", new Violation(FailureType.HANG.label, 0, detail), where);
         Plan given = branch.isFresh() ? null : branch.asPlan();
         return new RunResult(seed, given, new Trace(), null, failure, new Statistics());

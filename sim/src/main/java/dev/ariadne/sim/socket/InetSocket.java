@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A TCP or UDP socket. An IPv6 socket also handles IPv4 traffic. */
@@ -44,6 +45,9 @@ abstract class InetSocket extends SocketDescriptor {
 
     /** Returns the local address and port. The port is 0 until the socket is bound. */
     abstract Endpoint local();
+
+    /** See {@link Sockets#status}. */
+    abstract List<SocketStatus> status();
 
     /** Returns the address to which packets for the given address go. A wildcard stands for the loopback address. */
     final IpAddress destination(InetAddress address) throws SocketException {

@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,14 @@ final class PacketSocket extends InetSocket {
     @Override
     Endpoint local() {
         return socket == null ? new Endpoint(bound, 0) : socket.localEndpoint();
+    }
+
+    @Override
+    List<SocketStatus> status() {
+        SocketStatus.State state = remote == null ? SocketStatus.State.CLOSE : SocketStatus.State.ESTABLISHED;
+        return socket == null
+                ? List.of()
+                : List.of(new SocketStatus(state, local().toSocketAddress(), remote, available(), 0));
     }
 
     @Override

@@ -228,6 +228,10 @@ final class SendingHalf {
         return end == NEVER ? dataStart() + bytes.size() : end;
     }
 
+    int buffered() {
+        return bytes.size();
+    }
+
     int room() {
         return bytes.room();
     }

@@ -1,6 +1,8 @@
 package dev.ariadne.sim.stack;
 
 import java.util.ArrayDeque;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** A listening TCP socket. */
@@ -30,6 +32,12 @@ public final class TcpListener {
     /** Returns the number of connections that are waiting to be accepted. */
     public int pending() {
         return waiting.size();
+    }
+
+    /** Returns the connections that are waiting to be accepted. */
+    @Internal
+    public List<TcpConnection> unaccepted() {
+        return List.copyOf(waiting);
     }
 
     /** Sets the callback that runs whenever a new connection is ready to be accepted. */

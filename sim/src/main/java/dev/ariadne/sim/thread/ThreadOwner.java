@@ -63,6 +63,9 @@ public interface ThreadOwner {
     /** See {@link Guest#warn}. */
     default void warn(String warning) {}
 
+    /** See {@link SimThread#reportDenial}. */
+    default void denied(Denial denial, String program) {}
+
     /** See {@link Guest#systemLoader}. */
     default ClassLoader systemLoader() {
         return ClassLoader.getSystemClassLoader();

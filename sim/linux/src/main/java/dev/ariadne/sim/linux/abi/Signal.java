@@ -11,7 +11,9 @@ import java.nio.ByteBuffer;
  * @param value the status of a child, or the value of a timer or of {@code sigqueue}
  */
 public record Signal(int number, int code, int sender, long value) {
+    public static final int SIGTRAP = 5;
     public static final int SIGKILL = 9;
+    public static final int SIGSEGV = 11;
     public static final int SIGPIPE = 13;
     public static final int SIGALRM = 14;
     public static final int SIGCHLD = 17;

@@ -2,6 +2,8 @@ package dev.ariadne.sim.linux.call;
 
 import dev.ariadne.sim.linux.abi.OpenFlags;
 import dev.ariadne.sim.linux.file.Description;
+import dev.ariadne.sim.linux.file.Inode;
+import dev.ariadne.sim.linux.file.Location;
 import dev.ariadne.sim.linux.file.NamedFile;
 import dev.ariadne.sim.linux.process.Kernel;
 import dev.ariadne.sim.linux.process.LinuxProcess;
@@ -11,6 +13,7 @@ import dev.ariadne.sim.linux.tracer.Memory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One system call of a task. */
 final class Call {
@@ -23,6 +26,11 @@ final class Call {
     private final List<Description> used = new ArrayList<>(1);
 
     private final List<NamedFile> locked = new ArrayList<>(0);
+
+    /** The last path that this call has resolved, and the directory at which it starts. */
+    private String path = "";
+
+    private @Nullable Inode pathStart;
 
     Call(Task task, long[] arguments) {
         this.task = task;
@@ -43,6 +51,22 @@ final class Call {
     Memory memory() {
         task.checkAlive();
         return process.memory;
+    }
+
+    /** Resolves a path, and remembers it for {@link #absolutePath}. */
+    Location resolve(Inode start, String text, boolean follows) throws IOException {
+        pathStart = start;
+        path = text;
+        return kernel.files.mounts.resolve(process.id, start, text, follows);
+    }
+
+    /** Returns the last path that this call has resolved, or null. */
+    @Nullable
+    String absolutePath() {
+        if (pathStart == null || path.isEmpty()) {
+            return null;
+        }
+        return path.startsWith("/") ? path : (pathStart.describe() + "/" + path).replaceFirst("^//", "/");
     }
 
     /** Keeps a file open until this call ends. */

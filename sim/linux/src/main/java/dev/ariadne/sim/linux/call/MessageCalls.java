@@ -183,7 +183,10 @@ final class MessageCalls {
                 call, call.of(header.name()), struct.plus(MessageHeader.NAME_LENGTH), message.address());
         ByteBuffer control = Memory.struct(
                 header.control() == 0 ? 0 : (int) Math.max(0, Math.min(header.controlLength(), CONTROL_BYTES_MAX)));
-        boolean isComplete = true;
+        boolean isComplete = socket.options
+                .timestamp(call.kernel.clock.now() + call.kernel.clock.epochOffset())
+                .map(timestamp -> timestamp.appendTo(control))
+                .orElse(true);
         for (ControlMessage each : socket.describe(message)) {
             isComplete &= each.appendTo(control);
         }

@@ -7,7 +7,6 @@ import dev.ariadne.sim.linux.abi.Stat;
 import dev.ariadne.sim.linux.file.Description;
 import dev.ariadne.sim.linux.file.Inode;
 import dev.ariadne.sim.linux.file.Location;
-import dev.ariadne.sim.linux.file.MountTable;
 import dev.ariadne.sim.linux.file.Pipe;
 import dev.ariadne.sim.linux.time.Clock;
 import java.io.IOException;
@@ -35,7 +34,7 @@ final class PathCalls {
         table.add("linkat", PathCalls::link);
         table.add("symlinkat", PathCalls::makeSymbolicLink);
         table.add("truncate", (call, path, size) -> {
-            Location location = call.process.resolve(path.path(), true);
+            Location location = call.resolve(call.process.directory, path.path(), true);
             Errno.EINVAL.unless(location.existing().type() == Stat.S_IFREG
                     || location.existing().isDirectory());
             return FileCalls.truncate(
@@ -50,7 +49,8 @@ final class PathCalls {
         table.add(
                 "chdir",
                 (call, path) -> changeDirectory(
-                        call, call.process.resolve(path.path(), true).existing()));
+                        call,
+                        call.resolve(call.process.directory, path.path(), true).existing()));
         table.add(
                 "fchdir", (call, descriptor) -> changeDirectory(call, call.kernel.files.inodeOf(descriptor.anyFile())));
         table.add("umask", (call, mask) -> {
@@ -96,12 +96,8 @@ final class PathCalls {
     }
 
     private static Location locate(Call call, Argument directory, String path, boolean follows) throws IOException {
-        MountTable mounts = call.kernel.files.mounts;
-        return mounts.resolve(
-                call.process.id,
-                path.startsWith("/") || path.isEmpty() ? mounts.root : start(call, directory),
-                path,
-                follows);
+        boolean isRelative = !path.startsWith("/") && !path.isEmpty();
+        return call.resolve(isRelative ? start(call, directory) : call.kernel.files.mounts.root, path, follows);
     }
 
     /** Returns an existing file. The flags may include AT_SYMLINK_NOFOLLOW and AT_EMPTY_PATH. */

@@ -13,6 +13,7 @@ import dev.ariadne.sim.linux.process.SignalDelivery;
 import dev.ariadne.sim.linux.process.SignalFile;
 import dev.ariadne.sim.linux.process.Task;
 import dev.ariadne.sim.linux.time.Clock;
+import dev.ariadne.sim.linux.tracer.Tracer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -73,8 +74,14 @@ final class SignalCalls {
         SignalActions actions = call.process.actions;
         ByteBuffer old = actions.get(number);
         if (!action.isNull()) {
-            call.task.realCall("rt_sigaction", number, action.word(), 0, maskSize.word());
-            actions.set(number, action.read(SignalActions.BYTES));
+            Errno.EINVAL.unless(maskSize.word() == 8);
+            ByteBuffer wanted = action.read(SignalActions.BYTES);
+            ByteBuffer real = SignalActions.forRealKernel(number, wanted);
+            if (real != null) {
+                call.of(Tracer.SCRATCH_ADDRESS).store(real);
+                call.task.realCall("rt_sigaction", number, Tracer.SCRATCH_ADDRESS, 0, maskSize.word());
+            }
+            actions.set(number, wanted);
             if (actions.isIgnored(number)) {
                 call.process.discardSignals(Signal.bit(number));
             }

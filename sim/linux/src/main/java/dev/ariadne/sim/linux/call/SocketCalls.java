@@ -4,9 +4,9 @@ import dev.ariadne.sim.linux.abi.Errno;
 import dev.ariadne.sim.linux.abi.Unsupported;
 import dev.ariadne.sim.linux.file.Description;
 import dev.ariadne.sim.linux.net.LinuxSocket;
+import dev.ariadne.sim.linux.net.NetlinkSocket;
 import dev.ariadne.sim.linux.net.NetworkInterfaces;
 import dev.ariadne.sim.linux.net.NetworkSocket;
-import dev.ariadne.sim.linux.net.RoutingSocket;
 import dev.ariadne.sim.linux.net.UnixSocket;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,10 +14,9 @@ import java.util.List;
 
 /** The system calls that create, connect and configure sockets. */
 final class SocketCalls {
-    private static final int TYPE_BITS = 0xf;
+    static final int TYPE_BITS = 0xf;
     private static final int IPPROTO_TCP = 6;
     private static final int IPPROTO_UDP = 17;
-    private static final int NETLINK_ROUTE = 0;
     private static final int SHUT_RD = 0;
     private static final int SHUT_WR = 1;
     private static final int SHUT_RDWR = 2;
@@ -98,8 +97,7 @@ final class SocketCalls {
             }
             case LinuxSocket.AF_NETLINK -> {
                 Errno.ESOCKTNOSUPPORT.unless(isDatagram || type == LinuxSocket.SOCK_RAW);
-                Errno.EPROTONOSUPPORT.unless(protocol.integer() == NETLINK_ROUTE);
-                yield new RoutingSocket(call.kernel.interfaces, type, call.process);
+                yield new NetlinkSocket(call.kernel.interfaces, type, protocol.integer(), call.process);
             }
             default -> throw Errno.EAFNOSUPPORT.failure();
         };

@@ -108,13 +108,18 @@ public final class SyscallTable implements Kernel.Syscalls {
     @Override
     public long run(Task task, int number, long[] arguments) throws IOException {
         Handler handler = number >= 0 && number < handlers.length ? handlers[number] : null;
-        if (handler == null) {
-            Errno.ENOSYS.unless(number <= LAST_NUMBER);
-            throw new Unsupported("the system call " + SyscallNames.name(number));
-        }
         Call call = new Call(task, arguments);
         try {
+            if (handler == null) {
+                Errno.ENOSYS.unless(number <= LAST_NUMBER);
+                throw new Unsupported("the system call " + SyscallNames.name(number));
+            }
             return handler.run(call);
+        } catch (IOException e) {
+            if (task.kernel.reportsDenials) {
+                DeniedCalls.report(call, number, Errno.of(e));
+            }
+            throw e;
         } finally {
             if (!task.thread().isKilled()) {
                 call.end();

@@ -18,6 +18,9 @@ public final class NetworkInterfaces {
 
     public static final int SIOCGIFCONF = 0x8912;
     static final int MTU = 1500;
+    static final String LOOPBACK = "lo";
+    private static final String ETHERNET = "eth0";
+    static final List<String> NAMES = List.of(LOOPBACK, ETHERNET);
 
     private static final int NAME_BYTES = 16;
     private static final int SIOCGIFNAME = 0x8910;
@@ -59,10 +62,10 @@ public final class NetworkInterfaces {
     public NetworkInterfaces(InetAddress own) {
         int ethernetFlags = RUNNING | IFF_BROADCAST | IFF_MULTICAST;
         all = List.of(
-                new Device(NetCalls.LOOPBACK_INDEX, "lo", ARPHRD_LOOPBACK, RUNNING | IFF_LOOPBACK, 0x7f00_0001, 8),
+                new Device(NetCalls.LOOPBACK_INDEX, LOOPBACK, ARPHRD_LOOPBACK, RUNNING | IFF_LOOPBACK, 0x7f00_0001, 8),
                 new Device(
                         NetCalls.ETHERNET_INDEX,
-                        "eth0",
+                        ETHERNET,
                         ARPHRD_ETHER,
                         ethernetFlags,
                         ByteBuffer.wrap(own.getAddress()).getInt(),

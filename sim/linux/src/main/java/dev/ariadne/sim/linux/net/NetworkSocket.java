@@ -8,6 +8,7 @@ import dev.ariadne.sim.linux.file.Caller;
 import dev.ariadne.sim.linux.file.Message;
 import dev.ariadne.sim.linux.tracer.Memory;
 import dev.ariadne.sim.lockstep.ClientConnection.Addresses;
+import dev.ariadne.sim.socket.SocketStatus;
 import dev.ariadne.sim.socket.Sockets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,6 +63,7 @@ public final class NetworkSocket extends LinuxSocket {
 
     private boolean isBoundToIpv6Wildcard;
     private boolean isOutputShut;
+    private boolean hasReadEnd;
 
     /** Data that MSG_PEEK has taken from the network. */
     private @Nullable Message peeked;
@@ -188,8 +190,9 @@ public final class NetworkSocket extends LinuxSocket {
         NetworkSocket socket = new NetworkSocket(sockets, null, family, type, accepted);
         socket.state = State.CONNECTED;
         socket.options.inherit(options);
-        InetSocketAddress client = sockets.remoteAddress(accepted);
-        if (service != null && service.number == port() && client != null) {
+        InetSocketAddress client = Objects.requireNonNull(sockets.remoteAddress(accepted));
+        options.checkDevice(client.getAddress());
+        if (service != null && service.number == port()) {
             socket.tap = service.taps.apply(new Addresses(client, sockets.localAddress(accepted)));
         }
         return socket;
@@ -209,6 +212,7 @@ public final class NetworkSocket extends LinuxSocket {
         }
         Errno.EISCONN.unless(!isListening);
         InetSocketAddress peer = decode(address.array());
+        options.checkDevice(peer.getAddress());
         state = sockets.connect(descriptor, peer.getAddress(), peer.getPort()) ? State.CONNECTED : State.CONNECTING;
         return state == State.CONNECTED;
     }
@@ -265,10 +269,29 @@ public final class NetworkSocket extends LinuxSocket {
     @Override
     public byte[] localAddress() {
         InetSocketAddress local = sockets.localAddress(descriptor);
-        return encode(
-                isBoundToIpv6Wildcard && !isConnected()
-                        ? new InetSocketAddress(sockets.any(), local.getPort())
-                        : local);
+        return encode(isBoundToIpv6Wildcard && !isConnected() ? wildcard(local.getPort()) : local);
+    }
+
+    InetSocketAddress wildcard(int port) {
+        return new InetSocketAddress(sockets.any(), port);
+    }
+
+    /** Returns the entries of {@link Sockets#status} as the program sees them. */
+    List<SocketStatus> status() {
+        return sockets.status(descriptor).stream()
+                .map(entry -> new SocketStatus(
+                        entry.state(),
+                        isBoundToIpv6Wildcard && entry.remote() == null ? wildcard(port()) : entry.local(),
+                        entry.remote(),
+                        unread(entry),
+                        entry.unacknowledged()))
+                .toList();
+    }
+
+    /** Linux counts the peer's FIN as a byte until the program has read the end of the stream. */
+    private int unread(SocketStatus entry) {
+        boolean hasFin = entry.state() == SocketStatus.State.CLOSE_WAIT || entry.state() == SocketStatus.State.LAST_ACK;
+        return entry.unread() + (peeked == null ? 0 : peeked.data().length) + (hasFin && !hasReadEnd ? 1 : 0);
     }
 
     @Override
@@ -281,6 +304,9 @@ public final class NetworkSocket extends LinuxSocket {
     public @Nullable Message receive(int most, boolean peeks) throws IOException {
         if (type == SOCK_DGRAM) {
             DatagramPacket packet = peeked == null ? sockets.receive(descriptor) : null;
+            if (packet != null) {
+                options.checkDevice(packet.getAddress());
+            }
             Message message = packet == null
                     ? peeked
                     : Message.of(Arrays.copyOf(packet.getData(), packet.getLength()), encode((InetSocketAddress)
@@ -307,6 +333,7 @@ public final class NetworkSocket extends LinuxSocket {
     private byte @Nullable [] readStream(int most) throws IOException {
         try {
             byte[] data = sockets.read(descriptor, most);
+            hasReadEnd |= data != null && data.length == 0 && most > 0;
             if (tap != null && data != null && data.length > 0) {
                 tap.received(data);
             }
@@ -366,16 +393,8 @@ public final class NetworkSocket extends LinuxSocket {
         return all;
     }
 
-    /** Joins or leaves the multicast group of a {@code struct ip_mreq}, which holds the group and the address of an interface. */
-    void changeGroup(boolean joins, ByteBuffer request) throws IOException {
-        Errno.EINVAL.unless(type == SOCK_DGRAM && request.capacity() >= 8);
-        InetAddress group = InetAddress.getByAddress(Arrays.copyOf(request.array(), 4));
-        Errno.EINVAL.unless(group.isMulticastAddress());
-        boolean isLoopback = InetAddress.getByAddress(Arrays.copyOfRange(request.array(), 4, 8))
-                .isLoopbackAddress();
-        int device = isLoopback ? NetCalls.LOOPBACK_INDEX : NetCalls.ETHERNET_INDEX;
-        sockets.changeGroup(
-                descriptor, joins ? NetCalls.GroupChange.JOIN : NetCalls.GroupChange.LEAVE, group, device, null);
+    Multicast multicast() {
+        return new Multicast(sockets, descriptor);
     }
 
     /** The network chooses the source address, and has no fields for hop limits and traffic classes. */
@@ -396,7 +415,11 @@ public final class NetworkSocket extends LinuxSocket {
         byte[] data = message.data();
         if (type == SOCK_DGRAM) {
             Errno.EPIPE.unless(!isOutputShut);
-            sockets.send(descriptor, data, message.address().length == 0 ? null : decode(message.address()));
+            InetSocketAddress receiver = message.address().length == 0 ? null : decode(message.address());
+            if (receiver != null) {
+                options.checkDevice(receiver.getAddress());
+            }
+            sockets.send(descriptor, data, receiver);
             return data.length;
         }
         try {

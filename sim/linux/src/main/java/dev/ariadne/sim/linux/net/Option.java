@@ -1,9 +1,11 @@
 package dev.ariadne.sim.linux.net;
 
 import java.net.SocketOption;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The socket options that a program may use. Any other option that Linux has ends the run. */
+/** The socket options that a program may use. {@link UnsimulatedOption} has the other options of Linux. */
 enum Option {
     // The state of a socket, which cannot be set.
     SO_TYPE(Level.SOCKET, 3),
@@ -21,6 +23,7 @@ enum Option {
     SO_RCVBUFFORCE(Level.SOCKET, 33),
     SO_MARK(Level.SOCKET, 36),
     IP_TRANSPARENT(Level.IP, 19),
+    IPV6_TRANSPARENT(Level.IPV6, 75),
 
     // The options that the simulated network implements.
     SO_REUSEADDR(Level.SOCKET, 2, Boolean.class, 0),
@@ -45,17 +48,42 @@ enum Option {
     SO_RCVLOWAT(Level.SOCKET, 18, 1),
     SO_RCVTIMEO(Level.SOCKET, 20),
     SO_SNDTIMEO(Level.SOCKET, 21),
+    SO_BINDTODEVICE(Level.SOCKET, 25),
+    SO_TIMESTAMP(Level.SOCKET, 29),
+    SO_TIMESTAMPNS(Level.SOCKET, 35),
     IP_OPTIONS(Level.IP, 4),
     IP_PKTINFO(Level.IP, 8),
     IP_RECVTTL(Level.IP, 12),
     IP_RECVTOS(Level.IP, 13),
     IP_FREEBIND(Level.IP, 15),
+    IP_MULTICAST_IF(Level.IP, 32),
     IP_ADD_MEMBERSHIP(Level.IP, 35),
     IP_DROP_MEMBERSHIP(Level.IP, 36),
+    IP_UNBLOCK_SOURCE(Level.IP, 37),
+    IP_BLOCK_SOURCE(Level.IP, 38),
+    IP_ADD_SOURCE_MEMBERSHIP(Level.IP, 39),
+    IP_DROP_SOURCE_MEMBERSHIP(Level.IP, 40),
+    IPV6_MULTICAST_IF(Level.IPV6, 17),
+    IPV6_JOIN_GROUP(Level.IPV6, 20),
+    IPV6_LEAVE_GROUP(Level.IPV6, 21),
     IPV6_V6ONLY(Level.IPV6, 26),
     IPV6_RECVPKTINFO(Level.IPV6, 49),
     IPV6_RECVHOPLIMIT(Level.IPV6, 51),
     IPV6_RECVTCLASS(Level.IPV6, 66),
+
+    // The options that Linux itself ignores.
+    SO_BSDCOMPAT(Level.SOCKET, 14),
+    TCP_THIN_DUPACK(Level.TCP, 17),
+
+    // The options that request security labels and IP options, which no simulated packet has.
+    SO_PASSSEC(Level.SOCKET, 34),
+    IP_RECVOPTS(Level.IP, 6),
+    IP_RETOPTS(Level.IP, 7),
+    IP_PASSSEC(Level.IP, 18),
+    IPV6_RECVHOPOPTS(Level.IPV6, 53),
+    IPV6_RECVRTHDR(Level.IPV6, 56),
+    IPV6_RECVDSTOPTS(Level.IPV6, 58),
+    IPV6_RECVPATHMTU(Level.IPV6, 60),
 
     // The options that only concern routers, IPv6 multicast, or the sizes and timing of packets. They are stored, and
     // have no effect.
@@ -89,19 +117,16 @@ enum Option {
 
     /** The protocols that have options. */
     enum Level {
-        // A program cannot rely on the options from the first optional one on, because older kernels lack them.
-        SOCKET(1, 46),
-        IP(0, 49),
-        TCP(6, 26),
-        UDP(17, 103),
-        IPV6(41, 76);
+        SOCKET(1),
+        IP(0),
+        TCP(6),
+        UDP(17),
+        IPV6(41);
 
         final int number;
-        final int firstOptional;
 
-        Level(int number, int firstOptional) {
+        Level(int number) {
             this.number = number;
-            this.firstOptional = firstOptional;
         }
     }
 
@@ -126,6 +151,12 @@ enum Option {
         this.number = number;
         this.networkType = networkType;
         this.initial = initial;
+    }
+
+    static Optional<Option> find(int level, int number) {
+        return Stream.of(values())
+                .filter(option -> option.level.number == level && option.number == number)
+                .findFirst();
     }
 
     /** Returns the option of the simulated network that implements this one, or null. */

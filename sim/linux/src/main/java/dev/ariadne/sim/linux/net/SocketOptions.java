@@ -1,5 +1,6 @@
 package dev.ariadne.sim.linux.net;
 
+import dev.ariadne.sim.hook.NetCalls.GroupChange;
 import dev.ariadne.sim.linux.abi.ControlMessage;
 import dev.ariadne.sim.linux.abi.Errno;
 import dev.ariadne.sim.linux.abi.Names;
@@ -9,6 +10,7 @@ import dev.ariadne.sim.linux.file.Description;
 import dev.ariadne.sim.linux.time.Clock;
 import dev.ariadne.sim.linux.tracer.Memory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -17,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@code getsockopt} and {@code setsockopt} for one socket. */
 @SuppressWarnings("ByteBufferBackingArray") // each struct has an array of its own
@@ -26,7 +29,6 @@ public final class SocketOptions {
     private static final byte TCP_ESTABLISHED = 1;
     private static final byte TCP_CLOSE = 7;
     private static final byte TCP_LISTEN = 10;
-    private static final int SO_PEERSEC = 31;
     private static final String CONGESTION_CONTROL = "cubic";
 
     private final LinuxSocket socket;
@@ -34,6 +36,9 @@ public final class SocketOptions {
     private long receiveTimeoutNanos;
     private long sendTimeoutNanos;
     private int lingerSeconds;
+
+    /** The name of the interface of SO_BINDTODEVICE, or an empty string. */
+    private String device = "";
 
     SocketOptions(LinuxSocket socket) {
         this.socket = socket;
@@ -44,6 +49,7 @@ public final class SocketOptions {
         receiveTimeoutNanos = listener.receiveTimeoutNanos;
         sendTimeoutNanos = listener.sendTimeoutNanos;
         lingerSeconds = listener.lingerSeconds;
+        device = listener.device;
     }
 
     public long timeoutNanos(boolean receives) {
@@ -70,32 +76,53 @@ public final class SocketOptions {
         };
     }
 
-    private Option find(int levelNumber, int number, boolean sets) throws IOException {
+    /** Returns the name that Linux has for an option, or else its numbers. */
+    public static String nameOf(int level, int number) {
+        return Option.find(level, number)
+                .map(Option::name)
+                .or(() -> UnsimulatedOption.find(level, number).map(UnsimulatedOption::name))
+                .orElse("the option " + number + " of the level " + level);
+    }
+
+    /** Returns null for an option that is not simulated. */
+    private @Nullable Option find(int level, int number, boolean sets) throws IOException {
         boolean isUnknownOption =
                 socket.family == LinuxSocket.AF_INET6 || (sets && socket.family != LinuxSocket.AF_UNIX);
-        Option.Level level = Stream.of(Option.Level.values())
-                .filter(each -> each.number == levelNumber && has(each))
-                .findFirst()
-                .orElseThrow((isUnknownOption ? Errno.ENOPROTOOPT : Errno.EOPNOTSUPP)::failure);
-        for (Option option : Option.values()) {
-            if (option.level == level && option.number == number) {
-                return option;
-            }
-        }
-        Errno.ENOPROTOOPT.unless(number > 0 && number < level.firstOptional);
-        Errno.ENOPROTOOPT.unless(level != Option.Level.SOCKET || number != SO_PEERSEC); // there is no security module
-        throw new Unsupported(
-                (sets ? "setsockopt" : "getsockopt") + " with the option " + number + " of the level " + level);
+        (isUnknownOption ? Errno.ENOPROTOOPT : Errno.EOPNOTSUPP)
+                .unless(Stream.of(Option.Level.values()).anyMatch(each -> each.number == level && has(each)));
+        return Option.find(level, number).orElse(null);
+    }
+
+    private static UnsimulatedOption unsimulated(int level, int number) throws IOException {
+        return UnsimulatedOption.find(level, number).orElseThrow(Errno.ENOPROTOOPT::failure);
     }
 
     public void set(int level, int name, ByteBuffer struct) throws IOException {
         Option option = find(level, name, true);
+        if (option == null) {
+            unsimulated(level, name).set(struct);
+            return;
+        }
         switch (option) {
             case SO_TYPE, SO_ERROR, SO_PEERCRED, SO_ACCEPTCONN, SO_PROTOCOL, SO_DOMAIN, SO_SNDLOWAT, IP_MTU, TCP_INFO ->
                 throw Errno.ENOPROTOOPT.failure();
-            case SO_SNDBUFFORCE, SO_RCVBUFFORCE, SO_MARK, IP_TRANSPARENT -> throw Errno.EPERM.failure();
-            case IP_ADD_MEMBERSHIP, IP_DROP_MEMBERSHIP ->
-                ((NetworkSocket) socket).changeGroup(option == Option.IP_ADD_MEMBERSHIP, struct);
+            case SO_SNDBUFFORCE, SO_RCVBUFFORCE, SO_MARK -> throw Errno.EPERM.failure();
+            case SO_BSDCOMPAT, TCP_THIN_DUPACK -> readInteger(option, struct);
+            case IP_TRANSPARENT, IPV6_TRANSPARENT -> Errno.EPERM.unless(readInteger(option, struct) == 0);
+            case IP_ADD_MEMBERSHIP, IP_ADD_SOURCE_MEMBERSHIP, IPV6_JOIN_GROUP ->
+                multicast().change(GroupChange.JOIN, option, struct);
+            case IP_DROP_MEMBERSHIP, IP_DROP_SOURCE_MEMBERSHIP, IPV6_LEAVE_GROUP ->
+                multicast().change(GroupChange.LEAVE, option, struct);
+            case IP_BLOCK_SOURCE -> multicast().change(GroupChange.BLOCK, option, struct);
+            case IP_UNBLOCK_SOURCE -> multicast().change(GroupChange.UNBLOCK, option, struct);
+            case IP_MULTICAST_IF, IPV6_MULTICAST_IF ->
+                values.put(option, multicast().selectInterface(option, struct));
+            case SO_BINDTODEVICE -> bindToDevice(Names.decode(struct.array()).split("\0", -1)[0]);
+            case SO_TIMESTAMP, SO_TIMESTAMPNS -> {
+                int number = readInteger(option, struct);
+                values.remove(option == Option.SO_TIMESTAMP ? Option.SO_TIMESTAMPNS : Option.SO_TIMESTAMP);
+                values.put(option, number == 0 ? 0 : 1);
+            }
             case TCP_CONGESTION ->
                 Errno.ENOENT.unless(Names.decode(struct.array()).startsWith(CONGESTION_CONTROL));
             case SO_RCVTIMEO -> receiveTimeoutNanos = timeout(struct);
@@ -112,11 +139,41 @@ public final class SocketOptions {
                     throw new Unsupported("setsockopt with IP_OPTIONS");
                 }
             }
-            default -> {
-                Errno.EINVAL.unless(struct.capacity() >= (option.level == Option.Level.IP ? 1 : 4));
-                setInteger(option, struct.capacity() < 4 ? Byte.toUnsignedInt(struct.get()) : struct.getInt());
-            }
+            default -> setInteger(option, readInteger(option, struct));
         }
+    }
+
+    private static int readInteger(Option option, ByteBuffer struct) throws IOException {
+        Errno.EINVAL.unless(struct.capacity() >= (option.level == Option.Level.IP ? 1 : 4));
+        return struct.capacity() < 4 ? Byte.toUnsignedInt(struct.get()) : struct.getInt();
+    }
+
+    private Multicast multicast() throws IOException {
+        Errno.EINVAL.unless(has(Option.Level.UDP));
+        return ((NetworkSocket) socket).multicast();
+    }
+
+    private void bindToDevice(String name) throws IOException {
+        Errno.ENODEV.unless(name.isEmpty() || NetworkInterfaces.NAMES.contains(name));
+        Errno.EPERM.unless(device.isEmpty()); // only root may change the device
+        device = name;
+    }
+
+    /** Ends the run if the socket is bound to an interface, and has traffic on the other one. The network would not drop that traffic. */
+    void checkDevice(InetAddress peer) {
+        if (!device.isEmpty() && device.equals(NetworkInterfaces.LOOPBACK) != peer.isLoopbackAddress()) {
+            throw new Unsupported("setsockopt with SO_BINDTODEVICE for " + device
+                    + " on a socket that communicates with " + peer.getHostAddress());
+        }
+    }
+
+    /** Returns the control message of SO_TIMESTAMP or SO_TIMESTAMPNS. Packets have no time of arrival, so the caller passes the present time. */
+    public Optional<ControlMessage> timestamp(long epochNanos) {
+        Option option = isOn(Option.SO_TIMESTAMP) ? Option.SO_TIMESTAMP : Option.SO_TIMESTAMPNS;
+        TimeFormat format = option == Option.SO_TIMESTAMP ? TimeFormat.TIMEVAL : TimeFormat.TIMESPEC;
+        return isOn(option) && (socket.type == LinuxSocket.SOCK_DGRAM || has(Option.Level.TCP))
+                ? Optional.of(new ControlMessage(ControlMessage.SOL_SOCKET, option.number, format.encode(epochNanos)))
+                : Optional.empty();
     }
 
     private void setInteger(Option option, int number) throws IOException {
@@ -147,6 +204,9 @@ public final class SocketOptions {
 
     public byte[] get(int level, int name) throws IOException {
         Option option = find(level, name, false);
+        if (option == null) {
+            return integer(unsimulated(level, name).get()).array();
+        }
         ByteBuffer struct = switch (option) {
             case SO_TYPE -> integer(socket.type);
             case SO_DOMAIN -> integer(socket.family);
@@ -171,6 +231,7 @@ public final class SocketOptions {
                                 ? 2 * half
                                 : value(option));
             case IP_OPTIONS -> Memory.struct(0);
+            case SO_BINDTODEVICE -> ByteBuffer.wrap(Names.encode(device.isEmpty() ? "" : device + "\0"));
             case TCP_CONGESTION -> Memory.struct(16).put(Names.encode(CONGESTION_CONTROL));
             default -> integer(value(option));
         };

@@ -165,6 +165,20 @@ public final class UnixSocket extends LinuxSocket {
         return unaccepted.poll();
     }
 
+    List<UnixSocket> unaccepted() {
+        return List.copyOf(unaccepted);
+    }
+
+    boolean isConnected() {
+        return peer != null;
+    }
+
+    /** Returns the bound name with "@" for each zero byte of an abstract name, or an empty string. */
+    String printedName() {
+        String name = Names.decode(Arrays.copyOfRange(address, UNNAMED.length, address.length));
+        return isAbstract(name) ? name.replace('\0', '@') : name.replace("\0", "");
+    }
+
     private UnixSocket connectedPeer() throws IOException {
         return Optional.ofNullable(peer).orElseThrow(Errno.ENOTCONN::failure);
     }

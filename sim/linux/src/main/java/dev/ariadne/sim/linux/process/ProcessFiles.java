@@ -7,6 +7,7 @@ import dev.ariadne.sim.linux.file.Descriptors;
 import dev.ariadne.sim.linux.file.GeneratedInode;
 import dev.ariadne.sim.linux.file.Inode;
 import dev.ariadne.sim.linux.file.Volume;
+import dev.ariadne.sim.linux.net.SocketTables;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +37,7 @@ public final class ProcessFiles {
             "maps",
             "mountinfo",
             "mounts",
+            "net",
             "root",
             "stat",
             "statm",
@@ -53,12 +55,15 @@ public final class ProcessFiles {
         return GeneratedInode.directory(
                 "/proc",
                 () -> Stream.concat(
-                                kernel.processes.keySet().stream().map(String::valueOf),
+                                Stream.concat(
+                                        kernel.processes.keySet().stream().map(String::valueOf), Stream.of("net")),
                                 ofMachine.list().stream().filter(name -> numberIn(name) < 0))
                         .toList(),
                 name -> {
                     if (name.equals("self")) {
                         return GeneratedInode.link("/proc/self", String::valueOf);
+                    } else if (name.equals("net")) {
+                        return GeneratedInode.link("/proc/net", process -> "self/net");
                     } else if (numberIn(name) < 0) {
                         return ofMachine.lookUp(name);
                     }
@@ -98,6 +103,7 @@ public final class ProcessFiles {
             case "maps" -> GeneratedInode.text(path, () -> maps(process));
             case "mountinfo" -> GeneratedInode.text(path, () -> mounts(true));
             case "mounts" -> GeneratedInode.text(path, () -> mounts(false));
+            case "net" -> socketTables(path);
             case "root" -> GeneratedInode.reference(path, kernel.files.mounts.root);
             case "stat" -> GeneratedInode.text(path, () -> stat(process, thread));
             case "statm" ->
@@ -136,6 +142,23 @@ public final class ProcessFiles {
                             ? null
                             : GeneratedInode.reference(path + "/" + name, kernel.files.inodeOf(file));
                 });
+    }
+
+    private Inode socketTables(String path) {
+        return GeneratedInode.directory(
+                path,
+                () -> SocketTables.NAMES,
+                name -> SocketTables.NAMES.contains(name)
+                        ? GeneratedInode.text(path + "/" + name, () -> socketTable(name))
+                        : null);
+    }
+
+    private String socketTable(String name) {
+        List<Description> open = kernel.processes.values().stream()
+                .flatMap(process -> process.descriptors.numbers().stream().map(process.descriptors::find))
+                .distinct()
+                .toList();
+        return new SocketTables(open, file -> kernel.files.inodeOf(file).number()).text(name);
     }
 
     private static String state(LinuxProcess process) {

@@ -2,8 +2,10 @@ package dev.ariadne.sim.linux.process;
 
 import dev.ariadne.sim.linux.abi.Signal;
 import dev.ariadne.sim.linux.tracer.Memory;
+import dev.ariadne.sim.linux.tracer.Resumption;
 import java.nio.ByteBuffer;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** A copy of the {@code sigaction} structures of a process. The real kernel has them too, because it calls the handlers. */
 @SuppressWarnings("ByteBufferBackingArray") // each struct has an array of its own
@@ -62,10 +64,35 @@ public final class SignalActions {
         return handler(Signal.SIGCHLD) == SIG_IGN || has(Signal.SIGCHLD, SA_NOCLDWAIT);
     }
 
-    public void delivered(int signal) {
-        if (has(signal, SA_RESETHAND)) {
-            table.putLong(BYTES * signal, SIG_DFL);
+    /** Removes the one-shot handlers among a mask of signals whose handlers have been called. */
+    public void delivered(long signals) {
+        for (long rest = signals; rest != 0; rest &= rest - 1) {
+            int signal = Long.numberOfTrailingZeros(rest) + 1;
+            if (has(signal, SA_RESETHAND)) {
+                table.putLong(BYTES * signal, SIG_DFL);
+            }
         }
+    }
+
+    /**
+     * Returns the action that the real kernel must have in place of the given one, or null if it must keep its current action. The signals of
+     * the tracer's traps must never lose their real handlers; see "Signal state" in tracer.c.
+     */
+    public static @Nullable ByteBuffer forRealKernel(int signal, ByteBuffer action) {
+        if (signal != Signal.SIGSEGV && signal != Signal.SIGTRAP) {
+            return action;
+        }
+        return action.getLong(0) == SIG_DFL || action.getLong(0) == SIG_IGN
+                ? null
+                : Memory.struct(BYTES).put(action.array()).putLong(8, action.getLong(8) & ~SA_RESETHAND);
+    }
+
+    /** Gives the tracer the actions that it needs for the faults and traps of a running thread. */
+    void describeTo(Resumption next) {
+        next.handledSignals = handled();
+        next.oneShotSignals = mask(signal -> has(signal, SA_RESETHAND));
+        next.segvHandler = isHandled(Signal.SIGSEGV) ? handler(Signal.SIGSEGV) : 0;
+        next.trapHandler = isHandled(Signal.SIGTRAP) ? handler(Signal.SIGTRAP) : 0;
     }
 
     /** Removes the handlers, as {@code execve} does. Ignored signals stay ignored. */

@@ -66,9 +66,9 @@ public final class SignalDelivery {
             if (next.result == -Errno.EINTR.number && !task.process.actions.restartsCalls(number)) {
                 next.kind = Resumption.Kind.RETURN;
             }
-            task.process.actions.delivered(number);
+            task.process.actions.delivered(Signal.bit(number));
         }
         next.yieldsAfterMaskChange = pending(task) != 0;
-        next.handledSignals = task.process.actions.handled();
+        task.process.actions.describeTo(next);
     }
 }

@@ -42,6 +42,13 @@ public final class Resumption {
     /** The signals that have handlers. Any other signal that a fault raises ends the process. */
     public long handledSignals;
 
+    /** The signals whose handlers run only once, because they have SA_RESETHAND. */
+    public long oneShotSignals;
+
+    // The handlers of SIGSEGV and SIGTRAP, or 0. The tracer restores them after its own traps.
+    public long segvHandler;
+    public long trapHandler;
+
     /** Whether the thread stops at {@code mremap}, and at an {@code mprotect} that permits writing. */
     public boolean reportsRemapping;
 

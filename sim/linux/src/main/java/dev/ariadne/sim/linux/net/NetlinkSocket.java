@@ -12,9 +12,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** A netlink socket through which programs list the machine's network interfaces and their addresses. */
+/**
+ * A netlink socket through which programs list the machine's network interfaces and their addresses. A request for socket diagnostics fails as
+ * on a kernel without those modules, so that {@code ss} silently reads the {@link SocketTables}.
+ */
 @SuppressWarnings("ByteBufferBackingArray") // each struct has an array of its own
-public final class RoutingSocket extends LinuxSocket {
+public final class NetlinkSocket extends LinuxSocket {
+    private static final int NETLINK_ROUTE = 0;
+    private static final int NETLINK_SOCK_DIAG = 4;
+
     // A struct nlmsghdr.
     private static final int HEADER_BYTES = 16;
     private static final int HEADER_TYPE = 4;
@@ -40,11 +46,14 @@ public final class RoutingSocket extends LinuxSocket {
     private static final int ADDRESS_BYTES = 12;
 
     private final NetworkInterfaces interfaces;
+    private final int protocol;
     private final int port;
     private final Deque<byte[]> replies = new ArrayDeque<>();
 
-    public RoutingSocket(NetworkInterfaces interfaces, int type, Caller creator) {
+    public NetlinkSocket(NetworkInterfaces interfaces, int type, int protocol, Caller creator) throws IOException {
         super(AF_NETLINK, type);
+        Errno.EPROTONOSUPPORT.unless(protocol == NETLINK_ROUTE || protocol == NETLINK_SOCK_DIAG);
+        this.protocol = protocol;
         this.interfaces = interfaces;
         port = creator.id();
     }
@@ -54,7 +63,7 @@ public final class RoutingSocket extends LinuxSocket {
         byte[] data = message.data();
         Errno.EINVAL.unless(data.length > HEADER_BYTES);
         ByteBuffer request = Memory.struct(data.length).put(data);
-        int wanted = request.getShort(HEADER_TYPE);
+        int wanted = protocol == NETLINK_ROUTE ? request.getShort(HEADER_TYPE) : 0;
         int sequence = request.getInt(HEADER_SEQUENCE);
         int wantedFamily = data[HEADER_BYTES];
         for (NetworkInterfaces.Device device : interfaces.all) {
@@ -74,7 +83,7 @@ public final class RoutingSocket extends LinuxSocket {
                     NLMSG_ERROR,
                     sequence,
                     Memory.struct(4 + HEADER_BYTES)
-                            .putInt(-Errno.EOPNOTSUPP.number)
+                            .putInt(-(protocol == NETLINK_ROUTE ? Errno.EOPNOTSUPP : Errno.ENOENT).number)
                             .put(data, 0, HEADER_BYTES));
         }
         changes.signal(IN);
