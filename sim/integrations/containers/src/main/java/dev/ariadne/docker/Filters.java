@@ -36,7 +36,7 @@ final class Filters {
                 throw Daemon.unsupported("the filter '" + name + "' of a list");
             }
             selected = selected.stream()
-                    .filter(item -> name.equals("label") || values.isEmpty()
+                    .filter(item -> (name.equals("label") || values.isEmpty())
                             ? values.stream().allMatch(value -> test.test(item, value))
                             : values.stream().anyMatch(value -> test.test(item, value)))
                     .toList();
