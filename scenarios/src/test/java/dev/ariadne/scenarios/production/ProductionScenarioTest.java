@@ -32,8 +32,8 @@ class ProductionScenarioTest {
     }
 
     @Test
-    void eleven_consecutive_seeds_have_every_kind_of_situation_and_ordinary_faults() {
-        List<Plan> plans = LongStream.range(500, 511)
+    void twelve_consecutive_seeds_have_every_kind_of_situation_and_ordinary_faults() {
+        List<Plan> plans = LongStream.range(500, 512)
                 .mapToObj(new ProductionScenario(ProductionScenario.STORE_NAME)::plan)
                 .toList();
         List<String> lines = plans.stream()
@@ -54,7 +54,7 @@ class ProductionScenarioTest {
             knob commands send                                 | knob commands must be one of [submit, execute]
             op 0 client=1 get k                                | write 'operator KIND NAME=VALUE...'
             op 0 operator upgrade to=2                         | the kind must be one of [slow, catch-up,
-            op 0 operator handover by=force                    | by must be one of [transfer, removal, shutdown]
+            op 0 operator handover by=force                    | by must be one of [transfer, removal, shutdown, abdication]
             op 0 operator handover by=removal to=2             | unknown parameter 'to'; the parameters are [by]
             op 0 operator slow nodes=all part=disk             | the parameter millis is missing
             op 0 operator slow nodes=all part=disk millis=slow | millis must be a whole number

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.TestFactory;
 /** Runs the corpus of the event-driven scenarios, and the first seeds of the scenarios on machines, in each build. {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more. */
 @Tag("fuzz")
 class ScenarioTest {
-    static final int NODE_SEEDS = 4;
+    static final int NODE_SEEDS = 1;
     static final int STORE_SEEDS = 3;
     static final int REPLICA_SEEDS = 5;
 
     private static final SeedCorpus CORPUS = SeedCorpus.read(SeedCorpus.fileOfCheckout());
     private static final ScenarioBatches BATCHES = new ScenarioBatches();
 
-    /** These seeds have a hung disk, a total partition, a power failure and an isolation that lasts for minutes. */
+    /** A seed of this scenario has a long outage, and costs as much as five seeds of the production scenarios. */
     @TestFactory
     Stream<DynamicTest> node() {
         return BATCHES.of(new NodeScenario(), new SeedBatch.Settings(1, NODE_SEEDS), List.of());
