@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.maven.execution.ExecutionListener;
 import org.apache.maven.execution.MavenExecutionRequest;
@@ -26,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The state that the modules of one build share. It listens for the end of the build, and then reports on all modules together. */
 final class ReactorBuild implements InvocationHandler {
+    /** Matches the properties that locate Maven's installation, its settings and the project. */
+    private static final Pattern OF_MAVEN =
+            Pattern.compile("maven\\.((installation|user|project)\\..*|repo\\.central|conf|home)|session\\..*");
+
     /** The folder of the outermost project. */
     final Path top;
 
@@ -78,7 +83,9 @@ final class ReactorBuild implements InvocationHandler {
         request.getActiveProfiles().forEach(profile -> arguments.add("-P" + profile));
         request.getInactiveProfiles().forEach(profile -> arguments.add("-P!" + profile));
         for (String name : new TreeSet<>(session.getUserProperties().stringPropertyNames())) {
-            arguments.add("-D" + name + "=" + session.getUserProperties().getProperty(name));
+            if (isOfUser(name, System.getProperty("sun.java.command", ""))) {
+                arguments.add("-D" + name + "=" + session.getUserProperties().getProperty(name));
+            }
         }
         StringBuilder text = new StringBuilder();
         if (!request.getPom().getName().equals("pom.xml")) {
@@ -89,6 +96,14 @@ final class ReactorBuild implements InvocationHandler {
         MavenCommand.repeatedArguments(arguments)
                 .forEach(argument -> text.append(' ').append(argument));
         return text.toString();
+    }
+
+    /** Returns false for a property that Maven 4 has taken from its own configuration, as the replay will again. */
+    static boolean isOfUser(String property, String commandLine) {
+        return !OF_MAVEN.matcher(property).matches()
+                || Pattern.compile("(-D|--define)[ =]?" + Pattern.quote(property) + "(=| |$)")
+                        .matcher(commandLine)
+                        .find();
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.execution.MavenSession;
+import org.apache.maven.lifecycle.LifecycleExecutor;
 import org.apache.maven.lifecycle.internal.MojoDescriptorCreator;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.BuildPluginManager;
@@ -46,6 +47,7 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
 @SuppressWarnings("NullAway.Init") // Maven injects the parameters
 public final class TestMojo extends AbstractMojo {
     private final BuildPluginManager plugins;
+    private final LifecycleExecutor lifecycle;
     private final Map<OldFramework, List<Artifact>> oldArtifacts = new EnumMap<>(OldFramework.class);
 
     @Parameter(defaultValue = "${session}", readonly = true)
@@ -58,7 +60,8 @@ public final class TestMojo extends AbstractMojo {
     private PluginDescriptor self;
 
     @Inject
-    public TestMojo(BuildPluginManager plugins) {
+    public TestMojo(BuildPluginManager plugins, LifecycleExecutor lifecycle) {
+        this.lifecycle = lifecycle;
         this.plugins = plugins;
     }
 
@@ -79,17 +82,27 @@ public final class TestMojo extends AbstractMojo {
                 .forEach(framework -> oldArtifacts.put(framework, framework.oldArtifactsOf(project)));
         List<TestExecution> all = TestExecution.allOf(project);
         List<MojoFailureException> failures = new ArrayList<>();
+        runAll(Runner.SUREFIRE, all, build, failures);
+        Packaging packaging = new Packaging(session, project, lifecycle, plugins, getLog());
+        if (packaging.isNeeded()) {
+            packaging.run();
+        }
+        runAll(Runner.FAILSAFE, all, build, failures);
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+    }
+
+    private void runAll(Runner runner, List<TestExecution> all, ReactorBuild build, List<MojoFailureException> failures)
+            throws MojoExecutionException {
         for (TestExecution execution : all) {
             try {
-                if (isSelected(execution, build)) {
+                if (execution.runner() == runner && isSelected(execution, build)) {
                     run(execution, optionsFor(execution, all, build));
                 }
             } catch (MojoFailureException e) {
                 failures.add(e); // the other executions still run, so that the summary is complete
             }
-        }
-        if (!failures.isEmpty()) {
-            throw failures.get(0);
         }
     }
 
@@ -138,8 +151,7 @@ public final class TestMojo extends AbstractMojo {
                 (framework, old) -> framework.replace(old, configuration).ifPresent(getLog()::info));
         ContainerSupport.addIfNeeded(project, configuration, self.getVersion());
         if (execution.runner() == Runner.FAILSAFE) {
-            getLog().info(
-                            "Failsafe's tests run on the compiled classes. The phases package and pre-integration-test do not run.");
+            getLog().info("Failsafe's tests run without the phase pre-integration-test, which may start real servers.");
         }
         String selected = properties.getProperty(execution.runner().selection);
         List<TestNgSuites.Test> suites =

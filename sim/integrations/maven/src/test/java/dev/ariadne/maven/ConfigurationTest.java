@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.artifact.DefaultArtifact;
 import org.apache.maven.model.io.xpp3.MavenXpp3Reader;
@@ -59,6 +60,29 @@ class ConfigurationTest {
                         .getChild("argLine")
                         .getValue())
                 .endsWith(" @{agent}  -Dfork=${surefire.forkNumber}");
+    }
+
+    @Test
+    void replay_omits_the_properties_of_maven_4_unless_the_user_has_passed_them() {
+        String command = "Launcher test -Dmaven.user.settings=own.xml";
+
+        assertThat(Stream.of(
+                                "maven.user.conf",
+                                "maven.user.settings",
+                                "session.rootDirectory",
+                                "maven.compiler.release",
+                                "flavor")
+                        .filter(name -> ReactorBuild.isOfUser(name, command)))
+                .containsExactly("maven.user.settings", "maven.compiler.release", "flavor");
+    }
+
+    @Test
+    void packaging_builds_archives_but_no_images() {
+        assertThat(Packaging.isArchiving("spring-boot-maven-plugin", "repackage"))
+                .isTrue();
+        assertThat(Packaging.isArchiving("spring-boot-maven-plugin", "build-image"))
+                .isFalse();
+        assertThat(Packaging.isArchiving("jib-maven-plugin", "build")).isFalse();
     }
 
     @Test

@@ -9,5 +9,6 @@ class CheckoutIT {
     @Test
     void charges_for_each_item() {
         assertEquals(6, new Prices().total(2, 3));
+        assertEquals("jar", Prices.class.getResource("Prices.class").getProtocol());
     }
 }
