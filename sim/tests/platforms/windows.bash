@@ -33,7 +33,7 @@ with_node() (
 run_ordinary_tests() {
   mkdir -p data
   echo real >data/input.txt
-  java_on windows -Dsim.all -Dsim.threads=1 platforms.Launcher ordinary.OrdinaryTests
+  java_on windows -Dsim.all -Dsim.plainJvm=false -Dsim.threads=1 platforms.Launcher ordinary.OrdinaryTests
   cat target/sim/summary.txt
 }
 

@@ -96,6 +96,24 @@ final class Dependent {
         }
     }
 
+    static class TwoCauses {
+        @Test
+        void assumes_a_dotted_i_and_the_epoch_in_1970() {
+            assertThat("I".toLowerCase(Locale.getDefault())
+                            + Instant.EPOCH.atZone(ZoneId.systemDefault()).getYear())
+                    .isEqualTo("i1970");
+        }
+    }
+
+    static class Midnight {
+        @Test
+        void reads_the_date_twice() throws InterruptedException {
+            Thread.sleep(1_234);
+            LocalDate first = LocalDate.now(ZoneId.systemDefault());
+            assertThat(LocalDate.now(ZoneId.systemDefault())).isEqualTo(first);
+        }
+    }
+
     static class Observer {
         @Test
         void sees_the_conditions() {

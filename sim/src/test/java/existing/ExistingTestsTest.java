@@ -36,6 +36,16 @@ class ExistingTestsTest {
     }
 
     @Test
+    void fast_mode_starts_no_plain_jvm_and_says_what_it_can_miss() throws IOException {
+        assertThat(SuiteRuns.runAsGiven(List.of(Undecided.OnlySimulated.class), "sim.all=fast")
+                        .values())
+                .containsOnly("SUCCESSFUL");
+        assertThat(summary())
+                .contains(
+                        "Runs: 4.\nNot checked on a plain JVM: 4 tests only simulated in this mode. A machine can miss data races");
+    }
+
+    @Test
     void filters_of_the_build_apply() {
         assertThat(run(Examples.Passing.class, "sim.all=fast", TagFilter.includeTags("slow")))
                 .containsOnly(entry("waits_for_ten_minutes()", "SUCCESSFUL"));

@@ -26,12 +26,16 @@ import searching.Launches;
 final class SuiteRuns {
     private SuiteRuns() {}
 
-    /** Returns the status and message of each test, by the name that Surefire reports. */
+    /** Returns the status and message of each test, by the name that Surefire reports. A test that passes on a machine starts no JVM. */
     static Map<String, String> run(Class<?> tests, String options, Filter<?>... filters) {
         return run(List.of(tests), options, filters);
     }
 
     static Map<String, String> run(List<Class<?>> tests, String options, Filter<?>... filters) {
+        return runAsGiven(tests, "sim.plainJvm=false " + options, filters);
+    }
+
+    static Map<String, String> runAsGiven(List<Class<?>> tests, String options, Filter<?>... filters) {
         return execute(
                 tests.stream().map(DiscoverySelectors::selectClass).toList(), options, new ArrayList<>(), filters);
     }
@@ -53,7 +57,7 @@ final class SuiteRuns {
     /** Returns the results of selecting the failed tests again by their IDs, in a new session. */
     static Map<String, String> runAndRerunFailures(Class<?> tests, String options, String optionsOfRerun) {
         List<DiscoverySelector> failed = new ArrayList<>();
-        execute(List.of(DiscoverySelectors.selectClass(tests)), options, failed);
+        execute(List.of(DiscoverySelectors.selectClass(tests)), "sim.plainJvm=false " + options, failed);
         return execute(failed, optionsOfRerun, new ArrayList<>());
     }
 

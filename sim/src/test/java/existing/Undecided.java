@@ -131,8 +131,54 @@ final class Undecided {
         void polls_forever_on_some_seeds() throws InterruptedException {
             boolean isLost = new Random().nextBoolean();
             while (isLost) {
-                Thread.sleep(60_000);
+                Thread.sleep(86_400_000);
             }
+        }
+    }
+
+    static class Ticking {
+        @Test
+        void waits_forever_beside_a_timer() throws InterruptedException {
+            while (true) {
+                Thread.sleep(100);
+            }
+        }
+    }
+
+    /** All these tests pass on a machine. */
+    static class OnlySimulated {
+        @Test
+        void passes_everywhere() {}
+
+        @Test
+        void fails_on_a_plain_jvm() {
+            assertThat(isOnMachine()).isTrue();
+        }
+
+        @Test
+        void waits_for_a_week() throws InterruptedException {
+            assertThat(new CountDownLatch(1).await(7, TimeUnit.DAYS)).isFalse();
+        }
+
+        @Test
+        void starts_a_program_on_a_plain_jvm() throws IOException {
+            if (!isOnMachine()) {
+                new ProcessBuilder("true").start();
+            }
+        }
+    }
+
+    static class EndlessOnPlainJvm {
+        @Test
+        void waits() throws InterruptedException {
+            new CountDownLatch(isOnMachine() ? 0 : 1).await();
+        }
+    }
+
+    static class FlakyAndBroken {
+        @Test
+        void fails_on_some_seeds_and_on_a_plain_jvm() {
+            assertThat(isOnMachine() && new Random().nextBoolean()).isTrue();
         }
     }
 

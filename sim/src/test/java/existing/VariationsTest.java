@@ -93,6 +93,27 @@ class VariationsTest {
         assertThat(replay(Dependent.Surroundings.class, ofDate)).contains(find("(hash \\w+)", ofDate));
     }
 
+    @Test
+    @Tag("live")
+    void reproduce_reports_each_cause() throws IOException {
+        assertThat(only(run(Dependent.TwoCauses.class, "sim.all=reproduce" + FIXED)))
+                .startsWith("FAILED The test fails in the time zone America/Chicago")
+                .containsSubsequence(
+                        "Another cause: The test fails with the locale tr-TR", "Replay: ", "-Dsim.locale=tr-TR");
+        assertThat(SuiteRuns.summary()).contains("    Another cause: The test fails with the locale tr-TR");
+    }
+
+    @Test
+    @Tag("live")
+    void midnight_falls_between_two_readings_of_the_clock() {
+        String report = only(run(Dependent.Midnight.class, "sim.all=reproduce" + FIXED));
+
+        assertThat(report)
+                .startsWith("FAILED The test fails if it begins at 2027-12-31T23:59:58.7")
+                .contains("between two of its readings of the clock");
+        assertThat(replay(Dependent.Midnight.class, report)).contains(find("(hash \\w+)", report));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "sim.zone=Asia/Tokyo sim.locale=de-DE sim.date=2031-05-04, Asia/Tokyo de_DE 2031-05-04",

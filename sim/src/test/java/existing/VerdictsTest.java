@@ -3,6 +3,7 @@ package existing;
 import static existing.SuiteRuns.only;
 import static existing.SuiteRuns.replay;
 import static existing.SuiteRuns.run;
+import static existing.SuiteRuns.runAsGiven;
 import static existing.SuiteRuns.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -61,6 +62,41 @@ class VerdictsTest {
     }
 
     @Test
+    void failure_that_only_a_plain_jvm_has_fails_the_build_and_the_omitted_tests_are_counted() throws IOException {
+        Map<String, String> results = runAsGiven(List.of(Undecided.OnlySimulated.class), "sim.all=true");
+
+        assertThat(results.remove("fails_on_a_plain_jvm()"))
+                .startsWith("FAILED It passes on a machine. It fails on a plain JVM.");
+        assertThat(results)
+                .hasSize(3)
+                .allSatisfy((test, result) -> assertThat(result).isEqualTo("SUCCESSFUL"));
+        assertThat(summary())
+                .contains("Not checked on a plain JVM: 1 test with long waits, 1 test with a real server or program.");
+    }
+
+    @Test
+    void test_that_ends_only_on_a_machine_fails() {
+        assertThat(only(runAsGiven(List.of(Undecided.EndlessOnPlainJvm.class), "sim.all=true sim.hangSeconds=5")))
+                .startsWith("FAILED It passes on a machine. On a plain JVM, it is still running after 5 s");
+    }
+
+    @Test
+    void flaky_test_cannot_be_accepted_if_it_fails_on_a_plain_jvm(@TempDir Path top) {
+        assertThat(only(inProject(
+                        top,
+                        List.of(Undecided.FlakyAndBroken.class),
+                        "sim.all=true sim.plainJvm=true sim.accept=true")))
+                .startsWith("FAILED");
+        assertThat(top.resolve("ariadne-accepted.txt")).content().doesNotContain("FlakyAndBroken");
+    }
+
+    @Test
+    void endless_test_with_a_timer_fails_long_before_ten_million_events() {
+        assertThat(only(run(Undecided.Ticking.class, "sim.all=true sim.seed=1")))
+                .containsPattern("still running after 1,\\d{3},\\d{3} events");
+    }
+
+    @Test
     void run_that_simulates_nothing_fails() {
         assertThat(run(Undecided.Unsuitable.class, "sim.all=true").values())
                 .anySatisfy(result -> assertThat(result).startsWith("FAILED Ariadne simulated no test"));
@@ -83,9 +119,8 @@ class VerdictsTest {
     void hang_on_some_seeds_fails_with_a_line_that_replays_it() {
         String report = only(run(Undecided.SometimesEndless.class, "sim.all=true sim.seeds=20"));
 
-        assertThat(report).startsWith("FAILED").contains("still running after 30 simulated minutes", "Undecided.java:");
-        assertThat(replay(Undecided.SometimesEndless.class, report))
-                .contains("still running after 30 simulated minutes");
+        assertThat(report).startsWith("FAILED").contains("still running after 10 simulated years", "Undecided.java:");
+        assertThat(replay(Undecided.SometimesEndless.class, report)).contains("still running after 10 simulated years");
     }
 
     @Test

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
+import java.text.SimpleDateFormat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -18,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.condition.EnabledIf;
 import searching.Launches;
 
@@ -250,6 +253,18 @@ class RaceSamples {
             Runnable increment = () -> counts[0]++; // cause: array
             concurrently(increment, increment);
             assertThat(counts[0]).isEqualTo(2);
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 50)
+    void shared_format(Sim sim) {
+        sim.client("app", () -> {
+            SimpleDateFormat format = new SimpleDateFormat("yyyy", Locale.ROOT);
+            String[] years = new String[2];
+            IntConsumer task = index -> years[index] = format.format(index * 40_000_000_000L); // cause: format
+            concurrently(() -> task.accept(0), () -> task.accept(1));
+            assertThat(years).containsExactly("1970", "1971");
         });
         sim.run();
     }

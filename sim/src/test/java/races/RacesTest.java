@@ -89,6 +89,18 @@ class RacesTest {
     }
 
     @Test
+    @Tag("live")
+    void further_runs_find_a_race_inside_the_jdk_and_its_plan_replays() {
+        String report = SAMPLES.report("shared_format");
+
+        assertThat(report)
+                .startsWith("Race on format")
+                .contains("continues inside format.format at " + line("format"), "50 seeds passed, but run ");
+        assertThat(SAMPLES.report("shared_format", "plan=" + Launches.find("-Dsim.plan=(\\S+)", report)))
+                .contains(Launches.find("(hash \\w+)", report));
+    }
+
+    @Test
     void wait_without_a_loop_fails_after_a_spurious_wake_up() {
         assertThat(SAMPLES.report("wait_without_a_loop"))
                 .contains("Spurious wake-up on app", line("wait") + " returned");

@@ -44,6 +44,7 @@ record Launch(List<Result> results, List<Journal.Call> calls) {
                 .selectors(tests)
                 .filters(TagFilter.excludeTags(FixtureSource.EXCLUDED_TAG))
                 .configurationParameter("sim.threads", "1") // the calls of concurrent runs would interleave
+                .configurationParameter("sim.plainJvm", "false") // the comparison has its own plain launch
                 .configurationParameter("sim.shrink", "0");
         if (mode != Fixture.SimAll.OFF) {
             request.configurationParameter("sim.all", mode.name().toLowerCase(Locale.ROOT));

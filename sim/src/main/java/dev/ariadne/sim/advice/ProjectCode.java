@@ -1,5 +1,6 @@
 package dev.ariadne.sim.advice;
 
+import dev.ariadne.sim.loading.CodeLocation;
 import java.net.URL;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,10 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Distinguishes a project's main code from its test code. Both are in folders of class files, whereas libraries are in archives. */
+/** Distinguishes a project's main code from its test code. Both are in folders of class files or in the project's own jars. */
 public final class ProjectCode {
     /** Matches the output folders of Maven and Gradle for tests and their fixtures. */
-    private static final Pattern TEST_FOLDER = Pattern.compile(".*/(test-classes|classes/\\w+/\\w*[tT]est\\w*)/");
+    private static final Pattern TEST_FOLDER =
+            Pattern.compile(".*/(test-classes|classes/\\w+/\\w*[tT]est\\w*)/|.*-tests\\.jar");
 
     private enum Owner {
         MAIN,
@@ -35,7 +37,9 @@ public final class ProjectCode {
         String file = className.replace('.', '/') + ".class";
         URL url = className.startsWith("dev.ariadne.sim.") ? null : classes.getResource(file);
         if (url == null || !url.getProtocol().equals("file")) {
-            return Optional.empty();
+            return Optional.ofNullable(url)
+                    .map(inJar -> inJar.getPath().replaceFirst("!/.*", ""))
+                    .filter(CodeLocation::isProjectJar);
         }
         return Optional.of(url.getPath().replaceFirst("(/[^/]+){" + file.split("/", -1).length + "}$", "/"));
     }

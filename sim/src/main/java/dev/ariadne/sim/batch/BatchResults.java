@@ -5,6 +5,7 @@ import dev.ariadne.sim.harness.BatchReport;
 import dev.ariadne.sim.harness.BatchTally;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.SweepSummary;
 import dev.ariadne.sim.run.FailureKind;
@@ -73,6 +74,13 @@ public final class BatchResults {
     /** The number of seeds that are a random sample: ordinary ones that are neither regression seeds nor skipped. */
     private long sampled;
 
+    private boolean hasConcurrentOwnCode;
+
+    /** The number of runs after the seeds that have searched for data races, and whether the last of them has failed. */
+    private int dataRaceRuns;
+
+    private boolean hasDataRace;
+
     private int skippedRuns;
     private int kinds;
     private int repeatsSinceNew;
@@ -101,6 +109,7 @@ public final class BatchResults {
         }
         repeated =
                 repeated == null && run.seed() == firstSeed && branch.script().isEmpty() ? run : repeated;
+        hasConcurrentOwnCode |= Simulator.of(sim).schedule().hasConcurrentOwnCode();
         RuntimeException assumption = run.assumption();
         if (assumption != null) {
             skipped.put(run.seed(), assumption);
@@ -121,6 +130,19 @@ public final class BatchResults {
         }
         eventsSinceNew += sim.world().steps() * (sim.hasMachines() ? MACHINE_COST : 1);
         return group;
+    }
+
+    /** Returns whether all runs have passed, and the test's own code has run in several threads. */
+    boolean needsDataRaceRuns() {
+        return hasConcurrentOwnCode && statistics.failures() == 0;
+    }
+
+    /** Adds a run that has searched for data races, and returns its group if it failed. Only a failure counts in the totals of the batch. */
+    @Nullable
+    Group<RunResult> addDataRaceRun(RunResult run) {
+        dataRaceRuns++;
+        hasDataRace = run.failure() != null;
+        return hasDataRace ? add(Branch.ofDataRaces(run.seed()), run) : null;
     }
 
     private void addRun(RunResult run) {
@@ -232,6 +254,9 @@ public final class BatchResults {
             lines.add(strategy);
         }
         lines.addAll(sweepLines());
+        if (dataRaceRuns > 0 && !hasDataRace) {
+            lines.add("Data races: " + Sentences.count(dataRaceRuns, "further run") + " passed");
+        }
         if (skippedRuns > 0) {
             lines.add("Skipped: " + count(skippedRuns) + " ("
                     + skipped.values().iterator().next().getMessage() + ")");
@@ -254,7 +279,10 @@ public final class BatchResults {
 
     /** @param derived the number of failed runs that were not ordinary seeds */
     private String failed(List<Long> failed, int derived) {
-        if (strategy != null) {
+        if (hasDataRace) {
+            return count(statistics.runs() - 1) + " passed, but run " + dataRaceRuns
+                    + " of the search for data races failed";
+        } else if (strategy != null) {
             return (failed.size() + derived) + " of " + count(statistics.runs()) + " failed, "
                     + (failed.isEmpty() ? "none" : failed.size()) + " of them with an ordinary seed";
         }

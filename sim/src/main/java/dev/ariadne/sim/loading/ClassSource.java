@@ -100,7 +100,7 @@ public final class ClassSource {
         if (known == null || !Arrays.equals(known.input, input)) {
             byte @Nullable [] original = file(type).map(ClassFile::bytes).orElse(null);
             boolean isUserCode =
-                    file(type).filter(file -> file.location.isDirectory()).isPresent();
+                    file(type).filter(file -> file.location.isOfProject()).isPresent();
             known = new Rewriting(
                     original != null && Arrays.equals(original, input) ? original : input,
                     classes.rewriteReusable(input, isUserCode));

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A jar or directory of the class path, with the manifest that describes its packages. */
 public final class CodeLocation {
     private static final String JAR = "jar:";
     private static final String JAR_END = "!/";
+    private static final Pattern PROJECT_JAR = Pattern.compile("file:.*/target/[^/]+\\.jar");
 
     private static final List<Attributes.Name> PACKAGE_ATTRIBUTES = List.of(
             Attributes.Name.SPECIFICATION_TITLE,
@@ -31,14 +33,14 @@ public final class CodeLocation {
     private final String name;
     private final @Nullable URL url;
     private final Manifest manifest;
-    private final boolean isDirectory;
+    private final boolean isOfProject;
 
     /** @param name the text of the URL that a class's code source reports */
     CodeLocation(String name, Manifest manifest, boolean isDirectory) {
         this.name = name;
         this.manifest = manifest;
-        this.isDirectory = isDirectory;
         url = parse(name);
+        isOfProject = isDirectory || isProjectJar(name);
     }
 
     /** @param root the result of {@link #rootOf}, or an empty string if the location is unknown */
@@ -90,9 +92,14 @@ public final class CodeLocation {
         return url;
     }
 
-    /** Whether this is a directory, which may be inside a jar. */
-    public boolean isDirectory() {
-        return isDirectory;
+    /** Whether this is the user's own code: a directory, which may be inside a jar, or the jar that Maven has made of a project. */
+    public boolean isOfProject() {
+        return isOfProject;
+    }
+
+    /** Returns whether a URL names a jar in the build folder of a Maven project. Failsafe tests that jar instead of the class folder. */
+    public static boolean isProjectJar(String url) {
+        return PROJECT_JAR.matcher(url).matches();
     }
 
     /** Returns the permissions that the JDK's application class loader grants to code from this location. */

@@ -30,6 +30,12 @@ public record TestProcess(String testClass, Task task, ProjectFolder project, St
         return process == null ? 0 : process.threads.backgroundActivity();
     }
 
+    /** Returns the simulated processor time of a machine's latest process. */
+    public static long cpuNanos(Machine machine) {
+        MachineProcess process = machine.lastProcess();
+        return process == null ? 0 : process.threads.cpuNanos();
+    }
+
     /** Returns a sentence about the source line that the main thread of a machine's latest process has reached, or an empty string. */
     public static String placeOfMainThread(Machine machine) {
         MachineProcess process = machine.lastProcess();

@@ -60,7 +60,7 @@ public record RunResult(
                 + (where instanceof SpinningError ? ": " + where.getMessage() : "")
                 + (ended == null ? "" : Simulator.of(ended).denials());
         SeedFailure failure = new SeedFailure(seed, "", new Violation(FailureType.HANG.label, 0, detail), where);
-        Plan given = branch.isFresh() ? null : branch.asPlan();
+        Plan given = branch.isOrdinary() ? null : branch.asPlan();
         return new RunResult(seed, given, new Trace(), null, failure, new Statistics());
     }
 

@@ -47,6 +47,14 @@ public final class Site {
     /** How often the {@link LagGenerator} has made a choice here. */
     int lagChoices;
 
+    /** The passes that {@link AccessSwitches} has counted, and the round in which it has counted them. */
+    long contestedPasses;
+
+    int round;
+
+    /** The passes until {@link AccessSwitches} makes its next choice. */
+    long quietPasses;
+
     Site(int machine, CodeSite code, String name, boolean isOwn, long firstNanos) {
         this.name = name;
         this.firstNanos = firstNanos;

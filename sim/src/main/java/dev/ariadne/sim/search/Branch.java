@@ -8,6 +8,7 @@ import com.google.common.primitives.Longs;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.world.Reseed;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,11 @@ public record Branch(Plan given, long generatesFrom, Optional<Script> script) {
     /** Returns the ordinary run of a seed. */
     public static Branch ofSeed(long seed) {
         return new Branch(new Plan("sim", seed, new TreeMap<>(), List.of(), List.of()), 0);
+    }
+
+    /** Returns the run of a seed that also searches for data races. */
+    public static Branch ofDataRaces(long seed) {
+        return new Branch(ofSeed(seed).given().withKnob(Schedule.DATA_RACES_KNOB, "true"), 0);
     }
 
     /** Returns the run of a seed without its faults. */
@@ -93,7 +99,16 @@ public record Branch(Plan given, long generatesFrom, Optional<Script> script) {
         return new Branch(parent.withFaults(faults).withReseeds(reseeds), reseed.at());
     }
 
-    /** Returns whether the run generates its faults from the start, so that the seed alone replays it. */
+    /** Returns whether the seed alone replays the run. */
+    public boolean isOrdinary() {
+        return isFresh() && !searchesDataRaces();
+    }
+
+    public boolean searchesDataRaces() {
+        return given.knobs().containsKey(Schedule.DATA_RACES_KNOB);
+    }
+
+    /** Returns whether the run generates its faults from the start. */
     public boolean isFresh() {
         return generatesFrom == 0;
     }

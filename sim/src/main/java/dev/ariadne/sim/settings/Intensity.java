@@ -11,20 +11,23 @@ import java.util.List;
  *
  * @param holdMillis the longest time for which a thread is held at a line of code; negative if the test decides
  * @param interleavesFields whether threads may switch at every field access
+ * @param searchesDataRaces whether threads may switch at the access sites of the test's own code
  * @param lags whether a thread may also be held until the sleeping threads have woken up
  * @param wakesUp whether waits may end spuriously
  */
-public record Intensity(int holdMillis, boolean interleavesFields, boolean lags, boolean wakesUp) {
+public record Intensity(
+        int holdMillis, boolean interleavesFields, boolean searchesDataRaces, boolean lags, boolean wakesUp) {
     public static final Intensity CALM = holds(0);
 
     /** Longer holds often break the timing assumptions of tests that are not flaky in practice. */
     public static final Intensity USUAL = holds(2);
 
-    public static final List<Intensity> HUNT = List.of(USUAL, USUAL.withFields());
+    public static final List<Intensity> HUNT = List.of(USUAL, USUAL.withDataRaces(), USUAL.withFields());
 
     public static final List<Intensity> REPRODUCE = List.of(
             USUAL,
             USUAL.withLag(),
+            USUAL.withDataRaces(),
             USUAL.withLag().withFields(),
             holds(16),
             holds(16).withFields());
@@ -36,24 +39,28 @@ public record Intensity(int holdMillis, boolean interleavesFields, boolean lags,
     public static final List<Intensity> LAST_RESORT = List.of(USUAL.withWakeUps(), holds(250), holds(4_000));
 
     private static Intensity holds(int millis) {
-        return new Intensity(millis, false, false, false);
+        return new Intensity(millis, false, false, false, false);
     }
 
     private Intensity withFields() {
-        return new Intensity(holdMillis, true, lags, wakesUp);
+        return new Intensity(holdMillis, true, searchesDataRaces, lags, wakesUp);
+    }
+
+    public Intensity withDataRaces() {
+        return new Intensity(holdMillis, interleavesFields, true, lags, wakesUp);
     }
 
     private Intensity withLag() {
-        return new Intensity(holdMillis, interleavesFields, true, wakesUp);
+        return new Intensity(holdMillis, interleavesFields, searchesDataRaces, true, wakesUp);
     }
 
     private Intensity withWakeUps() {
-        return new Intensity(holdMillis, interleavesFields, lags, true);
+        return new Intensity(holdMillis, interleavesFields, searchesDataRaces, lags, true);
     }
 
     /** Returns the intensity of a test with one of Ariadne's annotations. */
     public static Intensity ofAnnotation(boolean interleavesFields) {
-        return new Intensity(-1, interleavesFields, false, true);
+        return new Intensity(-1, interleavesFields, false, false, true);
     }
 
     /** Returns this intensity with the changes that the options request. */
@@ -61,6 +68,7 @@ public record Intensity(int holdMillis, boolean interleavesFields, boolean lags,
         return new Intensity(
                 options.holdMillis(holdMillis),
                 interleavesFields || options.isOn(SimOption.FIELDS, false),
+                options.isOn(SimOption.DATA_RACES, searchesDataRaces),
                 options.isOn(SimOption.LAG, lags),
                 options.isOn(SimOption.WAKE_UPS, wakesUp));
     }
@@ -72,6 +80,9 @@ public record Intensity(int holdMillis, boolean interleavesFields, boolean lags,
         }
         if (interleavesFields && hasMachines) {
             sim.interleaveFields();
+        }
+        if (searchesDataRaces && hasMachines) {
+            Simulator.of(sim).schedule().searchDataRaces();
         }
         if (lags) {
             Simulator.of(sim).schedule().lagBehindSleepers();
@@ -88,6 +99,7 @@ public record Intensity(int holdMillis, boolean interleavesFields, boolean lags,
                 : command.with(SimOption.HOLD_MILLIS, Integer.toString(holdMillis));
         ReplayLine lagging = lags ? held.with(SimOption.LAG, "true") : held;
         ReplayLine waking = wakesUp ? lagging.with(SimOption.WAKE_UPS, "true") : lagging;
-        return interleavesFields ? waking.with(SimOption.FIELDS, "true") : waking;
+        ReplayLine racing = searchesDataRaces ? waking.with(SimOption.DATA_RACES, "true") : waking;
+        return interleavesFields ? racing.with(SimOption.FIELDS, "true") : racing;
     }
 }

@@ -30,6 +30,7 @@ public final class OptionCheck {
             SimOption.CORPUS,
             SimOption.CRASH_AT_EVERY_DISK_CALL,
             SimOption.CPU,
+            SimOption.PLAIN_JVM,
             SimOption.ACCEPT);
 
     /** A way to run tests in the simulator. */

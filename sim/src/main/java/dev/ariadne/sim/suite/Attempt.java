@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failure the test's exception, or the violation that ended the run during the test; null if the test passed or was skipped
  * @param endedRun whether the run ended during the test
- * @param usesDocker whether the process has used the simulated Docker
+ * @param usesDocker whether the process has used the simulated Docker before the test ended
  */
 record Attempt(
         Setup setup,

@@ -36,8 +36,8 @@ record Conditions(
     /** The defaults of a machine. */
     static final Conditions STANDARD = new Conditions("UTC", Locale.US, Instant.parse("2026-01-01T00:00:00Z"));
 
-    private static final List<String> ZONES =
-            List.of("America/Chicago", "Asia/Kathmandu", "Pacific/Kiritimati", "Pacific/Pago_Pago", "UTC");
+    private static final List<String> ZONES = List.of(
+            "America/Chicago", "Europe/Berlin", "Asia/Kathmandu", "Pacific/Kiritimati", "Pacific/Pago_Pago", "UTC");
 
     /** Between them, these locales have a dotless i, a decimal comma, other digits and another calendar. */
     private static final List<String> LOCALES = List.of("tr-TR", "de-DE", "ar-EG", "th-TH", "en-US");
@@ -155,6 +155,24 @@ record Conditions(
             change = changing.getRules().nextTransition(change.getInstant());
         }
         return all;
+    }
+
+    /** Returns a coming New Year in this time zone and in UTC, at which the day, the month and the year change at once. */
+    List<Instant> newYears() {
+        LocalDate day = LocalDate.of(
+                LocalDate.ofInstant(Objects.requireNonNull(date), ZoneOffset.UTC)
+                                .getYear()
+                        + 2,
+                1,
+                1);
+        return Stream.of(TimeZone.getTimeZone(zone).toZoneId(), ZoneOffset.UTC)
+                .map(each -> day.atStartOfDay(each).toInstant())
+                .distinct()
+                .toList();
+    }
+
+    Conditions at(Instant start) {
+        return new Conditions(zone, locale, start);
     }
 
     /** Returns the conditions that result from replacing one component with that of the reference. */

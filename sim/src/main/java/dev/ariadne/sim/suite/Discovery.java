@@ -5,6 +5,7 @@ import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.junit.launch.JupiterIds;
 import dev.ariadne.sim.junit.launch.Launchers;
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.junit.launch.VintagePlaces;
 import dev.ariadne.sim.settings.BadSettingException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,6 +43,7 @@ final class Discovery {
     private final ClassTemplates templates = new ClassTemplates();
     private final Catalog catalog;
     private final Set<String> taken = new HashSet<>();
+    private final Map<UniqueId, String> places = new HashMap<>();
 
     /** Whether the project chooses the order of all Jupiter methods. Surefire's own choice and a random order do not count. */
     private final boolean hasMethodOrder;
@@ -52,6 +54,7 @@ final class Discovery {
     /** The tests that were discovered so far. A test keeps its number and its position if it is discovered again. */
     static final class Catalog {
         private final Map<String, SelectedTest> byId = new HashMap<>();
+        private final Map<String, SelectedTest> byPlace = new HashMap<>();
         private final Map<String, Integer> countsByName = new HashMap<>();
     }
 
@@ -88,6 +91,7 @@ final class Discovery {
         for (TestEngine engine : engines) {
             if (engineFilters.stream().allMatch(filter -> filter.apply(engine).included())) {
                 TestPlan plan = Launchers.of(engine).discover(requestFor(engine));
+                places.putAll(VintagePlaces.of(plan));
                 for (TestIdentifier top : plan.getRoots()) {
                     plan.getChildren(top).forEach(child -> copy(engine, plan, child, root, null));
                 }
@@ -150,6 +154,12 @@ final class Discovery {
     private SelectedTest testOf(TestEngine engine, TestIdentifier original, Class<?> type) {
         String testId = JupiterIds.withoutClassInvocations(original.getUniqueId());
         SelectedTest known = catalog.byId.get(testId);
+        String place = places.getOrDefault(original.getUniqueIdObject(), "");
+        if (known == null
+                && !place.isEmpty()
+                && request.getSelectorsByType(UniqueIdSelector.class).isEmpty()) {
+            known = catalog.byPlace.get(place);
+        }
         if (known != null) {
             return known;
         }
@@ -170,7 +180,9 @@ final class Discovery {
                         .append(id.getSegments().get(1))
                         .toString(),
                 catalog.byId.size(),
-                isMovable);
+                isMovable,
+                place);
+        catalog.byPlace.put(place, test);
         catalog.byId.put(test.id(), test);
         return test;
     }

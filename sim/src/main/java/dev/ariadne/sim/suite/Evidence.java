@@ -1,7 +1,9 @@
 package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,9 @@ final class Evidence {
     @Nullable
     Attempt failed;
 
+    /** The failures of a search after {@link #failed}, which may have other causes. */
+    final List<Attempt> laterFailures = new ArrayList<>();
+
     /** The first attempt that says nothing about the test. */
     @Nullable
     Attempt obstacle;
@@ -36,7 +41,7 @@ final class Evidence {
 
     boolean isConcurrent;
 
-    /** Whether the process of the latest attempt has used the simulated Docker. */
+    /** Whether the process of the latest attempt has used the simulated Docker before the test ended. */
     boolean usesDocker;
 
     long runs;
@@ -76,13 +81,13 @@ final class Evidence {
         return failed != null && passed == null;
     }
 
+    /** Returns whether the test has passed in all runs, so that more runs may still find its first failure. */
+    boolean hasOnlyPassed() {
+        return failed == null && obstacle == null && passed != null && passed.execution().skipReason == null;
+    }
+
     /** Returns whether the test would end a run with other tests early. */
     boolean endsRuns() {
         return obstacle != null || (failed != null && failed.endedRun());
-    }
-
-    /** Returns whether more runs may still find the first failure of this test. */
-    boolean isOpen() {
-        return failed == null && obstacle == null && passed != null && passed.execution().skipReason == null;
     }
 }

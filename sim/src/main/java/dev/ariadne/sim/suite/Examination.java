@@ -2,6 +2,8 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.FairClock;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.library.Spring;
 import dev.ariadne.sim.run.OutputFolder;
@@ -25,6 +27,14 @@ final class Examination {
     /** A test counts as failing on every seed after this many failures, and one more without holds. */
     static final int FAILURES_FOR_EVERY_SEED = 5;
 
+    /**
+     * A class that passes this many switch points in a run is a stress test, whose search for data races can cost twice as much as an ordinary seed. Each of its
+     * runs already has many interleavings, so it gets fewer further seeds of both kinds.
+     */
+    private static final long PASSES_OF_STRESS_TEST = 300_000;
+
+    private static final int FURTHER_SEEDS_OF_STRESS_TEST = 3;
+
     private static final int SEEDS_FOR_RARE_PASS = 40;
     private static final Duration TIME_FOR_RARE_PASS = Duration.ofSeconds(5);
 
@@ -40,6 +50,7 @@ final class Examination {
 
     private final long deadline;
     private long runs;
+    private long latestPasses;
 
     Examination(List<SelectedTest> tests, SuiteSettings settings) {
         this.settings = settings;
@@ -135,14 +146,14 @@ final class Examination {
     }
 
     boolean isConcurrent(List<SelectedTest> tests) {
-        return tests.stream().map(this::of).anyMatch(each -> each.isConcurrent && each.isOpen());
+        return tests.stream().map(this::of).anyMatch(each -> each.isConcurrent && each.hasOnlyPassed());
     }
 
     private void runFurtherSeeds(List<SelectedTest> unit) {
         if (settings.mode == Mode.HUNT || isLate() || !(settings.hasExplicitSeeds || isConcurrent(unit))) {
             return;
         }
-        run(ofBuild.with(unit), settings.furtherSeeds, attempts -> {
+        Predicate<List<Attempt>> listener = attempts -> {
             attempts.forEach(this::add);
             // In the first run, the threads may have belonged to an earlier class.
             if (attempts.stream().noneMatch(attempt -> attempt.execution().isConcurrent || attempt.endedRun())) {
@@ -150,7 +161,35 @@ final class Examination {
                 return settings.hasExplicitSeeds && isUndecided(unit);
             }
             return isUndecided(unit);
-        });
+        };
+        Map<Boolean, List<Long>> seeds = settings.furtherSeeds.stream()
+                .collect(Collectors.partitioningBy(seed -> settings.addsDataRaces && searchesDataRaces(seed)));
+        Setup usual = ofBuild.with(unit);
+        runWithinBudget(usual, Objects.requireNonNull(seeds.get(false)), listener);
+        boolean hasThreads = unit.stream().anyMatch(test -> of(test).isConcurrent);
+        if ((hasThreads || settings.hasExplicitSeeds) && isUndecided(unit)) {
+            runWithinBudget(
+                    hasThreads ? usual.with(usual.intensity.withDataRaces()) : usual,
+                    Objects.requireNonNull(seeds.get(true)),
+                    listener);
+        }
+    }
+
+    /** Selects the seeds that hold no thread, so that the search takes no holds from other races, and one in ten seeds that may hold threads. */
+    private static boolean searchesDataRaces(long seed) {
+        return seed % 3 == 1 || seed % 10 == 5;
+    }
+
+    private void runWithinBudget(Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
+        long before = runs;
+        boolean runsAll = settings.hasExplicitSeeds || !settings.addsDataRaces;
+        run(
+                setup,
+                seeds,
+                attempts -> listener.test(attempts)
+                        && (runsAll
+                                || latestPasses < PASSES_OF_STRESS_TEST
+                                || runs - before < FURTHER_SEEDS_OF_STRESS_TEST));
     }
 
     private boolean isUndecided(List<SelectedTest> unit) {
@@ -215,16 +254,10 @@ final class Examination {
         }
     }
 
-    /** Finds out whether tests use Docker themselves, if they have only shared a process with a class that does. */
-    void checkUseOfDocker(List<SelectedTest> tests) {
-        for (List<SelectedTest> group : SelectedTest.groupsOf(tests)) {
-            if (group.stream().anyMatch(test -> of(test).usesDocker)) {
-                run(ofBuild.with(group), settings.seeds.subList(0, 1), attempts -> {
-                    attempts.forEach(attempt -> of(attempt.test()).usesDocker = attempt.usesDocker());
-                    return false;
-                });
-            }
-        }
+    /** Returns whether the tests of a class use Docker themselves. They may only have shared a process with a class that does. */
+    boolean usesDocker(List<SelectedTest> group) {
+        return group.stream().anyMatch(test -> of(test).usesDocker)
+                && new SimulatedTests(ofBuild.with(group), null, settings).usesDocker(settings.seeds.get(0));
     }
 
     void add(Attempt attempt) {
@@ -236,6 +269,8 @@ final class Examination {
         SimulatedTests simulation = new SimulatedTests(setup, null, settings);
         simulation.runSeeds(seeds, run -> {
             runs++;
+            Sim sim = run.sim();
+            latestPasses = sim == null ? 0 : Simulator.of(sim).schedule().passes();
             if (settings.savesHashes) {
                 hashes.computeIfAbsent(ReplayLine.nameOf(setup.tests.get(0).type()), any -> new StringBuilder())
                         .append(run.seed() + " " + run.trace().hashText() + "\n");

@@ -17,6 +17,7 @@ import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.summary.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class FailureAnalysis {
     }
 
     /** Returns the same failure with the conditions of the settings, if the variation in which it occurred does not matter. */
-    private static Attempt withUsualConditions(Attempt failed, SuiteSettings settings) {
+    static Attempt withUsualConditions(Attempt failed, SuiteSettings settings) {
         if (failed.setup().conditions.equals(settings.conditions) || failed.doesNotEnd()) {
             return failed;
         }
@@ -73,7 +74,11 @@ final class FailureAnalysis {
         for (Setup context : contexts()) {
             Trials.Sample sample = sample(context);
             alone = alone == null ? sample : alone;
-            if (sample.dependsOnSeed()) {
+            if (sample.dependsOnSeed() && needsChangeOfDate(context)) {
+                String cause = "The test fails " + context.conditions.describeAgainst(settings.conditions)
+                        + ", so that the date or the hour changes between two of its readings of the clock.";
+                return Optional.of(new Finding(diagnosed(Outcome.CONDITIONS, context, cause), List.of()));
+            } else if (sample.dependsOnSeed()) {
                 return ofSeed(isolated(sample));
             } else if (sample.alwaysFails()) {
                 Optional<Verdict> ofConditions = ofConditions(context, settings.conditions);
@@ -102,6 +107,17 @@ final class FailureAnalysis {
                         ? first.setup()
                         : first.setup().with(tests))
                 .toList();
+    }
+
+    /** The times of a test's steps differ slightly between seeds, so only some seeds may read the clock on both sides of midnight. */
+    private boolean needsChangeOfDate(Setup setup) {
+        Instant date = setup.conditions.date();
+        return date != null
+                && !date.equals(settings.conditions.date())
+                && trials.fails(setup)
+                && Stream.of(-1, 1)
+                        .allMatch(hours ->
+                                trials.passes(setup.with(setup.conditions.at(date.plus(Duration.ofHours(hours))))));
     }
 
     /** A race may be rare, so this method tries many more seeds of the test alone. */

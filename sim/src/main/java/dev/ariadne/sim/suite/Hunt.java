@@ -11,14 +11,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Spends a CPU budget on the tests that have not failed yet. Each round tries other orders, zones, locales and dates, and gives all concurrent
+ * Spends a CPU budget on the tests that have not failed yet. {@code reproduce} also gives each failed test all variations. Each round tries other orders, zones, locales and dates, and gives all concurrent
  * classes the same number of new schedules. Every run has a new seed, and therefore new random numbers.
  */
 final class Hunt {
@@ -30,6 +33,9 @@ final class Hunt {
 
     /** A hunt of tests without threads ends after the round with this many seeds, even if it has budget left. */
     private static final int SEQUENTIAL_SEEDS_MAX = 128;
+
+    /** A test that has failed in a variation gets the schedules of this many rounds. More rounds would delay the report of the known failure. */
+    private static final int ROUNDS_FOR_OTHER_RACES = 3;
 
     /** Each shard has its own range of seeds. */
     private static final long SEEDS_PER_SHARD = 1_000_000;
@@ -55,6 +61,14 @@ final class Hunt {
 
     private long nextVariation;
 
+    /** The tests whose readings of the clock have not been searched yet. */
+    private final Iterator<SelectedTest> withoutMidnights;
+
+    /** The tests that have failed in variations, and in no other runs. */
+    private final Set<SelectedTest> failedInVariation = new HashSet<>();
+
+    private int round;
+
     Hunt(Examination examination) {
         this.examination = examination;
         settings = examination.settings;
@@ -62,13 +76,18 @@ final class Hunt {
         firstSeed = settings.seeds.get(0) + (settings.shard.index() - 1) * SEEDS_PER_SHARD;
         nextSeeds.put(settings.intensity, firstSeed + (settings.mode == Mode.HUNT ? 1 : settings.seeds.size()));
         nextVariation = firstSeed + 1;
+        withoutMidnights = examination.runnable().iterator();
     }
 
     void run() {
-        for (int round = 0, seeds = FIRST_SEEDS; !isOver(seeds); round++, seeds = Math.min(2 * seeds, SEEDS_MAX)) {
+        for (int seeds = FIRST_SEEDS; !isOver(seeds); round++, seeds = Math.min(2 * seeds, SEEDS_MAX)) {
             // Each half of the search may take only a part of the budget in one round, so that a large suite gets both.
             boolean hasOneTest = examination.ofBuild.tests.size() == 1;
-            vary(round, hasOneTest && hasConcurrentTests() ? 0 : seeds, limit(3));
+            BooleanSupplier isOver = limit(3);
+            vary(hasOneTest && hasConcurrentTests() ? 0 : seeds, isOver);
+            if (round > 0) {
+                placeMidnights(isOver);
+            }
             searchSchedules(settings.mode == Mode.HUNT ? Intensity.HUNT : Intensity.REPRODUCE, seeds);
             boolean isLate =
                     seeds >= LAST_RESORT_SEEDS || budget.spent().multipliedBy(3).compareTo(settings.cpuBudget) >= 0;
@@ -84,7 +103,7 @@ final class Hunt {
         return () -> isSpent() || budget.spent().compareTo(end) >= 0;
     }
 
-    private void vary(int round, int orders, BooleanSupplier isOver) {
+    private void vary(int orders, BooleanSupplier isOver) {
         Setup calm = examination.ofBuild.with(examination.runnable()).with(Intensity.CALM);
         List<Setup> variations = new ArrayList<>();
         for (int index = 0; index < orders; index++) {
@@ -103,11 +122,49 @@ final class Hunt {
             }
         }
         for (Setup variation : settings.separatesClasses ? byClass(variations) : variations) {
+            // After the first round, further orders would mostly repeat the failures that are known.
+            boolean isOnlyOrder = round > 0 && variation.conditions.equals(calm.conditions);
             if (!isOver.getAsBoolean()
-                    && variation.tests.stream().map(examination::of).anyMatch(Evidence::isOpen)) {
+                    && variation.tests.stream()
+                            .map(examination::of)
+                            .anyMatch(isOnlyOrder ? Evidence::hasOnlyPassed : this::isOpen)) {
                 run(variation, List.of(nextVariation++), true);
             }
         }
+    }
+
+    private void placeMidnights(BooleanSupplier isOver) {
+        while (withoutMidnights.hasNext() && !isOver.getAsBoolean()) {
+            SelectedTest test = withoutMidnights.next();
+            long seed = nextVariation++;
+            if (isOpen(examination.of(test))) {
+                for (Setup setup : ClockReadings.midnightsOf(examination.ofBuild.with(List.of(test)), seed, settings)) {
+                    if (isOpen(examination.of(test)) && !isSpent()) {
+                        run(setup, List.of(seed), true);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns whether further variations may tell something new about a test. The first failure need not be the one that the user has seen. */
+    private boolean isOpen(Evidence evidence) {
+        return evidence.hasOnlyPassed() || (seeksOtherCauses(evidence) && round < LEAD_TIMES.size());
+    }
+
+    private boolean seeksOtherCauses(Evidence evidence) {
+        return settings.mode == Mode.REPRODUCE
+                && evidence.failed != null
+                && evidence.passed != null
+                && !evidence.endsRuns();
+    }
+
+    /** Returns whether a test has only failed in a variation so far, and may also have a race. */
+    private boolean mayAlsoRace(Evidence evidence) {
+        return evidence.isConcurrent
+                && round < ROUNDS_FOR_OTHER_RACES
+                && seeksOtherCauses(evidence)
+                && failedInVariation.contains(evidence.test);
     }
 
     private static List<Setup> byClass(List<Setup> setups) {
@@ -133,7 +190,9 @@ final class Hunt {
             long from = nextSeeds.getOrDefault(intensity, firstSeed);
             nextSeeds.put(intensity, from + count);
             for (List<SelectedTest> unit : examination.units()) {
-                if (examination.isConcurrent(unit) && !isSpent()) {
+                if ((examination.isConcurrent(unit)
+                                || unit.stream().map(examination::of).anyMatch(this::mayAlsoRace))
+                        && !isSpent()) {
                     Setup setup = setups.get(intensity, unit.get(0).id());
                     if (setup == null || setup.tests.size() != unit.size()) {
                         setup = examination.ofBuild.with(unit).with(intensity);
@@ -148,14 +207,24 @@ final class Hunt {
     private void run(Setup setup, List<Long> seeds, boolean isVariation) {
         examination.run(setup, seeds, attempts -> {
             for (Attempt attempt : attempts) {
-                // A variation can only add a failure. It must not hide one, or take a verdict away because of an
-                // obstacle.
-                if (!isVariation || (examination.of(attempt.test()).isOpen() && !attempt.hasObstacle())) {
-                    examination.add(attempt);
-                }
+                add(attempt, isVariation);
             }
             return !isSpent();
         });
+    }
+
+    private void add(Attempt attempt, boolean isVariation) {
+        Evidence evidence = examination.of(attempt.test());
+        boolean hasFailed = attempt.failure() != null && !attempt.hasObstacle();
+        if (hasFailed && seeksOtherCauses(evidence) && (isVariation || failedInVariation.remove(attempt.test()))) {
+            evidence.laterFailures.add(attempt);
+        } else if (hasFailed && isVariation && evidence.hasOnlyPassed()) {
+            failedInVariation.add(attempt.test());
+        }
+        // A variation can only add a failure. It must not hide one, or take a verdict away because of an obstacle.
+        if (!isVariation || (evidence.hasOnlyPassed() && !attempt.hasObstacle())) {
+            examination.add(attempt);
+        }
     }
 
     private boolean hasConcurrentTests() {
@@ -164,8 +233,8 @@ final class Hunt {
 
     private boolean isOver(int seeds) {
         return isSpent()
-                || examination.all().stream().noneMatch(Evidence::isOpen)
-                || (seeds > SEQUENTIAL_SEEDS_MAX && !hasConcurrentTests());
+                || examination.all().stream().noneMatch(this::isOpen)
+                || (seeds > SEQUENTIAL_SEEDS_MAX && !hasConcurrentTests() && !withoutMidnights.hasNext());
     }
 
     private boolean isSpent() {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestIdentifier;
@@ -50,6 +51,11 @@ final class PlainJvm {
                     && (ending == Ending.EXITED || (ending == Ending.FINISHED && execution.failure != null));
         }
 
+        /** Returns whether the fence may have kept the test from passing. */
+        boolean isBlocked() {
+            return !execution.blocked.isEmpty() && !isGreen();
+        }
+
         /** Returns whether the test has passed, or was skipped without the interference of the fence. */
         boolean isGreen() {
             return ending == Ending.FINISHED
@@ -62,20 +68,31 @@ final class PlainJvm {
     private final Executions executions;
     private final OutputFolder folder;
     private long lastProgress = System.nanoTime();
+
+    /** The real time that the current test may take. */
+    private Duration limit;
+
     private boolean hasStarted;
     private PlainJvmMain.@Nullable Kind lastKind;
 
-    private PlainJvm(List<SelectedTest> tests, SuiteSettings settings) {
+    private PlainJvm(List<SelectedTest> tests, Function<SelectedTest, Duration> limits, SuiteSettings settings) {
         this.settings = settings;
+        limit = limits.apply(tests.get(0));
         folder = new OutputFolder(tests.get(0).name());
         executions = new Executions(tests, () -> 0, () -> false, test -> {
             lastProgress = System.nanoTime();
             settings.progress.setCurrentTest(test);
+            limit = limits.apply(test);
         });
     }
 
-    /** Runs tests in the given order, and returns their results by their IDs. After a test that does not end, the others continue in a new JVM. */
-    static Map<String, Result> run(List<SelectedTest> tests, SuiteSettings settings) {
+    /**
+     * Runs tests in the given order, and returns their results by their IDs. After a test that does not end, the others continue in a new JVM.
+     *
+     * @param limits returns the real time that a test may take
+     */
+    static Map<String, Result> run(
+            List<SelectedTest> tests, Function<SelectedTest, Duration> limits, SuiteSettings settings) {
         Map<String, Result> results = new HashMap<>();
         settings.progress.setPhase("on a plain JVM, which allows each test " + settings.hang.toSeconds() + " s");
         for (List<SelectedTest> left = tests;
@@ -84,10 +101,11 @@ final class PlainJvm {
                         .filter(test -> !results.containsKey(test.id()))
                         .toList()) {
             List<SelectedTest> next = settings.firstProcessOf(left);
-            Progress.print("Ariadne runs " + Sentences.count(next.size(), "test") + " on a plain JVM, beginning with "
-                    + left.get(0).name() + ".");
+            if (results.isEmpty()) {
+                Progress.print("Ariadne runs " + Sentences.count(tests.size(), "test") + " on a plain JVM.");
+            }
             try {
-                new PlainJvm(next, settings).run(next, results);
+                new PlainJvm(next, limits, settings).run(next, results);
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot run tests on a plain JVM", e);
             } catch (InterruptedException e) {
@@ -131,7 +149,8 @@ final class PlainJvm {
                         settings.parameters,
                         BuildContext.forPlainJvm()));
             }
-            process = ChildJvm.of(List.of(), PlainJvmMain.class.getName(), List.of(task.toString(), events.toString()))
+            process = ChildJvm.ofOrdinaryBuild(
+                            PlainJvmMain.class.getName(), List.of(task.toString(), events.toString()))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
                             folder.folder().resolve("plain-jvm.log").toFile()))
@@ -141,10 +160,9 @@ final class PlainJvm {
                 boolean hasExited = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 readEvents(in);
                 // A shutdown hook of a test may never end.
-                Duration limit = lastKind == PlainJvmMain.Kind.DONE
-                        ? EXIT_TIME
-                        : hasStarted ? settings.hang : settings.hang.plus(START_TIME);
-                if (hasExited || System.nanoTime() - lastProgress > limit.toNanos()) {
+                Duration allowed =
+                        lastKind == PlainJvmMain.Kind.DONE ? EXIT_TIME : hasStarted ? limit : limit.plus(START_TIME);
+                if (hasExited || System.nanoTime() - lastProgress > allowed.toNanos()) {
                     return hasExited;
                 }
             }

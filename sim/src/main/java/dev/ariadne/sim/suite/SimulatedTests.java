@@ -23,6 +23,7 @@ import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Search;
 import dev.ariadne.sim.run.SeedRunner;
 import dev.ariadne.sim.run.SeededTest;
+import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Sentences;
 import java.time.Duration;
@@ -45,7 +46,18 @@ import org.junit.platform.engine.UniqueId;
  * the process.
  */
 final class SimulatedTests implements SeededTest {
-    private static final Duration LONGEST_TEST = Duration.ofMinutes(30);
+    /** A test that still waits after this time waits forever. The limit also keeps the simulated clock from overflowing. */
+    private static final int YEARS_MAX = 10;
+
+    private static final Duration LONGEST_TEST = Duration.ofDays(366L * YEARS_MAX);
+
+    /**
+     * A test may have only {@link #LATE_EVENTS_MAX} events after this time. Most tests that get so far are stuck beside a periodic timer, and a
+     * higher limit would delay their reports.
+     */
+    private static final Duration LATE = Duration.ofHours(1);
+
+    private static final long LATE_EVENTS_MAX = 1_000_000;
 
     /** Each test has its own limits, so the run has none. */
     private static final Budget UNLIMITED = new Budget(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2);
@@ -61,6 +73,9 @@ final class SimulatedTests implements SeededTest {
 
     /** The latest run of each seed, until {@link #attemptsOf} takes it. */
     private final Map<Long, Run> runs = new ConcurrentHashMap<>();
+
+    private volatile boolean endsAtDocker;
+    private volatile Schedule.@Nullable ClockListener clockListener;
 
     /** @param target the test whose failure is a failure of the run, or null if the caller reads the results of all tests */
     SimulatedTests(Setup setup, @Nullable SelectedTest target, SuiteSettings settings) {
@@ -125,6 +140,19 @@ final class SimulatedTests implements SeededTest {
         Search.ofSeeds(runner, seeds, threads, listener);
     }
 
+    /** Runs a seed, and passes its readings of the clock to a listener. */
+    void runWith(long seed, Schedule.ClockListener listener) {
+        clockListener = listener;
+        runSeeds(List.of(seed), result -> false);
+    }
+
+    /** Returns whether the tests use the simulated Docker. The run ends as soon as they do. */
+    boolean usesDocker(long seed) {
+        endsAtDocker = true;
+        runSeeds(List.of(seed), result -> false);
+        return Objects.requireNonNull(runs.remove(seed)).usesDocker.getAsBoolean();
+    }
+
     /** Returns the results of the tests that a run has reached, in the order of their execution. */
     List<Attempt> attemptsOf(RunResult result) {
         Run run = Objects.requireNonNull(runs.remove(result.seed()));
@@ -149,7 +177,7 @@ final class SimulatedTests implements SeededTest {
                     : new SeedFailure(
                             result.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, thrown.toString()), thrown);
             if (!stopped.contains(execution.test)) {
-                attempts.add(new Attempt(setup, result.seed(), execution, failure, false, usesDocker));
+                attempts.add(new Attempt(setup, result.seed(), execution, failure, false, execution.followsDocker));
             }
         }
         for (SelectedTest test : stopped) {
@@ -181,6 +209,14 @@ final class SimulatedTests implements SeededTest {
 
         private long startSteps;
 
+        /** The number of events at which the current test is treated as endless. */
+        private long stepsMax = Budget.USUAL.events();
+
+        private boolean isLate;
+
+        /** The simulated time in which the process has not computed, up to the end of the previous test. */
+        private long waitedNanos;
+
         /** Whether the target has failed, and the tests of another class have begun. */
         private boolean isPastFailedTarget;
 
@@ -207,6 +243,15 @@ final class SimulatedTests implements SeededTest {
             renewTimeLimit.run();
             startNanos = sim.world().now();
             startSteps = sim.world().steps();
+            stepsMax = startSteps + Budget.USUAL.events();
+            isLate = false;
+            Execution execution = executions.of(current);
+            if (execution.hasEnded) {
+                long waited = startNanos - TestProcess.cpuNanos(Objects.requireNonNull(machine));
+                execution.waited = Duration.ofNanos(Math.max(0, waited - waitedNanos));
+                execution.followsDocker = usesDocker.getAsBoolean();
+                waitedNanos = waited;
+            }
             settings.progress.setCurrentTest(current);
             if (setup.tests.size() > 1) {
                 Simulator.of(sim).schedule().restart();
@@ -218,6 +263,7 @@ final class SimulatedTests implements SeededTest {
         void perform() {
             setup.intensity.applyTo(sim, true);
             Simulator.of(sim).schedule().chargeMockCalls();
+            Optional.ofNullable(clockListener).ifPresent(Simulator.of(sim).schedule()::listenToClocks);
             setup.tests.forEach(
                     test -> Simulator.of(sim).schedule().declareOwn(test.type().getName()));
             TestMachine host = new TestMachine(sim, classes);
@@ -235,20 +281,12 @@ final class SimulatedTests implements SeededTest {
                 faults.accept(host);
             }
 
-            BooleanSupplier hasEnded = () ->
-                    hasExecutedAll || isPastFailedTarget || own.exitStatus().isPresent();
-            while (!hasEnded.getAsBoolean()) {
-                Duration left = LONGEST_TEST.minusNanos(sim.world().now() - startNanos);
-                if (left.isNegative() || left.isZero() || hasTooManyEvents()) {
-                    String limit = hasTooManyEvents()
-                            ? Sentences.count(Budget.USUAL.events(), "event")
-                            : LONGEST_TEST.toMinutes() + " simulated minutes";
-                    throw host.stop(
-                            FailureType.BUDGET,
-                            "The test is still running after " + limit + ". " + TestProcess.placeOfMainThread(own));
-                }
-                host.runUntil(() -> hasEnded.getAsBoolean() || hasTooManyEvents(), left);
-            }
+            runWithinLimits(
+                    host,
+                    () -> hasExecutedAll
+                            || isPastFailedTarget
+                            || own.exitStatus().isPresent()
+                            || (endsAtDocker && host.usesDocker()));
             Throwable failure = target == null ? null : executions.of(target).failure;
             if (isPastFailedTarget && failure != null) {
                 isOver = true;
@@ -267,8 +305,29 @@ final class SimulatedTests implements SeededTest {
             }
         }
 
-        private boolean hasTooManyEvents() {
-            return sim.world().steps() - startSteps >= Budget.USUAL.events();
+        private void runWithinLimits(TestMachine host, BooleanSupplier hasEnded) {
+            while (!hasEnded.getAsBoolean()) {
+                Duration age = Duration.ofNanos(sim.world().now() - startNanos);
+                if (!isLate && age.compareTo(LATE) >= 0) {
+                    isLate = true;
+                    stepsMax = Math.min(stepsMax, sim.world().steps() + LATE_EVENTS_MAX);
+                }
+                boolean hasTooManyEvents = sim.world().steps() >= stepsMax;
+                if (hasTooManyEvents || age.compareTo(LONGEST_TEST) >= 0) {
+                    String limit = hasTooManyEvents
+                            ? Sentences.count(stepsMax - startSteps, "event")
+                            : YEARS_MAX + " simulated years";
+                    throw host.stop(
+                            FailureType.BUDGET,
+                            "The test is still running after " + limit + ". "
+                                    + TestProcess.placeOfMainThread(host.machine()));
+                }
+                // The next test begins with the earlier deadline again.
+                boolean wasLate = isLate;
+                host.runUntil(
+                        () -> hasEnded.getAsBoolean() || sim.world().steps() >= stepsMax || isLate != wasLate,
+                        (isLate ? LONGEST_TEST : LATE).minus(age));
+            }
         }
 
         private void execute(TestMachine host, List<Launchers.Request> requests) throws Exception {

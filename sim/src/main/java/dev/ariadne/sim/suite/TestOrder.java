@@ -21,7 +21,7 @@ import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 
-/** Writes and reads the value of {@code -Dsim.order}: a few tests separated by commas, or a file with the unique ID of a test on each line. */
+/** Writes and reads the value of {@code -Dsim.order}: a few tests separated by commas, or a file with the unique ID or the name of a test on each line. */
 final class TestOrder {
     private static final int INLINE_MAX = 3;
 
@@ -32,16 +32,29 @@ final class TestOrder {
         if (tests.size() <= INLINE_MAX && tests.stream().allMatch(TestOrder::isIdentifiedByKey)) {
             return tests.stream().map(SelectedTest::key).collect(Collectors.joining(","));
         }
-        String text = tests.stream()
-                .map(test -> test.id().replace("\n", "%0A").replace("\r", "%0D") + "\n")
-                .collect(Collectors.joining());
+        String text = tests.stream().map(test -> lineOf(test) + "\n").collect(Collectors.joining());
         String name = "order-" + HexFormat.of().toHexDigits(text.hashCode()) + ".txt";
         folder.write(name, text);
         return folder.pathOf(name);
     }
 
+    /** An ID with the parameters of a JUnit 4 test may differ in the replay. */
+    private static String lineOf(SelectedTest test) {
+        return !test.place().isEmpty() && isInOwnClass(test)
+                ? test.key()
+                : test.id().replace("\n", "%0A").replace("\r", "%0D");
+    }
+
     private static boolean isIdentifiedByKey(SelectedTest test) {
-        return test.group().endsWith(":" + test.type().getName() + "]") && test.number() == 1;
+        return isInOwnClass(test) && test.number() == 1;
+    }
+
+    private static boolean isInOwnClass(SelectedTest test) {
+        return test.group().endsWith(":" + test.type().getName() + "]");
+    }
+
+    private static boolean isKey(String name) {
+        return !name.startsWith("[");
     }
 
     /** @throws BadSettingException if the value names a test that does not exist */
@@ -53,19 +66,20 @@ final class TestOrder {
         Map<String, SelectedTest> found = new HashMap<>();
         try {
             List<DiscoverySelector> selectors = names.stream()
-                    .<DiscoverySelector>map(name -> isInline
+                    .<DiscoverySelector>map(name -> isKey(name)
                             ? DiscoverySelectors.selectClass(name.replaceFirst("#.*", ""))
                             : DiscoverySelectors.selectUniqueId(name))
                     .toList();
             for (SelectedTest test : Discovery.find(selectors, parameters)) {
-                found.put(isInline ? test.key() : test.id(), test);
+                found.put(test.key(), test);
+                found.put(test.id(), test);
             }
         } catch (JUnitException e) {
             throw rejected("cannot find the tests of '" + value + "' (" + Throwables.getRootCause(e) + ")");
         }
         return names.stream()
-                .map(name -> Optional.ofNullable(
-                                found.get(isInline ? name : UniqueId.parse(name).toString()))
+                .map(name -> Optional.ofNullable(found.get(
+                                isKey(name) ? name : UniqueId.parse(name).toString()))
                         .orElseThrow(() -> rejected("there is no test " + name)))
                 .toList();
     }

@@ -7,6 +7,7 @@ import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.summary.Outcome;
+import dev.ariadne.sim.summary.PlainRun;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * the message of a test's exception never decide a verdict.
  */
 final class Verdicts {
+    private static final String SAME_ORDER = "It also fails in this order on a plain JVM.";
+
     private final Examination examination;
     private final SuiteSettings settings;
     private final Map<String, Verdict> verdicts = new HashMap<>();
@@ -43,7 +46,7 @@ final class Verdicts {
         Verdicts all = new Verdicts(examination);
         examination.settings.progress.setPhase("explaining the failures");
         examination.all().forEach(all::judgeSimulation);
-        all.checkSkippedTests();
+
         all.consultPlainJvm();
         return all.verdicts;
     }
@@ -81,17 +84,15 @@ final class Verdicts {
                             + failed.headline() + ".");
             return;
         }
-        Verdict verdict = finding.verdict();
+        Verdict verdict =
+                finding.verdict().withOtherCauses(OtherCauses.of(evidence, finding.verdict(), settings, polluters));
+        // The run of all tests on a plain JVM has this order too.
         if (!finding.order().isEmpty()
+                && !settings.checksOnPlainJvm
                 && !evidence.usesDocker
-                && resultOf(PlainJvm.run(finding.order(), settings), test).isRed()) {
-            // The ordinary build is red too, so a team cannot accept this test as flaky.
-            verdict = new Verdict(
-                    Outcome.FAILED,
-                    true,
-                    verdict.reason() + " It also fails in this order on a plain JVM.",
-                    verdict.execution(),
-                    verdict.failure());
+                && resultOf(PlainJvm.run(finding.order(), any -> settings.hang, settings), test)
+                        .isRed()) {
+            verdict = verdict.confirmed(SAME_ORDER);
         }
         verdicts.put(test.id(), verdict);
     }
@@ -101,28 +102,16 @@ final class Verdicts {
     }
 
     /** A condition or an assumption can hold on the real computer but not on a machine, so a plain JVM must skip the same tests. */
-    private void checkSkippedTests() {
-        List<SelectedTest> skipped = examination.ofBuild.tests.stream()
-                .filter(test -> skips(verdicts.get(test.id())) > 0 && !test.isAlwaysDisabled())
-                .toList();
-        examination.checkUseOfDocker(skipped);
-        Map<String, PlainJvm.Result> results = PlainJvm.run(
-                skipped.stream()
-                        .filter(test -> !examination.of(test).usesDocker)
-                        .toList(),
-                settings);
-        for (SelectedTest test : skipped) {
-            PlainJvm.Result plain = results.get(test.id());
-            Verdict simulated = Objects.requireNonNull(verdicts.get(test.id()));
-            if (plain != null && (!plain.isGreen() || plain.execution().skipCount() < skips(simulated))) {
-                undecided.put(
-                        test.id(),
-                        "It is skipped on a machine"
-                                + (simulated.reason().isEmpty()
-                                        ? ", at least in part."
-                                        : ": " + Attempt.oneLine(simulated.reason())));
-                verdicts.remove(test.id());
-            }
+    private void compareSkips(SelectedTest test, PlainJvm.Result plain) {
+        Verdict simulated = Objects.requireNonNull(verdicts.get(test.id()));
+        if (!plain.isGreen() || plain.execution().skipCount() < skips(simulated)) {
+            undecided.put(
+                    test.id(),
+                    "It is skipped on a machine"
+                            + (simulated.reason().isEmpty()
+                                    ? ", at least in part."
+                                    : ": " + Attempt.oneLine(simulated.reason())));
+            verdicts.remove(test.id());
         }
     }
 
@@ -132,21 +121,21 @@ final class Verdicts {
                 : verdict.execution().skipCount();
     }
 
-    /** Runs the classes of the undecided tests on a plain JVM. A machine does not enforce the boundaries of modules, so all their tests run too. */
+    /** Runs the tests on a plain JVM, which decides the undecided tests, and can fail any other test. */
     private void consultPlainJvm() {
         List<SelectedTest> tests = examination.ofBuild.tests;
-        Set<String> groups = tests.stream()
-                .filter(test -> undecided.containsKey(test.id())
-                        || test.type().getModule().isNamed())
-                .filter(test -> !examination.of(test).usesDocker)
-                .map(SelectedTest::group)
+        Set<SelectedTest> skipped = tests.stream()
+                .filter(test -> skips(verdicts.get(test.id())) > 0 && !test.isAlwaysDisabled())
                 .collect(Collectors.toSet());
-        Map<String, PlainJvm.Result> results = PlainJvm.run(
-                tests.stream()
-                        .filter(test -> groups.contains(test.group()) || (settings.hasOrder && !groups.isEmpty()))
-                        .toList(),
-                settings);
+        PlainSelection selection = new PlainSelection(
+                examination,
+                tests.stream().filter(test -> undecided.containsKey(test.id())).collect(Collectors.toSet()),
+                skipped);
+        Map<String, PlainJvm.Result> results = selection.run();
         settings.progress.setPhase("explaining the failures");
+        skipped.stream()
+                .filter(test -> results.containsKey(test.id()))
+                .forEach(test -> compareSkips(test, resultOf(results, test)));
         List<SelectedTest> doubtful = tests.stream()
                 .filter(test -> examination.of(test).hasOnlyFailed() && examination.of(test).isConcurrent)
                 .filter(test -> results.containsKey(test.id())
@@ -159,19 +148,40 @@ final class Verdicts {
         }
         for (SelectedTest test : tests) {
             PlainJvm.Result plain = results.get(test.id());
-            String why = undecided.get(test.id());
-            if (why != null) {
-                verdicts.put(
-                        test.id(),
-                        plain == null
-                                ? ofDockerTest(examination.of(test), why)
-                                : ofPlainJvm(examination.of(test), why, plain));
-            } else if (plain != null
-                    && plain.isRed()
-                    && Objects.requireNonNull(verdicts.get(test.id())).failure() == null) {
-                verdicts.put(test.id(), ofPlainJvm(examination.of(test), "It passes on a machine.", plain));
-            }
+            verdicts.put(
+                    test.id(),
+                    combined(examination.of(test), plain)
+                            .with(
+                                    test.isAlwaysDisabled()
+                                            ? PlainRun.NOT_NEEDED
+                                            : plain != null && plain.isBlocked()
+                                                    ? PlainRun.BLOCKED
+                                                    : selection.of(test)));
         }
+    }
+
+    /** @param plain null if the test has not run on a plain JVM */
+    private Verdict combined(Evidence evidence, PlainJvm.@Nullable Result plain) {
+        SelectedTest test = evidence.test;
+        String why = undecided.get(test.id());
+        if (why != null) {
+            return plain == null ? ofDockerTest(evidence, why) : ofPlainJvm(evidence, why, plain);
+        }
+        Verdict simulated = Objects.requireNonNull(verdicts.get(test.id()));
+        if (plain == null || plain.isGreen() || plain.isBlocked() || simulated.outcome() == Outcome.FAILED) {
+            return simulated;
+        } else if (simulated.failure() == null) {
+            return ofPlainJvm(evidence, "It passes on a machine.", plain);
+        } else if (plain.ending() == PlainJvm.Ending.NOT_RUN) {
+            return simulated;
+        } else if (simulated.outcome() == Outcome.ORDER && evidence.failedFirst) {
+            return simulated.confirmed(SAME_ORDER);
+        }
+        // A flaky test keeps the heading that explains it, unless that would make the build green.
+        boolean isAccepted = settings.accepts || settings.accepted.accepts(test.key(), simulated.outcome());
+        return isAccepted
+                ? simulated.confirmed("It has also failed on a plain JVM, so it cannot be accepted.")
+                : simulated;
     }
 
     /** A test with containers never runs on a plain JVM, where it would look for Docker. */
@@ -200,7 +210,7 @@ final class Verdicts {
             String reason = why + " On a plain JVM, it is still running after " + settings.hang.toSeconds() + " s; "
                     + SimOption.HANG_SECONDS + " raises that limit.";
             boolean isTooSlowForBoth = evidence.failed != null && evidence.failed.type() == FailureType.HANG;
-            return failsOnMachines && !isTooSlowForBoth
+            return (failsOnMachines && !isTooSlowForBoth) || evidence.hasOnlyPassed()
                     ? red.failed(evidence, reason, null)
                     : red.withoutVerdict(evidence, reason);
         }

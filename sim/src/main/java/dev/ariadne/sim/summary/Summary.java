@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -91,6 +92,22 @@ final class Summary {
                         .sum()) + ".";
     }
 
+    /** Returns the sentences that say which failures of an ordinary build this build can miss, or nothing if a plain JVM has checked every test. */
+    Optional<String> gaps() {
+        List<String> parts = new ArrayList<>();
+        for (PlainRun kind : PlainRun.values()) {
+            long tests = count(result -> result.plainRun() == kind);
+            if (tests > 0 && !kind.description.isEmpty()) {
+                parts.add(Sentences.count(tests, "test") + " " + kind.description);
+            }
+        }
+        return parts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Not checked on a plain JVM: " + String.join(", ", parts)
+                                + ". A machine can miss data races, slow code, leaks, and dependence on the charset or on the order of files.");
+    }
+
     /** Groups the entries that are neither passed, skipped nor accepted. Within a group, the test that fails most often is first. */
     Map<Outcome, List<Entry>> ranked() {
         return entries.stream()
@@ -116,6 +133,7 @@ final class Summary {
 
     String text() {
         StringBuilder text = new StringBuilder(counts() + "\n");
+        gaps().ifPresent(sentences -> text.append(sentences + "\n"));
         ranked().forEach((outcome, group) -> {
             text.append(outcome.heading + "\n");
             for (Entry entry : group.subList(0, Math.min(group.size(), LISTED_MAX))) {
@@ -123,6 +141,9 @@ final class Summary {
                 text.append("  " + entry.title() + entry.frequency() + "\n    " + result.reason() + "\n");
                 text.append(result.message().isEmpty() ? "" : "    " + result.message() + "\n");
                 text.append(result.replay().isEmpty() ? "" : "    Replay: " + result.replay() + "\n");
+                result.otherCauses()
+                        .forEach(other -> text.append(
+                                "    Another cause: " + other.reason() + "\n    Replay: " + other.replay() + "\n"));
             }
             text.append(
                     group.size() > LISTED_MAX
@@ -175,6 +196,14 @@ final class Summary {
         json.put("message", result.message());
         json.put("replay", result.replay());
         json.put("page", result.page());
+        json.put("plainJvm", result.plainRun().label());
+        if (!result.otherCauses().isEmpty()) {
+            json.put(
+                    "otherCauses",
+                    result.otherCauses().stream()
+                            .map(other -> new TreeMap<>(Map.of("reason", other.reason(), "replay", other.replay())))
+                            .toList());
+        }
         json.entrySet()
                 .removeIf(member ->
                         member.getValue().equals("") && !member.getKey().equals("module"));

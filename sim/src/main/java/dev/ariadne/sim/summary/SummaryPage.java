@@ -6,6 +6,7 @@ import dev.ariadne.sim.settings.BuildTool;
 import dev.ariadne.sim.summary.Summary.Entry;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Renders a {@link Summary} as an HTML page. */
 final class SummaryPage {
@@ -39,6 +40,7 @@ final class SummaryPage {
     static String of(Summary summary, Path folder) {
         SummaryPage page = new SummaryPage(folder);
         page.body.append("<p>" + escape(summary.counts()) + "</p>\n");
+        summary.gaps().ifPresent(sentences -> page.body.append("<p>" + escape(sentences) + "</p>\n"));
         summary.ranked()
                 .forEach((outcome, group) -> page.section(
                         outcome.heading, group.stream().map(page::item).toList()));
@@ -89,7 +91,11 @@ final class SummaryPage {
         }
         return name + entry.frequency() + "<br>" + escape(result.reason())
                 + (result.message().isEmpty() ? "" : "<samp>" + escape(result.message()) + "</samp>")
-                + (result.replay().isEmpty() ? "" : "<code>" + escape(result.replay()) + "</code>");
+                + (result.replay().isEmpty() ? "" : "<code>" + escape(result.replay()) + "</code>")
+                + result.otherCauses().stream()
+                        .map(other -> "Another cause: " + escape(other.reason()) + "<code>" + escape(other.replay())
+                                + "</code>")
+                        .collect(Collectors.joining());
     }
 
     private static String escape(String text) {

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.summary;
 
 import java.io.Serializable;
+import java.util.List;
 
 /**
  * The verdict on one test, as the summary shows it.
@@ -12,6 +13,7 @@ import java.io.Serializable;
  * @param message the message of the failure, or an empty string
  * @param replay the command that repeats the failure, or an empty string
  * @param page the absolute path of the failing run's page, or an empty string
+ * @param otherCauses the further reasons for which the test has failed in a search
  */
 public record TestResult(
         String key,
@@ -24,8 +26,17 @@ public record TestResult(
         String reason,
         String message,
         String replay,
-        String page)
+        String page,
+        PlainRun plainRun,
+        List<Cause> otherCauses)
         implements Serializable {
+    /** A reason for a failure, and the command that repeats that failure. */
+    public record Cause(String reason, String replay) implements Serializable {}
+
+    public TestResult {
+        otherCauses = List.copyOf(otherCauses);
+    }
+
     public boolean failsBuild() {
         return outcome.isFailure() && !isAccepted;
     }

@@ -129,7 +129,19 @@ class BuildReportTest {
 
     private static TestResult result(String key, Outcome outcome) {
         return new TestResult(
-                key, key, outcome, outcome != Outcome.NOT_SIMULATED, false, 4, 1, "the reason", "", "mvn <test>", "");
+                key,
+                key,
+                outcome,
+                outcome != Outcome.NOT_SIMULATED,
+                false,
+                4,
+                1,
+                "the reason",
+                "",
+                "mvn <test>",
+                "",
+                PlainRun.DONE,
+                List.of());
     }
 
     private void save(String module, TestResult... results) {

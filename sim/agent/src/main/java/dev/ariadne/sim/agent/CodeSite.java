@@ -21,7 +21,7 @@ public final class CodeSite {
         CALL,
         /** A call that queries an object which threads probably share, such as {@code AtomicBoolean.get}. */
         QUERY,
-        /** A step inside a collection of the JDK. */
+        /** A step inside a class of the JDK that is not thread-safe. */
         INSIDE_CALL,
         AFTER_CALL,
         /** The first step of a thread that was started at this site. */
@@ -34,6 +34,9 @@ public final class CodeSite {
 
     /** The end of the name of an access site. */
     public static final String ACCESS = "~access";
+
+    /** The end of the name of an access site that stands for the steps inside a call of the JDK. */
+    public static final String INSIDE = "~inside" + ACCESS;
 
     private static final Pattern READING_METHODS = Pattern.compile(
             "(get(?!And)|is|has|contains|peek|await|to)([A-Z].*)?|.*(Value|[iI]terator|[sS]tream|[iI]ndexOf)"
@@ -95,7 +98,7 @@ public final class CodeSite {
         return kind == Kind.START || kind == Kind.BIND || kind == Kind.CONNECT;
     }
 
-    /** Returns whether this site is an access without a switch point. Only observed code has such sites, and only a plan can hold a thread there. */
+    /** Returns whether this site is an access without a switch point. Only observed code has such sites, and only a plan or a search for data races can hold a thread there. */
     public boolean isAccess() {
         return name.endsWith(ACCESS);
     }

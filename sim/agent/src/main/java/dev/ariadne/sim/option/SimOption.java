@@ -107,7 +107,13 @@ public enum SimOption {
             SCHEDULE,
             "16 0",
             "Sets the longest time for which a thread is held. The default is 2 ms with `-Dsim.all`, and 16 ms otherwise."),
-    FIELDS("sim.fields", FLAG, SCHEDULE, "", "Lets threads switch at every field access."),
+    FIELDS("sim.fields", FLAG, SCHEDULE, "", "Lets threads switch at every field access, even in libraries."),
+    DATA_RACES(
+            "sim.dataRaces",
+            FLAG,
+            SCHEDULE,
+            "true false",
+            "Makes every run or no run search for [data races](races.md#data-races). By default, some runs do."),
     LAG(
             "sim.lag",
             FLAG,
@@ -173,6 +179,12 @@ public enum SimOption {
             EXISTING_TESTS,
             "",
             "Writes the flaky and unsimulated tests to the file of [accepted tests](existing-tests.md#accept-known-problems)."),
+    PLAIN_JVM(
+            "sim.plainJvm",
+            FLAG,
+            EXISTING_TESTS,
+            "false",
+            "With `false`, the tests that pass on a machine do not also run on a [plain JVM](existing-tests.md#the-plain-jvm). That is the default of `fast` and `faults`."),
     EXECUTION(
             "sim.execution",
             TEXT,
@@ -275,6 +287,12 @@ public enum SimOption {
     BUILD("sim.build", PATH, INTERNAL, "", "The folder in which a build tool collects the results of its test JVMs."),
     TOP("sim.top", PATH, INTERNAL, "", "The folder of the outermost project."),
     OUTPUT("sim.output", PATH, INTERNAL, "", "The folder that replaces target/sim."),
+    ADDED_JVM_OPTIONS(
+            "sim.addedJvmOptions",
+            TEXT,
+            INTERNAL,
+            "",
+            "The JVM options that the ordinary build does not have, separated by spaces."),
     PROCESS_PER_CLASS(
             "sim.processPerClass", FLAG, INTERNAL, "", "Marks a build that gives each test class its own JVM."),
     NESTED("sim.nested", FLAG, INTERNAL, "", "Marks the engine that executes one run of a test."),

@@ -21,11 +21,15 @@ record JvmOptions(@Nullable File agent, List<String> settings) {
 
     /** Returns these options followed by the project's own, which therefore take precedence. */
     String before(String own) {
-        boolean hasCollector =
-                COLLECTOR.matcher(own).find() || settings.stream().anyMatch(COLLECTOR.asPredicate());
         // The JVM treats an equals sign as the end of the agent's path.
         boolean hasAgent = agent != null && agent.isFile() && agent.getPath().matches("[^=\"]*");
-        return ALWAYS + (hasCollector ? "" : " -XX:+UseParallelGC") + (hasAgent ? " \"-javaagent:" + agent + "\"" : "")
-                + " " + own;
+        return tuning(own) + (hasAgent ? " \"-javaagent:" + agent + "\"" : "") + " " + own;
+    }
+
+    /** Returns the options for the compiler and the collector, given the project's own options. */
+    String tuning(String own) {
+        boolean hasCollector =
+                COLLECTOR.matcher(own).find() || settings.stream().anyMatch(COLLECTOR.asPredicate());
+        return ALWAYS + (hasCollector ? "" : " -XX:+UseParallelGC");
     }
 }

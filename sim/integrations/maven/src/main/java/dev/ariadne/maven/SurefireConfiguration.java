@@ -48,7 +48,9 @@ final class SurefireConfiguration {
         if (!execution.knowsModules()) {
             set(own, "useModulePath", "false");
         }
-        set(own, "argLine", jvm.before(withoutUnsetProperties(valueOf(own, "argLine", properties), properties)));
+        String argLine = withoutUnsetProperties(valueOf(own, "argLine", properties), properties);
+        set(own, "argLine", jvm.before(argLine));
+        set(variables, SimOption.ADDED_JVM_OPTIONS.property, jvm.tuning(argLine));
         if (own.getChild("includeJUnit5Engines") != null) {
             append(child(own, "includeJUnit5Engines"), "ariadne");
         }

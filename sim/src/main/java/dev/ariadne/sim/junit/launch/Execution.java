@@ -1,5 +1,6 @@
 package dev.ariadne.sim.junit.launch;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,12 @@ public final class Execution {
 
     /** Whether a thread other than the main thread ran during the test or its set-up. */
     public boolean isConcurrent;
+
+    /** The simulated time that the test and its set-up have spent waiting. It is zero outside a machine. */
+    public Duration waited = Duration.ZERO;
+
+    /** Whether the test's process has used the simulated Docker before the test ended. */
+    public boolean followsDocker;
 
     /** The servers and programs that a plain JVM has kept the test's class from using, until the test ended. */
     public List<String> blocked = List.of();

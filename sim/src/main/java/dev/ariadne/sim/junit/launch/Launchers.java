@@ -26,9 +26,11 @@ public final class Launchers {
     /**
      * The tests that one call of a launcher executes.
      *
+     * @param places the {@linkplain SelectedTest#place place} of each test
      * @param needsSorting whether these are the methods of a JUnit 4 class in an unusual order
      */
-    public record Request(String engineClass, List<String> ids, boolean needsSorting) implements Serializable {}
+    public record Request(String engineClass, List<String> ids, List<String> places, boolean needsSorting)
+            implements Serializable {}
 
     /** The configuration parameters that keep the tests on the launcher's thread, and leave the standard streams alone. */
     public static final Map<String, String> SEQUENTIAL = Map.of(
@@ -92,7 +94,10 @@ public final class Launchers {
                 boolean needsSorting = first.isOfVintage()
                         && !Comparators.isInOrder(part, Comparator.comparingInt(SelectedTest::position));
                 requests.add(new Request(
-                        first.engineClass(), part.stream().map(SelectedTest::id).toList(), needsSorting));
+                        first.engineClass(),
+                        part.stream().map(SelectedTest::id).toList(),
+                        part.stream().map(SelectedTest::place).toList(),
+                        needsSorting));
                 from = to;
             }
         }
@@ -128,8 +133,14 @@ public final class Launchers {
             for (Request request : requests) {
                 LauncherDiscoveryRequestBuilder builder =
                         LauncherDiscoveryRequestBuilder.request().configurationParameters(parameters);
-                for (String id : request.ids()) {
-                    builder.selectors(DiscoverySelectors.selectUniqueId(id));
+                TestExecutionListener own = listener;
+                if (request.places().stream().allMatch(String::isEmpty)) {
+                    request.ids().forEach(id -> builder.selectors(DiscoverySelectors.selectUniqueId(id)));
+                } else {
+                    VintagePlaces places = new VintagePlaces(request);
+                    builder.selectors(DiscoverySelectors.selectUniqueId(places.classId()))
+                            .filters(places);
+                    own = places.reportingTo(listener);
                 }
                 if (request.needsSorting()) {
                     builder.filters(new VintageOrder(request.ids()));
@@ -138,7 +149,7 @@ public final class Launchers {
                     builder.filters(
                             EngineFilter.includeEngines(Objects.requireNonNull(engineIds.get(request.engineClass()))));
                 }
-                session.getLauncher().execute(builder.build(), listener);
+                session.getLauncher().execute(builder.build(), own);
             }
         }
     }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param group the unique ID of the outermost container, which is usually the test's class
  * @param position grows in the order in which the engine runs its tests
  * @param isMovable whether the test's author has left the order within the group open
+ * @param place identifies a test whose ID may differ in another discovery; otherwise it is empty. See {@link VintagePlaces}.
  */
 public record SelectedTest(
         String engineClass,
@@ -27,7 +28,21 @@ public record SelectedTest(
         int number,
         String group,
         int position,
-        boolean isMovable) {
+        boolean isMovable,
+        String place) {
+    /** Creates a test whose ID is stable. */
+    public SelectedTest(
+            String engineClass,
+            String id,
+            Class<?> type,
+            String method,
+            int number,
+            String group,
+            int position,
+            boolean isMovable) {
+        this(engineClass, id, type, method, number, group, position, isMovable, "");
+    }
+
     /** Returns the name that reports and folders use. */
     public String name() {
         return ReplayLine.nameOf(type)

@@ -4,8 +4,8 @@ import com.google.common.base.Throwables;
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.agent.bytecode.UnreadableAttributes;
 import dev.ariadne.sim.agent.probe.Probes;
-import dev.ariadne.sim.agent.rewrite.CollectionSteps;
 import dev.ariadne.sim.agent.rewrite.Hierarchy;
+import dev.ariadne.sim.agent.rewrite.JdkSteps;
 import dev.ariadne.sim.agent.rewrite.ProgramClass;
 import dev.ariadne.sim.agent.rewrite.RewrittenClass;
 import dev.ariadne.sim.agent.rules.Rules;
@@ -59,7 +59,7 @@ public class ProgramClasses {
         this.interleavesFields = interleavesFields;
         this.swapsStatics = swapsStatics;
         if (interleavesFields) {
-            CollectionSteps.install(Attacher.instrumentation());
+            addStepsInsideJdk();
         }
     }
 
@@ -71,6 +71,11 @@ public class ProgramClasses {
     /** Returns a rewriter whose code reports the objects that it accesses. The code is slower, but it gives the same runs. */
     public ProgramClasses observingAccesses() {
         return new ProgramClasses(hierarchy, cache, interleavesFields, swapsStatics, true);
+    }
+
+    /** Adds the switch points of {@link JdkSteps} to this JVM, unless it has them. */
+    public static void addStepsInsideJdk() {
+        JdkSteps.install(Attacher.instrumentation());
     }
 
     /** Returns the internal name of the class in a class file. */

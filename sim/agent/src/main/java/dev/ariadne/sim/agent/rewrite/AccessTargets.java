@@ -124,6 +124,14 @@ final class AccessTargets {
         });
     }
 
+    /** Emits code that consumes a copy of the receiver of the next call. */
+    void withReceiver(String descriptor, Runnable emit) {
+        below(Type.getArgumentTypes(descriptor), () -> {
+            out.visitInsn(Opcodes.DUP);
+            emit.run();
+        });
+    }
+
     /** Moves the topmost operands into unused locals while the given code is emitted. */
     private void below(Type[] operands, Runnable emit) {
         int slot = firstFreeLocal;

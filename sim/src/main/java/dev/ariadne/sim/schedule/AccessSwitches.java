@@ -1,0 +1,58 @@
+package dev.ariadne.sim.schedule;
+
+import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.World;
+
+/**
+ * Decides when a search for data races preempts a thread at an access site, such as a plain field or a step inside a {@code HashMap}.
+ *
+ * <p>A stress test passes such sites millions of times, and a thread switch costs as much as a thousand passes. The chance of a preemption
+ * therefore falls with the passes of the site, so that a site gets a number of preemptions that is logarithmic in its passes. Only the passes count
+ * at which another thread is ready, and each test of a run counts from zero.
+ */
+final class AccessSwitches {
+    /** The chance at a site has halved after this many passes. A higher value finds rarer races, and makes every run slower. */
+    private static final int HALVING_PASSES = 16;
+
+    /** The mean distance between two choices is at most this number of passes, so that a long test is also disturbed near its end. */
+    private static final int DISTANCE_MAX = 4_096;
+
+    /** While no other thread is ready, only a hold can reorder accesses. Only this many first passes of a site are choices then. */
+    private static final int UNCONTESTED_PASSES = 64;
+
+    private final Draws draws;
+
+    /** One in this many choices is a preemption. Some races need the other thread to get far without being preempted itself. */
+    private final int rarity;
+
+    private int round = 1;
+
+    AccessSwitches(World world) {
+        draws = world.draws("schedule.accesses");
+        rarity = 2 << Math.floorMod(world.seed() / 2, 3);
+    }
+
+    /** Raises the chances to their initial values, because the program is about to run new code. */
+    void restart() {
+        round++;
+    }
+
+    /** Returns whether the seed chooses a hold or a preemption at this pass. Most passes only count down, which needs no random number. */
+    boolean isChoice(Site site, boolean isContested) {
+        if (!isContested) {
+            return site.passes <= UNCONTESTED_PASSES;
+        } else if (site.round != round) {
+            site.round = round;
+            site.contestedPasses = 0;
+        } else if (site.quietPasses-- > 0) {
+            return false;
+        }
+        site.quietPasses = draws.nextLong(1 + 2 * Math.min(DISTANCE_MAX, site.contestedPasses / HALVING_PASSES));
+        site.contestedPasses += 1 + site.quietPasses;
+        return true;
+    }
+
+    boolean preempts() {
+        return draws.nextInt(rarity) == 0;
+    }
+}

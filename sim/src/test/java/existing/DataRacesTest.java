@@ -1,0 +1,38 @@
+package existing;
+
+import static existing.SuiteRuns.only;
+import static existing.SuiteRuns.replay;
+import static existing.SuiteRuns.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static searching.Launches.find;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the default seeds switch threads at plain fields and inside the JDK's classes. No plain JVM takes part. */
+@Tag("live")
+class DataRacesTest {
+    @Test
+    void lost_update_of_a_plain_field_is_explained_and_replays() {
+        String report = only(run(Unsynchronized.Counter.class, "sim.all=true"));
+
+        assertThat(report).startsWith("FAILED Race on count in localhost").contains("-Dsim.dataRaces=true");
+        assertThat(replay(Unsynchronized.Counter.class, report)).contains(find("(hash \\w+)", report));
+        assertThat(only(run(Unsynchronized.Counter.class, "sim.all=true sim.dataRaces=false")))
+                .isEqualTo("SUCCESSFUL");
+    }
+
+    @Test
+    void shared_objects_of_the_jdk_fail() {
+        assertThat(run(Unsynchronized.OfJdk.class, "sim.all=true sim.shrink=0"))
+                .hasSize(7)
+                .allSatisfy((test, result) -> assertThat(result).as(test).startsWith("FAILED"));
+    }
+
+    @Test
+    void correct_tests_pass() {
+        assertThat(run(Unsynchronized.Correct.class, "sim.all=true sim.dataRaces=true")
+                        .values())
+                .containsOnly("SUCCESSFUL");
+    }
+}
