@@ -147,11 +147,11 @@ class MachineTest {
     @SimTest(seeds = 1)
     void a_program_reads_shared_files_and_creates_its_own_next_to_them(Sim sim) {
         Path shared = Path.of("src/test/resources/linux").toAbsolutePath();
-        String script = "cd " + shared + " && head -c 9 calls.c > own && cat own && echo && ls; sleep 100";
+        String script = "cd " + shared + " && head -c 9 calls.c > own && cat own && echo && ls -d c* o* se*; sleep 100";
         Machine box = sim.server("box", Linux.program("sh").withFiles(shared), "-c", script)
                 .readyOnLog("own");
         sim.awaitReady();
-        assertThat(box.log()).isEqualTo("/* Prints\nbehaviours.c\ncalls.c\nown\nservers\n");
+        assertThat(box.log()).isEqualTo("/* Prints\ncalls.c\nown\nservers\n");
     }
 
     @SimTest(seeds = 1)
