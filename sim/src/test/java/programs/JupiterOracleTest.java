@@ -13,6 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestTemplate;
@@ -24,6 +26,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherFactory;
 import org.opentest4j.TestAbortedException;
 import searching.Launches;
 
@@ -50,8 +55,25 @@ class JupiterOracleTest {
     }
 
     @Test
-    void failing_seed_is_not_retried() {
-        assertThat(statuses("with_seeds")).containsExactly("FAILED");
+    void failing_seed_is_not_retried_and_its_report_says_so() {
+        assertThat(new Launches(Retries.class).results("with_seeds"))
+                .singleElement()
+                .asString()
+                .contains("FAILED", "Ariadne cannot retry a run");
+    }
+
+    @Test
+    void skipped_test_names_the_class_callbacks_that_it_omits() {
+        assertThat(new Launches(DisabledOnMachine.class).report("*"))
+                .isEqualTo("skipped: a fixture (Ariadne calls no @BeforeAll or @AfterAll method for a disabled test.)");
+    }
+
+    @Test
+    void disabled_sim_test_counts_as_a_test() {
+        TestPlan plan = LauncherFactory.create()
+                .discover(new Launches(DisabledSimTest.class).request("*").build());
+
+        assertThat(plan.countTestIdentifiers(TestIdentifier::isTest)).isOne();
     }
 
     @Test
@@ -99,6 +121,26 @@ class JupiterOracleTest {
         void aborts(Sim sim) {
             assumeTrue(false);
         }
+    }
+
+    @EnabledIf(Launches.IS_LAUNCHED)
+    @OnMachine
+    static class DisabledOnMachine {
+        @BeforeAll
+        static void open() {
+            fail("planted");
+        }
+
+        @Test
+        @Disabled("a fixture")
+        void is_skipped() {}
+    }
+
+    @EnabledIf(Launches.IS_LAUNCHED)
+    static class DisabledSimTest {
+        @SimTest
+        @Disabled("a fixture")
+        void is_skipped(Sim sim) {}
     }
 
     /** Offers a second attempt if the first one has failed. */

@@ -100,12 +100,16 @@ record FixtureSource(Fixture fixture, boolean isOracle) {
         };
     }
 
-    /** A suite counts a template without invocations as no test, and a {@code @SimTest} is always a template. */
+    /** A suite counts a template without invocations as no test. A {@code @SimTest} is a template, and has none if the set-up of its class throws. */
     private String suite() {
+        boolean needsTest = fixture.has(Callback.NO_CALLBACK)
+                && fixture.has(Template.SINGLE)
+                && !fixture.has(Sibling.TEST_EXCLUDED);
         return when(fixture.has(Selection.BY_SUITE), """
-                @Suite(failIfNoTests = false) @SelectClasses(%s.class) @ExcludeTags("%s") class %1$sSuite {
+                @Suite(failIfNoTests = %b) @SelectClasses(%s.class) @ExcludeTags("%s") class %2$sSuite {
                 %s}
                 """.formatted(
+                        needsTest,
                         fixture.name(),
                         EXCLUDED_TAG,
                         when(

@@ -2,6 +2,7 @@ package dev.ariadne.sim.junit;
 
 import com.google.common.collect.ObjectArrays;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.Executions;
 import dev.ariadne.sim.junit.launch.Launchers;
@@ -38,6 +39,9 @@ final class NestedJupiter {
     static final String AUTODETECTION = "junit.jupiter.extensions.autodetection.enabled";
 
     static final String TIMEOUT_MODE = "junit.jupiter.execution.timeout.mode";
+
+    private static final String NO_RETRY = "An extension has handled the test's exception, probably to retry the test."
+            + " Ariadne cannot retry a run, so the first failure decides the result.";
 
     private static final ThreadLocal<@Nullable NestedJupiter> CURRENT = new ThreadLocal<>();
     private static final String IS_NESTED = SimOption.NESTED.property;
@@ -112,7 +116,8 @@ final class NestedJupiter {
         } finally {
             CURRENT.remove();
         }
-        if (execution.failure == null) {
+        if (execution.failure == null && firstFailure != null) {
+            Simulator.of(sim).warn(NO_RETRY);
             execution.failure = firstFailure;
         }
         execution.throwIfFailed();

@@ -85,7 +85,7 @@ class ProxyNode extends AbstractTestDescriptor implements Node<EngineExecutionCo
 
     @Override
     public EngineExecutionContext prepare(EngineExecutionContext context) throws Exception {
-        JupiterVersion.check();
+        JunitVersion.checkJupiter();
         return steps.prepare(context);
     }
 

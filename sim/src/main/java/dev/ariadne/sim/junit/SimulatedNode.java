@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.JUnitException;
@@ -28,6 +29,9 @@ import org.junit.platform.engine.support.hierarchical.EngineExecutionContext;
 final class SimulatedNode extends ProxyNode {
     /** The node on whose behalf the current thread has called Jupiter. */
     private static final ThreadLocal<@Nullable SimulatedNode> CURRENT = new ThreadLocal<>();
+
+    private static final String NO_CALLBACKS =
+            " (Ariadne calls no @BeforeAll or @AfterAll method for a disabled test.)";
 
     private @Nullable ExtensionContext context;
     private SkipResult skip = SkipResult.doNotSkip();
@@ -118,7 +122,26 @@ final class SimulatedNode extends ProxyNode {
                 .orElse(Integer.MAX_VALUE);
         return template().filter(parent -> parent.failures.get() >= threshold).isPresent()
                 ? SkipResult.skip("Failure threshold [" + threshold + "] exceeded")
-                : skip;
+                : omitsClassCallbacks() ? SkipResult.skip((skip.getReason().orElse("") + NO_CALLBACKS).strip()) : skip;
+    }
+
+    /** Jupiter calls the callbacks of a class even for a disabled test, but here they run only on the machine of an enabled test. */
+    private boolean omitsClassCallbacks() {
+        return skip.isSkipped()
+                && TestShape.of(original).hasClassLifecycle()
+                && getParent().filter(TestShape::needsOuterSetUp).isEmpty();
+    }
+
+    /** A template is a container, so a suite with only a disabled {@link SimTest} would fail because it has no tests. */
+    @Override
+    public Type getType() {
+        boolean replacesTest = AnnotatedTest.elementOf(original) instanceof Method method
+                && original.getType() == Type.CONTAINER
+                && AnnotationSupport.isAnnotated(method, SimTest.class)
+                && !TestShape.hasOtherTemplate(method);
+        return replacesTest && AnnotatedTest.nearest(original, Disabled.class).isPresent()
+                ? Type.CONTAINER_AND_TEST
+                : super.getType();
     }
 
     @Override

@@ -147,7 +147,7 @@ final class Hunt {
         }
     }
 
-    /** Returns whether further variations may tell something new about a test. The first failure need not be the one that the user has seen. */
+    /** Returns whether further variations may find another cause of failure. The first failure of a test need not be the one that the user has seen. */
     private boolean isOpen(Evidence evidence) {
         return evidence.hasOnlyPassed() || (seeksOtherCauses(evidence) && round < LEAD_TIMES.size());
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.junit.JunitVersion;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.settings.OptionCheck;
 import dev.ariadne.sim.settings.Options;
@@ -34,12 +35,13 @@ public final class SuiteEngine implements TestEngine {
     public TestDescriptor discover(EngineDiscoveryRequest request, UniqueId id) {
         boolean isInSuite = id.getSegments().size() > 1; // this engine has already taken over the whole suite
         boolean isOn = !isInSuite && Mode.of(new Options(request.getConfigurationParameters()::get)) != Mode.OFF;
+        JunitVersion.checkPlatform(request, isOn);
         List<DiscoverySelector> selectors = request.getSelectorsByType(DiscoverySelector.class);
         Root root = new Root(id, isOn, selectors.stream().allMatch(UniqueIdSelector.class::isInstance));
         if (isOn) {
             Session session = Session.current().orElseGet(Session::new);
             Discovery discovery = new Discovery(request, root, session.catalog);
-            TakenTestFilter.take(discovery.run(TakenTestFilter.engineFilters()));
+            TakenTestFilter.take(discovery.run(DiscoveryListener.engineFilters()));
             session.discovered.add(root);
             session.hasAnnotatedTests |= discovery.hasAnnotatedTests;
         }

@@ -2,29 +2,21 @@ package dev.ariadne.sim.suite;
 
 import dev.ariadne.sim.library.TestEngines;
 import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.settings.Options;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Set;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.UniqueId;
-import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.LauncherDiscoveryListener;
-import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /**
  * Removes the tests that {@link SuiteEngine} has taken over from their own engines. A launcher applies its filters after all engines have
  * discovered their tests, and on the same thread.
  */
-public final class TakenTestFilter implements PostDiscoveryFilter, LauncherDiscoveryListener {
+public final class TakenTestFilter implements PostDiscoveryFilter {
     /** The unique IDs of the tests that the current discovery has taken over. */
     private static final ThreadLocal<Set<String>> TAKEN = ThreadLocal.withInitial(Set::of);
-
-    /** The engine filters of the current discovery, which an engine's own request does not reveal. */
-    private static final ThreadLocal<List<EngineFilter>> ENGINE_FILTERS = ThreadLocal.withInitial(List::of);
 
     /** The suites from which the current discovery has taken tests, innermost first. */
     private static final ThreadLocal<Deque<TestDescriptor>> SUITES = ThreadLocal.withInitial(ArrayDeque::new);
@@ -36,24 +28,7 @@ public final class TakenTestFilter implements PostDiscoveryFilter, LauncherDisco
         TAKEN.set(ids);
     }
 
-    static List<EngineFilter> engineFilters() {
-        return ENGINE_FILTERS.get();
-    }
-
-    /** Rejects a request whose tests would silently run without a simulation. */
-    @Override
-    public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
-        ENGINE_FILTERS.set(request.getEngineFilters());
-        if (Mode.of(new Options(request.getConfigurationParameters()::get)) != Mode.OFF
-                && request.getEngineFilters().stream()
-                        .anyMatch(filter -> filter.apply(new SuiteEngine()).excluded())) {
-            throw new BadSettingException("-Dsim.all is set, but the build excludes the test engine '" + SuiteEngine.ID
-                    + "', so no test would be simulated. Add it to the included engines.");
-        }
-    }
-
-    @Override
-    public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
+    static void endDiscovery() {
         // The launcher keeps a suite that has no tests left. Such a suite would run its set-up outside the simulation,
         // and then fail.
         for (TestDescriptor suite : SUITES.get()) {
@@ -64,7 +39,6 @@ public final class TakenTestFilter implements PostDiscoveryFilter, LauncherDisco
         }
         SUITES.remove();
         TAKEN.remove();
-        ENGINE_FILTERS.remove();
     }
 
     @Override
