@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The probes of probes.c. A probe prints what it observes, and passes on a machine if it prints the same as on Linux. */
+/** The probes of probes.c. A probe prints its observations, and passes if its output on a machine equals its output on Linux. */
 record ProbeSuite(Path program) implements Suite {
     @Override
     public ProcessBuilder onLinux(String module) {

@@ -36,7 +36,7 @@ class ExistingTestsTest {
     }
 
     @Test
-    void fast_mode_starts_no_plain_jvm_and_says_what_it_can_miss() throws IOException {
+    void fast_mode_starts_no_plain_jvm_and_reports_its_limits() throws IOException {
         assertThat(SuiteRuns.runAsGiven(List.of(Undecided.OnlySimulated.class), "sim.all=fast")
                         .values())
                 .containsOnly("SUCCESSFUL");
