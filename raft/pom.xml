@@ -84,6 +84,13 @@
     <!-- `mvn -P mutation -pl raft test` runs mutation tests of the Raft core. -->
     <profile>
       <id>mutation</id>
+      <!-- These settings of PIT are properties, so that -D can override them. -->
+      <properties>
+        <targetClasses>dev.ariadne.raft.core.*,dev.ariadne.raft.log.*,dev.ariadne.raft.membership.*</targetClasses>
+        <threads>2</threads>
+        <!-- A busy computer must not be mistaken for a mutant that loops forever. -->
+        <timeoutConstant>15000</timeoutConstant>
+      </properties>
       <build>
         <plugins>
           <!-- PIT runs the tests itself -->
@@ -106,11 +113,6 @@
               </dependency>
             </dependencies>
             <configuration>
-              <targetClasses>
-                <param>dev.ariadne.raft.core.*</param>
-                <param>dev.ariadne.raft.log.*</param>
-                <param>dev.ariadne.raft.membership.*</param>
-              </targetClasses>
               <targetTests>
                 <param>dev.ariadne.raft.core.*Test</param>
                 <param>dev.ariadne.raft.log.*Test</param>
@@ -125,14 +127,12 @@
               <parseSurefireConfig>false</parseSurefireConfig>
               <jvmArgs>
                 <value>-Xmx512m</value>
+                <value>-XX:TieredStopAtLevel=1</value>
                 <value>-Dariadne.top=${maven.multiModuleProjectDirectory}</value>
                 <value>-Djqwik.database=target/jqwik-database</value>
                 <value>-Djqwik.tries.default=200</value>
                 <value>-Djqwik.reporting.onlyfailures=true</value>
               </jvmArgs>
-              <threads>2</threads>
-              <!-- A busy computer must not be mistaken for a mutant that loops forever. -->
-              <timeoutConstant>15000</timeoutConstant>
               <timestampedReports>false</timestampedReports>
               <outputFormats>
                 <param>HTML</param>

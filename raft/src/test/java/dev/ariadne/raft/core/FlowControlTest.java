@@ -160,6 +160,15 @@ class FlowControlTest {
     }
 
     @Test
+    void stale_response_does_not_end_a_probe_that_has_one_entry_to_send() {
+        stream();
+        proposals(1);
+        one.raw.reportUnreachable(TWO);
+        cluster.deliver(accepted(1));
+        assertThat(one.raw.status().progress().get(TWO).state()).isEqualTo(ProgressState.PROBE);
+    }
+
+    @Test
     void response_opens_the_window_for_an_up_to_date_follower() {
         stream();
         one.raw.reportUnreachable(TWO);

@@ -67,6 +67,16 @@ class RawNodeTest {
     }
 
     @Test
+    void last_index_includes_entries_that_are_not_durable_yet() {
+        Cluster cluster = new Cluster(1);
+        cluster.elect(1);
+        Cluster.Member only = cluster.member(1);
+        only.raw.propose(Bytes.utf8("x"));
+        assertThat(only.log.lastIndex()).isEqualTo(1);
+        assertThat(only.raw.lastIndex()).isEqualTo(2);
+    }
+
+    @Test
     void idle_node_has_no_ready() {
         Cluster cluster = new Cluster(3);
         assertThat(cluster.member(1).raw.hasReady()).isFalse();

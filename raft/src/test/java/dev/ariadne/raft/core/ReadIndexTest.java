@@ -174,6 +174,17 @@ class ReadIndexTest {
     }
 
     @Test
+    void follower_forwards_a_lease_read_to_the_leader() {
+        Cluster cluster = led(ReadOption.LEASE_IF_ASKED);
+        Cluster.Member two = cluster.member(2);
+        two.raw.readIndexUnderLease(A);
+        cluster.drain(two);
+        assertThat(two.reads).isEmpty();
+        cluster.settle();
+        assertThat(two.reads).containsExactly(new ReadState(1, A));
+    }
+
+    @Test
     void lease_read_uses_a_quorum_when_leases_are_disabled() {
         Cluster cluster = led(ReadOption.SAFE);
         cluster.tickAll(1);

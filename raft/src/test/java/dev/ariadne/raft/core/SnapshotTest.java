@@ -158,6 +158,16 @@ class SnapshotTest {
     }
 
     @Test
+    void snapshot_at_the_commit_index_never_replaces_committed_entries() {
+        Cluster.Member two = cluster.member(2);
+        two.load(2, 2, 1, 1);
+        Snapshot conflicting = new Snapshot(new EntryId(2, 2), TEN.configuration());
+        cluster.deliver(new InstallSnapshot(ONE, TWO, 2, conflicting));
+        assertThat(two.events).contains(new RaftEvent.SnapshotIgnored(conflicting, 2));
+        assertThat(two.terms()).containsExactly(1L, 1L);
+    }
+
+    @Test
     void snapshot_from_before_the_receiver_was_added_is_installed() {
         Snapshot before = new Snapshot(TEN.last(), Configuration.of(1, 3));
         assertThat(cluster.answers(new InstallSnapshot(ONE, TWO, 1, before))).containsExactly(accepted(10));

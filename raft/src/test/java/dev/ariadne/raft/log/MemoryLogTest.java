@@ -80,6 +80,14 @@ class MemoryLogTest {
     }
 
     @Test
+    void a_second_snapshot_at_the_same_index_does_not_replace_the_first() {
+        Snapshot first = Logs.snapshot(5, 6);
+        log.snapshotTaken(first);
+        log.snapshotTaken(Logs.snapshot(5, 6));
+        assertThat(log.snapshot()).isSameAs(first);
+    }
+
+    @Test
     void an_older_snapshot_does_not_replace_a_newer_one() {
         log.snapshotTaken(Logs.snapshot(5, 6));
         log.snapshotTaken(Logs.snapshot(4, 5));

@@ -52,6 +52,13 @@ class RaftLogTest {
     }
 
     @Test
+    void an_empty_slice_may_lie_outside_the_log() {
+        RaftLog log = halfDurable();
+        assertThat(log.slice(0, 0, Long.MAX_VALUE)).isEmpty();
+        assertThat(log.slice(9, 9, Long.MAX_VALUE)).isEmpty();
+    }
+
+    @Test
     void committed_entries_are_never_replaced() {
         RaftLog log = halfDurable();
         log.commitTo(3);

@@ -23,6 +23,12 @@ class AddressBookTest {
     }
 
     @Test
+    void text_names_the_format_only_if_it_was_raised() {
+        assertThat(AddressBook.EMPTY).hasToString("AddressBook[contacts={}]");
+        assertThat(new AddressBook(new TreeMap<>(), 1)).hasToString("AddressBook[contacts={}, format=1]");
+    }
+
+    @Test
     void a_newer_contact_replaces_the_older() {
         AddressBook after = both.after(AddressBook.of(TWO, WEST), ids(1, 2));
         assertThat(after).isEqualTo(AddressBook.of(ONE, EAST).with(TWO, WEST));
