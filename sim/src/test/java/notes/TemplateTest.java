@@ -36,26 +36,19 @@ class TemplateTest {
     void the_docs_show_its_code() throws IOException {
         String template = unspaced(Files.readString(top.resolve("template/src/main/java/notes/NoteServer.java"))
                 + Files.readString(top.resolve("template/src/test/java/notes/NoteServerTest.java")));
-        for (String page : List.of("README.md", "docs/first-test.md")) {
-            List<String> shown = JAVA.matcher(Files.readString(top.resolve(page)))
-                    .results()
-                    .map(block -> unspaced(block.group(1)))
-                    .toList();
-            assertThat(shown)
-                    .isNotEmpty()
-                    .allSatisfy(block -> assertThat(template).contains(block));
-        }
+        assertThat(javaOf("docs/first-test.md"))
+                .isNotEmpty()
+                .allSatisfy(block -> assertThat(template).contains(block));
+        assertThat(template).contains(javaOf("README.md").get(0)); // ReadmeExampleTest checks the other block
     }
 
     @Test
     void the_cluster_guide_shows_the_code_of_the_examples() throws IOException {
-        Path examples = top.resolve("scenarios/examples/clusters/src/test/java/examples");
-        String code = unspaced(Files.readString(examples.resolve("RatisTest.java"))
-                + Files.readString(examples.resolve("KafkaTest.java")));
-        assertThat(JAVA.matcher(Files.readString(top.resolve("docs/clusters.md")))
-                        .results())
-                .hasSize(3)
-                .allSatisfy(block -> assertThat(code).contains(unspaced(block.group(1))));
+        Path test = top.resolve("scenarios/examples/clusters/src/test/java/examples/RatisTest.java");
+        String code = unspaced(Files.readString(test));
+        assertThat(javaOf("docs/clusters.md"))
+                .isNotEmpty()
+                .allSatisfy(block -> assertThat(code).contains(block));
     }
 
     @Test
@@ -63,12 +56,15 @@ class TemplateTest {
         String test = Files.readString(top.resolve("scenarios/examples/orders/src/test/java/orders/OrdersTest.java"));
         assertThat(test.lines()).hasSizeLessThanOrEqualTo(40);
         assertThat(test).doesNotContainIgnoringCase("bug");
-        String shown = JAVA.matcher(Files.readString(top.resolve("docs/spring-boot.md")))
+        assertThat(unspaced(test)).contains(javaOf("docs/spring-boot.md").get(0));
+    }
+
+    /** Returns the Java blocks of a page, without imports and whitespace. */
+    private List<String> javaOf(String page) throws IOException {
+        return JAVA.matcher(Files.readString(top.resolve(page)))
                 .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
-        assertThat(unspaced(test)).contains(unspaced(shown));
+                .map(block -> unspaced(block.group(1)))
+                .toList();
     }
 
     private static String unspaced(String code) {

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.docs;
 
+import dev.ariadne.kvstore.cli.StoreMain;
 import dev.ariadne.scenarios.cli.Main;
 import java.io.IOException;
 import java.util.List;
@@ -7,9 +8,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Checks that {@code docs/cli.md} lists the commands and options that the program has. The page leaves their details to {@code --help}. With
+ * Checks that {@code docs/cli.md} lists the program's commands, and explains the options of the store's commands as {@code --help} does. With
  * {@code -Ddocs.update}, the test rewrites the page's generated part instead.
  */
 class CommandReferenceTest {
@@ -19,25 +21,31 @@ class CommandReferenceTest {
     }
 
     private static String reference() {
-        StringBuilder table = new StringBuilder("\n| command | purpose | options |\n|---|---|---|\n");
-        addRows(Main.commandLine().getCommandSpec(), "", table);
-        return table.toString();
+        StringBuilder page = new StringBuilder("\n| command | purpose |\n|---|---|\n");
+        addRows(Main.commandLine().getCommandSpec(), "", page);
+        commandsOf(new CommandLine(StoreMain.class).getCommandSpec()).forEach(command -> addOptions(command, page));
+        return page.toString();
     }
 
-    /** Adds a row for each visible command below the parent, at any depth. */
-    private static void addRows(CommandSpec parent, String prefix, StringBuilder table) {
-        List<CommandSpec> commands = parent.subcommands().values().stream()
+    private static List<CommandSpec> commandsOf(CommandSpec parent) {
+        return parent.subcommands().values().stream()
                 .distinct()
                 .map(CommandLine::getCommandSpec)
                 .filter(command -> !command.usageMessage().hidden() && !command.helpCommand())
                 .toList();
-        for (CommandSpec command : commands) {
+    }
+
+    /** Adds a row for each visible command below the parent, at any depth. A command that only groups others has no row. */
+    private static void addRows(CommandSpec parent, String prefix, StringBuilder table) {
+        for (CommandSpec command : commandsOf(parent)) {
             String name = prefix + command.name();
             String parameters = command.positionalParameters().stream()
                     .filter(parameter -> !parameter.hidden())
                     .map(parameter -> " " + parameter.paramLabel())
                     .collect(Collectors.joining());
-            table.append("| `%s%s` | %s | %s |\n".formatted(name, parameters, purpose(command), options(command)));
+            if (!parameters.isEmpty() || commandsOf(command).isEmpty()) {
+                table.append("| `%s%s` | %s |\n".formatted(name, parameters, purpose(command)));
+            }
             addRows(command, name + " ", table);
         }
     }
@@ -52,10 +60,18 @@ class CommandReferenceTest {
                 .strip();
     }
 
-    private static String options(CommandSpec command) {
-        return command.options().stream()
+    /** Adds a section with the command's visible options, if it has any. */
+    private static void addOptions(CommandSpec command, StringBuilder page) {
+        List<OptionSpec> options = command.options().stream()
                 .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
-                .map(option -> "`" + option.longestName() + "`")
-                .collect(Collectors.joining(", "));
+                .toList();
+        if (!options.isEmpty()) {
+            page.append("\n## `%s`\n\n".formatted(command.name()));
+        }
+        for (OptionSpec option : options) {
+            // Without the backquotes, the site would render the two hyphens of a flag as a dash.
+            String meaning = String.join(" ", option.description()).replaceAll("--[a-z][a-z-]*", "`$0`");
+            page.append("- `%s`: %s\n".formatted(option.longestName(), meaning));
+        }
     }
 }

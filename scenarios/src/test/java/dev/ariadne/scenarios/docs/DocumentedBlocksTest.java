@@ -53,14 +53,17 @@ class DocumentedBlocksTest {
     }
 
     private static final List<Runner> RUNNERS = Stream.of("""
-                    README.md | <dependency> | MainTest
                     README.md | @SimTest | TemplateTest
+                    README.md | var members | ReadmeExampleTest
                     README.md | Assertion failed | example
+                    README.md | Sweep: | example
                     README.md | mvn test | .ci/run
                     README.md | mvn dev.ariadne | .ci/existing-tests
                     README.md | mvn install | .ci/template
                     CONTRIBUTING.md | RunReport | ShownExamplesTest
                     CONTRIBUTING.md | mvn test -pl sim | NoteServerTest
+                    CONTRIBUTING.md | mvn test -pl checker | FuzzTest
+                    CONTRIBUTING.md | summary: | PlantedBugTest
                     CONTRIBUTING.md | mvn spotless:apply | by hand
                     CONTRIBUTING.md | mkdir -p ../shared | by hand
                     CONTRIBUTING.md | mvn package | .ci/archive
@@ -86,7 +89,6 @@ class DocumentedBlocksTest {
                     api.md | Assert. | AntithesisSamples
                     api.md | @Property | JournalPropertyTest
                     benchmarks.md | mvn -q -pl raft -Pbench | by hand
-                    benchmarks.md | mvn -P mutation | by hand
                     benchmarks.md | mvn -f scenarios/jetcd.xml | by hand
                     benchmarks.md | .ci/incidents | .ci/nightly
                     benchmarks.md | .ci/nightly | by hand
@@ -95,7 +97,6 @@ class DocumentedBlocksTest {
                     benchmarks.md | .ci/linux-speed | by hand
                     benchmarks.md | .ci/conformance | by hand
                     store-simulation.md | git apply | ExplainedBugsTest
-                    store-simulation.md | summary: | PlantedBugTest
                     linearizability.md | @SimTest | RecordedHistoryTest
                     linearizability.md | Recorder | RecorderExamplesTest
                     linearizability.md | class Tickets | RecorderExamplesTest
@@ -103,7 +104,6 @@ class DocumentedBlocksTest {
                     linearizability.md | $ ./ariadne check | ShownExamplesTest
                     linearizability.md | History | ShownExamplesTest
                     linearizability.md | (require | ShownExamplesTest
-                    linearizability.md | mvn test | FuzzTest
                     clusters.md |  | TemplateTest
                     compatibility.md | .ci/platforms | .ci/platforms
                     compatibility.md | mvn test | .ci/platforms
@@ -116,7 +116,6 @@ class DocumentedBlocksTest {
                     failures.md | Assertion failed | example
                     failures.md | Likely cause | example
                     store-simulation.md | Check "FreshRead" | ExplainedBugsTest
-                    store-simulation.md | ./ariadne replay --plan small.plan --stop-at | DebuggedJvmTest
                     failures.md | @SimTest | SimTestTest
                     ci.md | #!/bin/bash | by hand
                     ci.md | - uses: actions/cache | not run
@@ -164,15 +163,12 @@ class DocumentedBlocksTest {
                     releasing.md | .ci/release/publish | .ci/release/check
                     releasing.md | .ci/ | .ci/nightly
                     security.md | Access access | RaftexampleTest
-                    security.md | mvn test -pl | KvFuzzTest
-                    security.md | mvn test | .ci/run
                     store-simulation.md | mvn test | ScenarioTest
                     transactions.md | Recorder | RecorderExamplesTest
                     transactions.md | $ ./ariadne check | ShownExamplesTest
                     transactions.md | {:process | ShownExamplesTest
                     transactions.md | TransactionHistory | ShownExamplesTest
                     transactions.md | (require | ShownExamplesTest
-                    transactions.md | mvn test | AgainstDefinitionsTest
                     tutorial.md | mvn | .ci/template
                     tutorial.md | cp -r | .ci/template
                     tutorial.md |  | TutorialTest

@@ -1,0 +1,34 @@
+package dev.ariadne.scenarios.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.raft.replica.Replica;
+import dev.ariadne.scenarios.docs.DocumentedBlock;
+import dev.ariadne.sim.junit.OnMachine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Runs the README's example of {@link Replica}. {@code TemplateTest} covers the README's first example. */
+class ReadmeExampleTest {
+    @Test
+    @OnMachine
+    void replica_applies_a_command_and_reads_its_effect() throws IOException {
+        var members = List.of("localhost:7000"); // one address for each node
+        try (var node = Replica.start(new Tally(), Path.of("data"), 1, members)) {
+            node.execute(Tally.ONE).join(); // applied at most once
+            assertThat(node.read(Tally::count).join()).isEqualTo(1); // linearizable
+        }
+    }
+
+    @Test
+    void readme_shows_the_code_of_this_test() {
+        Path source = Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java");
+        assertThat(DocumentedBlock.of(Path.of("../README.md")).stream()
+                        .filter(block -> block.language().equals("java"))
+                        .skip(1))
+                .singleElement()
+                .satisfies(block -> assertThat(source).content().containsIgnoringWhitespaces(block.text()));
+    }
+}
