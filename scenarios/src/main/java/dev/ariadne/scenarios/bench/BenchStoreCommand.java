@@ -53,6 +53,13 @@ final class BenchStoreCommand extends BaseCommand implements Callable<Integer> {
                     "Also measure this store and etcd through their Java clients. DIR contains the jars of" + " jetcd.")
     private @Nullable Path jetcd;
 
+    @Option(
+            names = "--beside",
+            paramLabel = "DIR",
+            description =
+                    "Also measure the store of another checkout, in which ./ariadne has run, and print the ratios.")
+    private @Nullable Path beside;
+
     @Option(names = "--puts", paramLabel = "N", description = "Run the soak test with N puts.")
     private long puts;
 
@@ -80,6 +87,7 @@ final class BenchStoreCommand extends BaseCommand implements Callable<Integer> {
         Arguments.require(puts >= 0, "--puts must not be negative, but is " + puts);
         Arguments.require(puts > 0 || !oneDown, "--one-down requires --puts");
         Arguments.require(puts == 0 || jetcd == null, "--jetcd cannot be combined with --puts");
+        Arguments.require(puts == 0 || beside == null, "--beside cannot be combined with --puts");
         try {
             Path directory = data == null
                     ? Files.createTempDirectory("ariadne-bench-")
@@ -109,6 +117,9 @@ final class BenchStoreCommand extends BaseCommand implements Callable<Integer> {
                     new StoreBench(new StoreBench.Options(directory, CLIENTS, seconds, rounds), nodeMain, out);
             if (jetcd != null) {
                 bench.addJetcd(jetcd);
+            }
+            if (beside != null) {
+                bench.addCheckout(beside);
             }
             bench.run();
         }

@@ -8,6 +8,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ record BenchedStore(
     static final int KEYS = 1_000;
 
     static final String OURS = "ariadne";
+    static final String OTHER_BUILD = "beside";
     static final String OUR_JAVA = "our Java";
     static final String ETCD_GRPC = "etcd gRPC";
     static final String JETCD = "jetcd";
@@ -59,10 +61,23 @@ record BenchedStore(
 
     /** Starts our store, accessed over HTTP, with its data in a subdirectory of {@code directory}. */
     static BenchedStore ariadne(Path directory, String nodeMain) throws IOException {
+        return ariadneOverHttp(directory, nodeMain, OURS, ServerJvm.OPTIONS);
+    }
+
+    /** Starts another build of our store, accessed over HTTP. */
+    static BenchedStore otherBuild(Path directory, String nodeMain, String classPath) throws IOException {
+        List<String> options = new ArrayList<>(ServerJvm.OPTIONS);
+        options.addAll(List.of("-cp", classPath));
+        return ariadneOverHttp(directory, nodeMain, OTHER_BUILD, options);
+    }
+
+    private static BenchedStore ariadneOverHttp(Path directory, String nodeMain, String name, List<String> jvmOptions)
+            throws IOException {
         return ariadneWith(
                 directory,
                 nodeMain,
-                OURS,
+                name,
+                jvmOptions,
                 ImmutableMap.of(
                         "put",
                         http(StoreRequests.puts(KEYS)),
@@ -78,6 +93,7 @@ record BenchedStore(
                 directory,
                 nodeMain,
                 OUR_JAVA,
+                ServerJvm.OPTIONS,
                 ImmutableMap.of(
                         "put",
                         JavaClient.calls(StoreRequests.javaPuts(KEYS)),
@@ -86,8 +102,9 @@ record BenchedStore(
     }
 
     private static BenchedStore ariadneWith(
-            Path directory, String nodeMain, String name, Map<String, Operation> operations) throws IOException {
-        LiveCluster cluster = new LiveCluster(directory.resolve(name), NODES, nodeMain, ServerJvm.OPTIONS);
+            Path directory, String nodeMain, String name, List<String> jvmOptions, Map<String, Operation> operations)
+            throws IOException {
+        LiveCluster cluster = new LiveCluster(directory.resolve(name), NODES, nodeMain, jvmOptions);
         cluster.startAll();
         return new BenchedStore(
                 name, operations, () -> cluster.leader().map(cluster.servers()::get), cluster::pids, cluster::close);

@@ -8,6 +8,7 @@ import dev.ariadne.scenarios.bench.BenchClients.Operation;
 import dev.ariadne.scenarios.bench.LoadGenerator.Load;
 import dev.ariadne.scenarios.bench.StoreFigures.Case;
 import dev.ariadne.scenarios.bench.StoreFigures.Measured;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -75,6 +76,7 @@ public class StoreBench {
     private final List<Double> syncMillis = new ArrayList<>();
 
     private @Nullable Jetcd jetcd;
+    private @Nullable String otherClassPath;
 
     /** @param nodeMain a main class that accepts the flags of {@code ./ariadne node} */
     public StoreBench(Options options, String nodeMain, PrintWriter out) {
@@ -93,6 +95,19 @@ public class StoreBench {
         }
     }
 
+    /** Also measures the store of another checkout, in which {@code ./ariadne} has run. */
+    void addCheckout(Path checkout) throws IOException {
+        Path build = checkout.resolve("kvstore/cli/target");
+        Path libraries = build.resolve("ariadne.classpath");
+        if (!Files.exists(libraries)) {
+            throw new IOException(
+                    "--beside: " + checkout + " has no build of the store. Run ./ariadne --version there.");
+        }
+        otherClassPath = build.resolve("classes")
+                + File.pathSeparator
+                + Files.readString(libraries).strip();
+    }
+
     /** Runs the benchmark and prints the results as tables. */
     public void run() throws IOException, InterruptedException {
         raw();
@@ -107,6 +122,9 @@ public class StoreBench {
         figures.printBySyncs(new Case(BenchedStore.OURS, "put", 1), syncMillis, out);
         if (etcd.isPresent()) {
             figures.printRatios(BenchedStore.OURS, BenchedStore.ETCD_GRPC, out);
+        }
+        if (otherClassPath != null) {
+            figures.printRatios(BenchedStore.OURS, BenchedStore.OTHER_BUILD, out);
         }
         if (jetcd != null) {
             figures.printRatios(BenchedStore.OURS, BenchedStore.JETCD, out);
@@ -158,6 +176,9 @@ public class StoreBench {
         try (Closer open = Closer.create()) {
             BenchedStore ours = warmUp(open.register(BenchedStore.ariadne(directory, nodeMain)));
             List<BenchedStore> all = new ArrayList<>(List.of(ours));
+            if (otherClassPath != null) {
+                all.add(warmUp(open.register(BenchedStore.otherBuild(directory, nodeMain, otherClassPath))));
+            }
             if (withEtcd) {
                 all.add(warmUp(open.register(BenchedStore.etcdOverGrpc(directory))));
                 all.add(warmUp(open.register(BenchedStore.etcd(directory))));

@@ -166,11 +166,12 @@ public final class LiveCluster implements Closeable {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("--enable-native-access=ALL-UNNAMED");
-        command.addAll(jvmOptions);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        command.addAll(jvmOptions); // may replace the class path
         if (proxy != null) {
             command.add("-Djdk.net.hosts.file=" + writeHosts(id));
         }
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
+        command.add(mainClass);
         command.addAll(flags(id));
         command.add("--stop-at-eof");
         if (Files.exists(clock(id))) {
