@@ -416,6 +416,7 @@
               <include>template/src/**/*.java</include>
               <include>scenarios/examples/*/src/**/*.java</include>
               <include>scenarios/incidents/src/**/*.java</include>
+              <include>scenarios/shipped-bugs/src/**/*.java</include>
               <include>scenarios/systems/*/src/**/*.java</include>
               <include>sim/tests/compatibility/**/src/**/*.java</include>
               <include>sim/tests/conformance/src/**/*.java</include>

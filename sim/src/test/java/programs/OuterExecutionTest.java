@@ -76,7 +76,9 @@ class OuterExecutionTest {
     @Test
     void conditions_are_evaluated_on_the_real_jvm_without_an_instance() {
         assertThat(SAMPLES.report("needs_the_user_of_a_machine")).startsWith("skipped");
-        assertThat(SAMPLES.failures("is_disabled")).containsExactly("skipped: broken");
+        assertThat(SAMPLES.failures("is_disabled"))
+                .containsExactly(
+                        "skipped: broken (Ariadne calls no @BeforeAll or @AfterAll method for a disabled test.)");
         assertThat(STEPS).isEmpty();
     }
 

@@ -24,16 +24,16 @@ public record Runs(Class<?> owner) {
         return Sim.play(simulation(method), seed, BUDGET, trace);
     }
 
-    Sim plan(String method, Plan plan) {
+    public Sim plan(String method, Plan plan) {
         return Sim.play(simulation(method), plan, BUDGET, new Trace());
     }
 
     /** Returns the name and the detail of the violation of seed 1. */
-    String failure(String method) {
+    public String failure(String method) {
         return describe(seed(method, 1));
     }
 
-    static String describe(Sim sim) {
+    public static String describe(Sim sim) {
         return sim.violation() == null
                 ? "passed"
                 : sim.violation().check() + ": " + sim.violation().detail();

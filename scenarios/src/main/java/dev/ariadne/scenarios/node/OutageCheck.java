@@ -3,19 +3,20 @@ package dev.ariadne.scenarios.node;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.workload.Outcomes;
 import java.time.Duration;
 import java.util.List;
 
 /**
  * Checks the service level at the start of a long outage. If a majority stays healthy, the outage may halve the throughput only for {@link
- * Throughput#HALVED_MAX}. The writer works only around that time, because a load throughout the run would be expensive.
+ * PacedWriter#HALVED_MAX}. The writer works only around that time, because a load throughout the run would be expensive.
  */
 final class OutageCheck {
     /** The name under which {@code --stats} counts the outages that had a healthy majority. */
     static final String CONDITION = "throughput-checked";
 
     /** The shortest outage that can exceed the bound. */
-    static final Duration MEASURED = Throughput.HALVED_MAX.plusSeconds(2);
+    static final Duration MEASURED = PacedWriter.HALVED_MAX.plusSeconds(2);
 
     private static final Duration WARM_UP = Duration.ofMillis(1_500);
     private static final Duration PACE = Duration.ofMillis(200);
@@ -23,7 +24,7 @@ final class OutageCheck {
 
     private final Sim sim;
     private final LivenessCheck liveness;
-    private final Throughput throughput = new Throughput();
+    private final Outcomes throughput = new Outcomes();
     private final PacedWriter writer;
     private final long start;
 
@@ -51,7 +52,7 @@ final class OutageCheck {
         sim.sometimes(CONDITION, applies);
         sim.always(
                 "Throughput",
-                !applies || throughput.halvedSeconds(start, now, usual) <= Throughput.HALVED_MAX.toSeconds(),
+                !applies || throughput.halvedSeconds(start, now, usual) <= PacedWriter.HALVED_MAX.toSeconds(),
                 () -> liveness.describe("a majority was healthy, but " + throughput.describe(start, now, usual)));
     }
 }

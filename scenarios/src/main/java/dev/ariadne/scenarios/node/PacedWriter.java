@@ -4,6 +4,7 @@ import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.scenarios.workload.StoreClient;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.workload.Outcomes;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,6 +15,9 @@ import java.util.function.Supplier;
  * balancer, it moves to the next node after a failure or a slow response.
  */
 public final class PacedWriter implements StoreClient {
+    /** The longest time for which a sick minority may halve the throughput of these writers. */
+    public static final Duration HALVED_MAX = Duration.ofSeconds(10);
+
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(10);
 
@@ -23,7 +27,7 @@ public final class PacedWriter implements StoreClient {
     private final Sim sim;
     private final KeepAliveClient http;
     private final Supplier<List<Integer>> machines;
-    private final Throughput throughput;
+    private final Outcomes throughput;
     private final long paceNanos;
     private long turn;
     private int receiver;
@@ -37,7 +41,7 @@ public final class PacedWriter implements StoreClient {
             Sim sim,
             KeepAliveClient http,
             Supplier<List<Integer>> machines,
-            Throughput throughput,
+            Outcomes throughput,
             Duration pace,
             long firstTurn) {
         this.sim = sim;
@@ -61,9 +65,7 @@ public final class PacedWriter implements StoreClient {
         http.execute(candidates.get(receiver % candidates.size()), write, TIMEOUT, outcome -> {
             long now = sim.world().now();
             failures = outcome instanceof Outcome.Done ? 0 : failures + 1;
-            if (failures == 0) {
-                throughput.acknowledged(now);
-            }
+            throughput.add(start, now, failures == 0);
             if (failures > 0 || now - start > paceNanos) {
                 receiver++;
             }

@@ -9,7 +9,6 @@ import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.node.KeepAliveClient;
 import dev.ariadne.scenarios.node.PacedWriter;
 import dev.ariadne.scenarios.node.RevisionCheck;
-import dev.ariadne.scenarios.node.Throughput;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.oracle.HistoryCheck;
 import dev.ariadne.scenarios.workload.PlannedOperation;
@@ -18,6 +17,7 @@ import dev.ariadne.scenarios.workload.StoreClient;
 import dev.ariadne.scenarios.workload.Workload;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.workload.Outcomes;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +71,7 @@ final class Load {
     private final Supplier<List<Integer>> machines;
     private final boolean usesRequestIds;
     private final Draws draws;
-    private final Throughput throughput = new Throughput();
+    private final Outcomes throughput = new Outcomes();
     private final HistoryCheck historyCheck;
     private final Workload workload;
     private final List<Client> clients;
@@ -115,7 +115,7 @@ final class Load {
         return workload;
     }
 
-    Throughput throughput() {
+    Outcomes throughput() {
         return throughput;
     }
 

@@ -1,7 +1,8 @@
 package dev.ariadne.scenarios.production;
 
 import dev.ariadne.scenarios.node.NodeServers.Server;
-import dev.ariadne.scenarios.node.Throughput;
+import dev.ariadne.scenarios.node.PacedWriter;
+import dev.ariadne.sim.workload.Outcomes;
 import java.time.Duration;
 
 /** Compares the service of a cluster during a situation with the service of the same cluster just before it. */
@@ -10,7 +11,7 @@ final class ServiceLevel {
     private static final Duration HANDOVER_MAX = Duration.ofMillis(300);
 
     private final Deployment cluster;
-    private final Throughput throughput;
+    private final Outcomes throughput;
     private final long start;
     private final long elections;
     private final int usualPerSecond;
@@ -26,7 +27,7 @@ final class ServiceLevel {
     /** Waits until every member is up to date and the cluster has served nearly the whole load for a second, and starts to measure. */
     static ServiceLevel whenHealthy(Deployment cluster) {
         long from = cluster.now();
-        Throughput throughput = cluster.load.throughput();
+        Outcomes throughput = cluster.load.throughput();
         int offered = cluster.load.writesPerSecond();
         do {
             long revision = cluster.load.newestRevision();
@@ -36,7 +37,7 @@ final class ServiceLevel {
             }
             cluster.check(
                     "Throughput",
-                    throughput.halvedSeconds(from, cluster.now(), offered) <= Throughput.HALVED_MAX.toSeconds()
+                    throughput.halvedSeconds(from, cluster.now(), offered) <= PacedWriter.HALVED_MAX.toSeconds()
                             && cluster.since(from).compareTo(Deployment.STEP_MAX) < 0,
                     () -> "the cluster has no fault, but " + throughput.describe(from, cluster.now(), offered));
             cluster.sim.runFor(Deployment.RETRY_PAUSE);
@@ -58,8 +59,8 @@ final class ServiceLevel {
         cluster.reached(Condition.THROUGHPUT_HALVED, halvedSeconds() > 0);
         cluster.check(
                 "Throughput",
-                halvedSeconds() <= Throughput.HALVED_MAX.toSeconds(),
-                () -> cause + " halved the throughput for more than " + Throughput.HALVED_MAX.toSeconds() + " s: "
+                halvedSeconds() <= PacedWriter.HALVED_MAX.toSeconds(),
+                () -> cause + " halved the throughput for more than " + PacedWriter.HALVED_MAX.toSeconds() + " s: "
                         + throughput.describe(start, cluster.now(), usualPerSecond));
     }
 

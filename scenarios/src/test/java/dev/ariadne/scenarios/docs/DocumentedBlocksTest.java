@@ -172,6 +172,7 @@ class DocumentedBlocksTest {
                     tutorial.md | mvn | .ci/template
                     tutorial.md | cp -r | .ci/template
                     tutorial.md |  | TutorialTest
+                    workloads.md |  | example
                     """.split("\n"))
             .map(line -> line.split(" \\| ", -1))
             .map(row -> new Runner(row[0], row[1], row[2]))

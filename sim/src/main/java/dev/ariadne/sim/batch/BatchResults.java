@@ -19,6 +19,7 @@ import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.story.Warnings;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,12 +38,15 @@ public final class BatchResults {
     private static final int SEEDS_MAX = 100;
     private static final long EVENTS_MAX = 5_000_000;
 
+    /** The sweep continues until it has tried all its faults, unless this many runs in a row repeat known failures and so can show nothing else. */
+    private static final int STREAK_MAX = 10;
+
     /** An event of a machine costs about as much as this number of events of a {@code Host} program. */
     private static final int MACHINE_COST = 50;
 
     private final long firstSeed;
     private final List<Long> regressions;
-    final boolean keepsGoing;
+    private final boolean keepsGoing;
     private final int kindsMax;
     private final int failuresMax;
     private final BatchTally tally = new BatchTally();
@@ -70,6 +74,15 @@ public final class BatchResults {
     SweepCoverage.@Nullable Report sweep;
 
     double seconds;
+
+    /** Whether the batch has a sweep with faults that it has never tried. */
+    boolean isExploring;
+
+    private final Map<FailureKind, SimilarFailures> similar = new LinkedHashMap<>();
+    private int streak;
+
+    /** Whether a random seed has run past a known finding, so that only its plan replays it. */
+    private boolean hasContinuedSeeds;
 
     /** The number of seeds that are a random sample: ordinary ones that are neither regression seeds nor skipped. */
     private long sampled;
@@ -120,6 +133,13 @@ public final class BatchResults {
                 warnings.put(run.seed(), sim.warnings());
             }
         }
+        boolean hidesOthers =
+                group != null && group.size() > 1 && !Simulator.of(sim).alarms().hasOnlyKnownFindings();
+        hasContinuedSeeds |= branch.isFresh() && !branch.isOrdinary() && !branch.searchesDataRaces();
+        streak = hidesOthers ? streak + 1 : 0;
+        if (group != null && sim.hasMachines()) {
+            similarTo(group).add(run, branch.script().isPresent());
+        }
         seedsSinceNew++;
         repeatsSinceNew += group == null ? 0 : 1;
         if (group != null && group.size() == 1) {
@@ -130,6 +150,10 @@ public final class BatchResults {
         }
         eventsSinceNew += sim.world().steps() * (sim.hasMachines() ? MACHINE_COST : 1);
         return group;
+    }
+
+    SimilarFailures similarTo(Group<RunResult> group) {
+        return similar.computeIfAbsent(group.kind(), any -> new SimilarFailures());
     }
 
     /** Returns whether all runs have passed, and the test's own code has run in several threads. */
@@ -161,7 +185,7 @@ public final class BatchResults {
 
     /** Returns whether the batch will stop soon because it has found a failure. */
     boolean isEnding() {
-        return !keepsGoing && kinds > 0;
+        return !keepsGoing && kinds > 0 && (!isExploring || streak >= STREAK_MAX);
     }
 
     boolean isComplete() {
@@ -289,7 +313,10 @@ public final class BatchResults {
         String names = failed.stream().limit(SEEDS_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
         String ofSweep = derived == 0
                 ? ""
-                : (failed.isEmpty() ? "" : " and ") + Sentences.count(derived, "run") + " of the sweep";
+                : (failed.isEmpty() ? "" : " and ")
+                        + (hasContinuedSeeds
+                                ? Sentences.count(derived, "later run")
+                                : Sentences.count(derived, "run") + " of the sweep");
         return (failed.size() + derived) + " of " + statistics.runs() + " failed: " + names
                 + (failed.size() > SEEDS_NAMED ? ", ..." : "") + ofSweep;
     }

@@ -83,13 +83,18 @@ public final class Diagnosis {
 
     /** Diagnoses a failure of a batch. The given fields end the report. */
     public SimFailure ofBatch(RunResult inBatch, List<String> fields) {
+        return ofBatch(inBatch, new SimilarFailures(), fields);
+    }
+
+    /** Like {@link #ofBatch(RunResult, List)}, and lists the runs that fail in the same place for what may be another reason. */
+    SimFailure ofBatch(RunResult inBatch, SimilarFailures similar, List<String> fields) {
         shownRun = null;
         // Other seeds ran beside this one and before it. The report must show the run that its replay command gives.
         RunResult alone = inBatch.sim() == null ? inBatch : runner.run(inBatch.seed(), inBatch.given());
         if (alone.isSameRun(inBatch)
                 || alone.sim() == null
                 || !alone.isSameRun(runner.run(inBatch.seed(), inBatch.given()))) {
-            return diagnose(inBatch, fields); // also explains a run that differs every time
+            return diagnose(inBatch, similar, fields); // also explains a run that differs every time
         }
         String hashes = FailureReport.field(
                 "Hashes",
@@ -97,7 +102,7 @@ public final class Diagnosis {
         if (alone.failure() != null) {
             List<String> all = new ArrayList<>(fields);
             all.add(hashes + "; this report shows the run alone");
-            return diagnose(alone, all);
+            return diagnose(alone, similar, all);
         }
         return new FailureReport(Objects.requireNonNull(inBatch.failure()))
                 .section(List.of(
@@ -111,6 +116,10 @@ public final class Diagnosis {
 
     /** Diagnoses a run that ran alone. The given fields end the report. */
     public SimFailure diagnose(RunResult failed, List<String> fields) {
+        return diagnose(failed, new SimilarFailures(), fields);
+    }
+
+    private SimFailure diagnose(RunResult failed, SimilarFailures similar, List<String> fields) {
         // No seed reproduces a run that a strategy has derived from another, so its replay command names a plan file.
         String plan = failed.given() == null ? null : PlanText.write(failed.given());
         String stem = failed.seed() + (plan == null ? "" : "-" + HexFormat.of().toHexDigits((short) plan.hashCode()));
@@ -118,7 +127,15 @@ public final class Diagnosis {
         if (plan != null) {
             runner.folder.write(stem + ".plan", plan);
         }
-        return report(failed, null, stem, command).fields(fields).save(runner.folder, stem);
+        FailureReport report = report(failed, null, stem, command);
+        TracedRun shown = shownRun;
+        if (shown != null && shown.result().failsLike(failed) && !runner.hasCompletePlans()) {
+            List<String> others = similar.describe(runner, failed, shown.result(), shown.chronicle(), shrinkTime);
+            if (!others.isEmpty()) {
+                report.section("Other runs fail at the same place, possibly because of another bug:", others.stream());
+            }
+        }
+        return report.fields(fields).save(runner.folder, stem);
     }
 
     /** Returns the run that the latest report of {@link #ofBatch} shows, or null if that report shows no run. */

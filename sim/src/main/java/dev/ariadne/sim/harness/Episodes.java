@@ -74,7 +74,7 @@ final class Episodes {
     }
 
     private void begin(Episode episode) {
-        sim.simulator.workload.awaitReady();
+        sim.simulator.participants.awaitReady();
         long start =
                 Math.max(episode.startNanos(), EpisodePlan.nextStart(sim.world().now()));
         sim.runFor(Duration.ofNanos(start - sim.world().now()));
@@ -88,15 +88,15 @@ final class Episodes {
         sim.supervisor().beginEpisode();
         sim.simulator.schedule().beginEpisode(current);
         sim.buggify().resume();
-        sim.simulator.workload.beginEpisode();
+        sim.simulator.participants.beginEpisode();
     }
 
     private void end() {
-        String unstarted = sim.simulator.workload.unstartedClients();
+        String unstarted = sim.simulator.participants.unstartedClients();
         if (unstarted != null) {
             throw sim.simulator.stop("Client never started", unstarted);
         }
-        sim.simulator.workload.endEpisode();
+        sim.simulator.participants.endEpisode();
         current = 0;
     }
 }

@@ -20,13 +20,13 @@ final class QuietWait {
     private QuietWait() {}
 
     static void await(Sim sim, Duration period, LongSupplier backlog) {
-        Duration timeout = sim.simulator.workload.timeout();
+        Duration timeout = sim.simulator.participants.timeout();
         checkArgument(
                 period.compareTo(PERIOD_MIN) >= 0 && period.compareTo(timeout) < 0,
                 "awaitQuiet needs a period of at least 0.1 s and less than sim.timeout (%s), but got %s.",
                 Waits.seconds(timeout),
                 Waits.seconds(period));
-        String unstarted = sim.simulator.workload.unstartedClients();
+        String unstarted = sim.simulator.participants.unstartedClients();
         checkState(unstarted == null, "awaitQuiet does not start clients. %s", unstarted);
         long deadline = sim.world().now() + timeout.toNanos();
         long changedAt = sim.world().now();
@@ -47,7 +47,7 @@ final class QuietWait {
                 throw new AssertionError("The system did not become quiet within " + Waits.seconds(timeout)
                         + ". Its backlog must be 0 for " + Waits.seconds(period) + ", but has been " + sample.backlog()
                         + " for " + Sentences.duration(now - changedAt) + " since it last changed or a server started."
-                        + Waits.states(sim.simulator.workload.servers()) + Workload.TIMEOUT_REMEDY);
+                        + Waits.states(sim.simulator.participants.servers()) + Participants.TIMEOUT_REMEDY);
             }
             sim.runFor(period.dividedBy(SAMPLES_PER_PERIOD));
         }
@@ -56,7 +56,7 @@ final class QuietWait {
     /** Waits until the servers are ready, and returns how often they have started. */
     private static int awaitServers(Sim sim) {
         sim.awaitReady();
-        return sim.simulator.workload.servers().stream()
+        return sim.simulator.participants.servers().stream()
                 .mapToInt(server -> sim.supervisor().process(server.id()).incarnations())
                 .sum();
     }

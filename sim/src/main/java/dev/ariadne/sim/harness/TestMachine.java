@@ -119,7 +119,7 @@ public final class TestMachine {
 
     <T extends @Nullable Object> T onDriver(Supplier<T> code) {
         checkState(
-                !sim.simulator.workload.isRunning(),
+                !sim.simulator.participants.isRunning(),
                 "sim.run has not returned yet, so this thread cannot add servers or call sim.run. Do that in the test method.");
         return calls.call(code);
     }
@@ -127,9 +127,9 @@ public final class TestMachine {
     /** Waits on the test's own thread, so that the condition can use the test's objects and connections. */
     boolean poll(@Nullable BooleanSupplier condition, Duration timeout) {
         long end = Math.addExact(sim.world().now(), timeout.toNanos());
-        if (sim.simulator.workload.hasUnstartedServers() && !sim.simulator.workload.isRunning()) {
+        if (sim.simulator.participants.hasUnstartedServers() && !sim.simulator.participants.isRunning()) {
             calls.call(() -> {
-                sim.simulator.workload.startServers();
+                sim.simulator.participants.startServers();
                 return true;
             });
         }
@@ -145,8 +145,8 @@ public final class TestMachine {
 
     /** Time passes all the while for this test, so a new server starts only when the test needs it. Until then, the test can configure it. */
     private void awaitNewServers() {
-        if ((sim.simulator.workload.hasUnstartedServers() || threadsAwaitingServers > 0)
-                && !sim.simulator.workload.isRunning()) {
+        if ((sim.simulator.participants.hasUnstartedServers() || threadsAwaitingServers > 0)
+                && !sim.simulator.participants.isRunning()) {
             threadsAwaitingServers++;
             calls.call(() -> {
                 sim.awaitReady();

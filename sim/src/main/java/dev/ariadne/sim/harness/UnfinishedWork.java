@@ -56,7 +56,7 @@ public final class UnfinishedWork {
         if (!pending.isEmpty()) {
             sim.simulator.warn(neverStarted(pending));
         }
-        String unstarted = sim.simulator.workload.unstartedClients();
+        String unstarted = sim.simulator.participants.unstartedClients();
         if (unstarted != null && sim.violation() == null) {
             sim.simulator.warn(unstarted);
         }
@@ -69,7 +69,7 @@ public final class UnfinishedWork {
 
     /** Fails the run if the test has added clients and has not run them. Returns whether all clients have started. */
     static boolean checkClients(Sim sim) {
-        String unstarted = sim.simulator.workload.unstartedClients();
+        String unstarted = sim.simulator.participants.unstartedClients();
         if (unstarted != null) {
             sim.simulator.violated("Client never started", unstarted);
         }

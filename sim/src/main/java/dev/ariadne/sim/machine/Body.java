@@ -17,6 +17,11 @@ interface Body {
     /** Returns the main class and its arguments. */
     List<String> command();
 
+    /** Returns the main class, or the class of the test's code. */
+    default String entryClass() {
+        return command().get(0);
+    }
+
     /** Returns the value of {@code sun.java.command}. */
     default String launcherCommand() {
         return String.join(" ", command());
@@ -114,7 +119,7 @@ interface Body {
     }
 
     /** Code of the test, which runs with the test's classes. */
-    record Code(Task task, ProgramSpace space) implements Body {
+    record Code(Task task, ProgramSpace space, String entryClass) implements Body {
         static Code of(Task task) {
             return of(task, task);
         }
@@ -122,7 +127,7 @@ interface Body {
         /** Runs a task with the classes of the test code that it wraps. */
         static Code of(Task task, Object testCode) {
             if (testCode.getClass().getClassLoader() instanceof ProgramSpace space) {
-                return new Code(task, space);
+                return new Code(task, space, testCode.getClass().getNestHost().getName());
             }
             throw new IllegalStateException("only the code of a @SimTest can run on a machine, and "
                     + testCode.getClass().getName()

@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.agent.install.ProgramClasses;
+import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.loading.ClassPath;
@@ -44,10 +45,12 @@ public final class Machines {
 
     private final Relay relay;
     final ScriptedFaults scriptedFaults;
+    final SwallowedAssertions swallowed = new SwallowedAssertions();
     final RecordedOperations recorded = new RecordedOperations();
 
     private final Set<String> warnings = new LinkedHashSet<>();
     private Checks checks;
+    private Alarms alarms;
     private boolean interleavesFields;
     private @Nullable HttpProbe probe;
 
@@ -60,6 +63,7 @@ public final class Machines {
         this.supervisor = supervisor;
         this.network = network;
         checks = new Checks(world::now);
+        alarms = new Alarms(checks, List.of());
         monitors = new Monitors(world.draws("thread.notify"), true);
         relay = new Relay(world, schedule);
         scriptedFaults = new ScriptedFaults(world);
@@ -75,6 +79,25 @@ public final class Machines {
     /** Sets the checks that receive the assertions inside the programs. */
     public void reportTo(Checks ofRun) {
         checks = ofRun;
+    }
+
+    /** Sets the object that receives the alarms of the generic checks. */
+    public void reportTo(Alarms ofRun) {
+        alarms = ofRun;
+    }
+
+    /** Must be called when the run has ended, even with a violation. */
+    public void reportSwallowedAssertion() {
+        swallowed.report(checks, alarms);
+    }
+
+    /** Returns whether the test has injected a fault itself, for example with {@link Machine#kill}. */
+    public boolean hasScriptedFaults() {
+        return scriptedFaults.hasAny();
+    }
+
+    Alarms alarms() {
+        return alarms;
     }
 
     /** Adds the numbers of operations that the machines have passed to the checker's {@code Recorder}. */

@@ -13,6 +13,10 @@ final class ScriptedFaults {
         this.world = world;
     }
 
+    boolean hasAny() {
+        return count > 0;
+    }
+
     /** Injects a fault, unless the run is an experiment that omits it. */
     void inject(Machine machine, String description, Runnable fault) {
         if (++count != world.trace().omittedScriptedFault()) {

@@ -35,6 +35,17 @@ public final class Services {
         machine.asServer();
     }
 
+    /** Makes a machine a server for a task that wraps the given test code, without starting it. */
+    public static void installServer(Machine machine, Task task, Object testCode) {
+        machine.install(Body.Code.of(task, testCode));
+        machine.asServer();
+    }
+
+    /** Returns the number of processes that a machine has started. */
+    public static int incarnation(Machine machine) {
+        return machine.incarnation();
+    }
+
     /** Declares that a server is not ready while it recovers its data. The function must not affect the run. */
     public static void notReadyWhile(Machine machine, BooleanSupplier isRecovering) {
         machine.readyWhen(new Readiness.Recovered(isRecovering));
@@ -69,6 +80,12 @@ public final class Services {
     /** Makes a machine a client, without starting it. The client runs a task that wraps the given test code. */
     public static void installClient(Machine machine, Task task, Object testCode) {
         machine.install(Body.Code.of(task, testCode));
+        machine.machines().supervisor().spare(machine.id());
+    }
+
+    /** Makes a machine a client that runs only code of Ariadne itself, without starting it. */
+    public static void installTool(Machine machine, Task task) {
+        machine.install(new Body.Tool(task));
         machine.machines().supervisor().spare(machine.id());
     }
 

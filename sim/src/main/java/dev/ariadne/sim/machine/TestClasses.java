@@ -123,7 +123,7 @@ public final class TestClasses implements AutoCloseable {
 
     /** Runs a task on a machine. The task calls these classes, but its own class is not one of them. */
     public void run(Machine machine, Task task) {
-        machine.run(new Body.Code(task, space));
+        machine.run(new Body.Code(task, space, task.getClass().getNestHost().getName()));
     }
 
     /** Releases the classes. All machines must have ended. */

@@ -72,7 +72,12 @@ public enum FaultKind {
     /** Delays one TCP connection or one datagram, so that a request which its sender has abandoned can arrive after the retry. */
     LATE_DELIVERY,
     /** Kills one process, as {@code kill -9} does, and restarts it later. Data that the process has written survives, even if it was not synced. */
-    KILL;
+    KILL,
+    /**
+     * Drops all packets of one TCP connection without notifying either end, as a NAT or a load balancer can. The connection never works again, even
+     * after the other faults have ended. New connections are not affected.
+     */
+    BLACK_HOLE;
 
     /** Returns whether this kind corrupts synced data, which a system survives only within the limits of a {@link FaultAtlas}. */
     public boolean damages() {

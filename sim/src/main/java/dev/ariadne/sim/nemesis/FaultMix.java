@@ -34,6 +34,7 @@ public final class FaultMix {
             FaultKind.CLOG,
             FaultKind.HANG,
             FaultKind.LATE_DELIVERY,
+            FaultKind.BLACK_HOLE,
             FaultKind.RESET,
             FaultKind.BAD_LINK,
             FaultKind.CORRUPTION);
@@ -181,6 +182,7 @@ public final class FaultMix {
             case CLOG -> new Fault.Clog(links(node, other(node, draws), draws), nanos);
             case HANG -> hang(node, other(node, draws), draws);
             case LATE_DELIVERY -> lateDelivery(node, other(node, draws), nanos, draws);
+            case BLACK_HOLE -> blackHole(node, other(node, draws), draws);
             case RESET -> new Fault.Reset(node, other(node, draws));
             case BAD_LINK -> new Fault.BadLink(node, other(node, draws), within(badLink(draws)), nanos);
             case CORRUPTION ->
@@ -290,6 +292,11 @@ public final class FaultMix {
         return draws.nextInt(4) == 0
                 ? new Fault.LateDelivery(node, other, nanos)
                 : new Fault.LateDelivery(other, node, nanos);
+    }
+
+    /** The connection can be lost before a request or before a response. */
+    private static Fault blackHole(int node, int other, Draws draws) {
+        return draws.nextBoolean() ? new Fault.BlackHole(node, other) : new Fault.BlackHole(other, node);
     }
 
     /** Returns a fault that hangs either the node that a target names or the link between two nodes. */

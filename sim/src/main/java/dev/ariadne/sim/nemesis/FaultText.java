@@ -34,6 +34,8 @@ final class FaultText {
             new Form("hang", Group.NETWORK, Fault.Hang.class, "target heard then for"),
             new Form("clog", Group.NETWORK, Fault.Clog.class, "links for"),
             new Form("late-delivery", Group.NETWORK, Fault.LateDelivery.class, "from to for"),
+            new Form("black-hole", Group.NETWORK, Fault.BlackHole.class, "from to"),
+            new Form("stall-connection", Group.NETWORK, Fault.StallConnection.class, "from to for"),
             new Form("reset", Group.NETWORK, Fault.Reset.class, "one other"),
             new Form("network", Group.NETWORK, Fault.Network.class, "quality for"),
             new Form("bad-link", Group.NETWORK, Fault.BadLink.class, "from to quality for"),

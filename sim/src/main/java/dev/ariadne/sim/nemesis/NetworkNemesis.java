@@ -12,7 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -44,6 +46,7 @@ final class NetworkNemesis {
     /** If the fault is a network fault, begins it and returns true. Otherwise returns false. */
     boolean begin(FaultCase it) {
         Fault fault = it.fault;
+        Runnable onEffect = () -> it.feel(true);
         if (fault instanceof Fault.Partition f) {
             cut(it, across(f.sides()), f.nanos());
         } else if (fault instanceof Fault.CutLink f) {
@@ -57,7 +60,14 @@ final class NetworkNemesis {
         } else if (fault instanceof Fault.Clog f) {
             clog(it, f);
         } else if (fault instanceof Fault.LateDelivery f) {
-            delay(it, f);
+            beginInStack(f.to(), OptionalLong.of(f.nanos()), stack -> stack.delayNextMessage(f.from(), onEffect));
+        } else if (fault instanceof Fault.BlackHole f) {
+            beginInStack(f.from(), OptionalLong.empty(), stack -> stack.loseNextConnection(f.to(), onEffect));
+        } else if (fault instanceof Fault.StallConnection f) {
+            beginInStack(
+                    f.from(),
+                    OptionalLong.of(f.nanos()),
+                    stack -> stack.stallNextConnection(f.to(), f.nanos() / 3, onEffect));
         } else if (fault instanceof Fault.Reset f) {
             reset(it, f);
         } else if (fault instanceof Fault.Network f) {
@@ -101,21 +111,26 @@ final class NetworkNemesis {
         });
     }
 
-    private void delay(FaultCase it, Fault.LateDelivery f) {
-        SimProcess receiver = supervisor.process(f.to());
-        Booted program = receiver.booted();
+    /**
+     * Begins a fault that a process's network stack implements.
+     *
+     * @param begin returns the action that ends the fault, which runs when all faults end or the optional duration is over
+     */
+    private void beginInStack(int node, OptionalLong nanos, Function<Booted, Runnable> begin) {
+        SimProcess process = supervisor.process(node);
+        Booted program = process.booted();
         if (program != null) {
-            Runnable release = program.delayNextMessage(f.from(), () -> it.feel(true));
+            Runnable release = begin.apply(program);
             Runnable delivery = () -> {
-                if (program.equals(receiver.booted())) { // a crash discards the held messages
+                if (program.equals(process.booted())) { // a crash discards the held messages
                     release.run();
                 }
             };
-            deliveries.put(delivery, f.to());
-            agenda.after(f.nanos(), () -> {
+            deliveries.put(delivery, node);
+            nanos.ifPresent(duration -> agenda.after(duration, () -> {
                 deliveries.remove(delivery);
                 delivery.run();
-            });
+            }));
         }
     }
 

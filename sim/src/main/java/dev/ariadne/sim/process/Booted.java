@@ -22,6 +22,26 @@ public interface Booted {
         return () -> {};
     }
 
+    /**
+     * Permanently drops all packets of the next TCP connection on which this process sends data to a peer. Returns an action that cancels the loss
+     * if it has not begun.
+     *
+     * @param onLoss runs when the first packet is dropped
+     */
+    @Internal
+    default Runnable loseNextConnection(int peer, Runnable onLoss) {
+        return () -> {};
+    }
+
+    /**
+     * Like {@link #loseNextConnection}, but the returned action also ends a loss that has begun. It does not if the process has sent a further
+     * request on the connection after the given time without a response.
+     */
+    @Internal
+    default Runnable stallNextConnection(int peer, long patienceNanos, Runnable onLoss) {
+        return () -> {};
+    }
+
     /** Returns whether a reset of the link to a peer would break a connection. */
     @Internal
     default boolean isConnectedTo(int peer) {

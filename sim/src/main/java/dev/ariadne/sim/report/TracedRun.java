@@ -1,6 +1,7 @@
 package dev.ariadne.sim.report;
 
 import dev.ariadne.sim.cause.Conclusion;
+import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Sim;
@@ -19,6 +20,7 @@ import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.MachineLogs;
 import dev.ariadne.sim.story.Page;
+import dev.ariadne.sim.workload.Reference;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
@@ -148,6 +150,8 @@ public record TracedRun(
         sim.plan().knobs().forEach((name, value) -> {
             if (!List.of(DiskModel.KNOB, Scheduling.KNOB, EpisodePlan.KNOB, FaultWindow.OVERRUN_KNOB)
                             .contains(name)
+                    && !name.startsWith(Reference.KNOB)
+                    && !name.startsWith(Alarms.KNOWN_KNOB)
                     && !name.matches("startup\\d+\\.end")) {
                 all.add(name + "=" + value);
             }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.run;
 
+import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.SeedFailure;
@@ -83,7 +84,9 @@ public record FailureKind(String title, String place) {
                 if (isThrown(failure)) {
                     yield failure.where() instanceof DeadlockError ? FailureType.DEADLOCK.label : ofThrown;
                 }
-                yield isOfSimulator(failure) ? check : "Check \"" + check + "\" failed";
+                yield isOfSimulator(failure) || failure.where() instanceof Alarm
+                        ? check
+                        : "Check \"" + check + "\" failed";
             }
         };
     }

@@ -3,8 +3,10 @@ package dev.ariadne.sim.search;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
+import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -12,6 +14,7 @@ import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.world.Reseed;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -73,7 +76,8 @@ public record Branch(Plan given, long generatesFrom, Optional<Script> script) {
         List<Script.Line> lines = plan.faults().stream()
                 .map(line -> new Script.Line(line.at(), "planned", line.fault()))
                 .toList();
-        return ofScript(plan.seed(), new Script(position - 1, null, lines));
+        return ofScript(plan.seed(), new Script(position - 1, null, lines))
+                .withKnobs(Maps.filterKeys(plan.knobs(), knob -> knob.startsWith(Alarms.KNOWN_KNOB)));
     }
 
     /** Returns a plan for this run. It is used when the run hangs and therefore cannot supply its own plan. */
@@ -99,9 +103,18 @@ public record Branch(Plan given, long generatesFrom, Optional<Script> script) {
         return new Branch(parent.withFaults(faults).withReseeds(reseeds), reseed.at());
     }
 
+    /** Returns this run with further knobs. */
+    public Branch withKnobs(Map<String, String> more) {
+        TreeMap<String, String> all = new TreeMap<>(given.knobs());
+        all.putAll(more);
+        return new Branch(given.withKnobs(all), generatesFrom, script);
+    }
+
     /** Returns whether the seed alone replays the run. */
     public boolean isOrdinary() {
-        return isFresh() && !searchesDataRaces();
+        return isFresh()
+                && !searchesDataRaces()
+                && given.knobs().keySet().stream().noneMatch(knob -> knob.startsWith(Alarms.KNOWN_KNOB));
     }
 
     public boolean searchesDataRaces() {

@@ -19,6 +19,11 @@ final class StepFaults {
     /** A disk error lasts just long enough to hit the call of its step. */
     private static final long DISK_ERROR_NANOS = 1_000_000;
 
+    /** A silent connection lasts this many usual outages, so that it outlasts a client's timeouts more than once. */
+    private static final int STALL_OUTAGES = 3;
+
+    private static final int REGULAR_PASSES = 10;
+
     static final String KILL = "kill";
     static final String POWER_LOSS = "power loss";
     static final String CLOCK_BACK = "wall clock back";
@@ -60,7 +65,7 @@ final class StepFaults {
         StepFaults faults = new StepFaults(space, visits.machine(), outage);
         if (!visits.step().isDisk()) {
             faults.addCrashes(2);
-            faults.addAtSend(visits.peer());
+            faults.addAtSend(visits.peer(), visits.times().size() >= REGULAR_PASSES);
         } else if (Stream.of(DiskCall.WRITE, DiskCall.SYNC, DiskCall.META).anyMatch(visits::makes)) {
             faults.addCrashes(1); // a crash at a read has the same effect as a crash at the next change
             faults.addAtDiskCall(visits);
@@ -107,7 +112,8 @@ final class StepFaults {
                 : new Fault.Crash(machine, Crash.POWER_FAILURE, down);
     }
 
-    private void addAtSend(int peer) {
+    /** @param isRegular whether the step is that of an ordinary request, as opposed to a handshake */
+    private void addAtSend(int peer, boolean isRegular) {
         boolean isVictim = space.victims().contains(machine);
         if (isVictim) {
             add(PAUSE, 0, new Fault.Pause(machine, outage), FaultKind.PAUSE);
@@ -126,6 +132,7 @@ final class StepFaults {
         if (space.takesPart(peer) && (isVictim || space.victims().contains(peer))) {
             Fault late = new Fault.LateDelivery(machine, peer, outage);
             add(LATE_DELIVERY, 1, late, FaultKind.LATE_DELIVERY, FaultKind.CLOG, FaultKind.HANG);
+            addLostConnection(peer, isRegular);
             add("outgoing cut", 1, new Fault.CutLink(machine, peer, outage), FaultKind.CUT_LINK);
             add("incoming cut", 2, new Fault.CutLink(peer, machine, outage), FaultKind.CUT_LINK);
             add("reset", 2, new Fault.Reset(machine, peer), FaultKind.RESET);
@@ -139,6 +146,20 @@ final class StepFaults {
             if (isTargeted) {
                 choices.add(new Choice(kind, kind, new Fault.Custom(kind, target, outage), 2));
             }
+        }
+    }
+
+    /**
+     * A test that requests late messages has not agreed to lose a connection. If it has declared no limit on outages, it gets a stall instead, which
+     * becomes permanent only for a client that keeps sending requests on the silent connection.
+     */
+    private void addLostConnection(int peer, boolean isRegular) {
+        FaultSpace.Timing timing = space.timing();
+        if (space.has(FaultKind.BLACK_HOLE)) {
+            add("lost connection", 1, new Fault.BlackHole(machine, peer), FaultKind.BLACK_HOLE);
+        } else if (isRegular && space.clients().contains(machine) && timing.outageLimit() > timing.outage()) {
+            Fault stall = new Fault.StallConnection(machine, peer, STALL_OUTAGES * timing.outage());
+            add("silent connection", 2, stall, FaultKind.LATE_DELIVERY);
         }
     }
 

@@ -123,6 +123,11 @@ final class TrialFinder {
                                 && !visits.step().isDisk())
                         .toList();
                 TimedTrials.of(stage, sends, seed).forEach(sink);
+                List<StepVisits> steps = all.stream()
+                        .filter(visits -> visits.window() == stage.window())
+                        .toList();
+                RareStepTrials.of(stage, steps, windows.get(stage.window()).from(), seed)
+                        .forEach(sink);
             }
             addDiskCalls(stage, windows.get(stage.window()).from(), all, run, seed);
         }

@@ -27,6 +27,9 @@ final class PollingLoop {
 
     private static final long CALL_NANOS = 2_000;
 
+    /** A loop that has lasted this long is worth a warning. */
+    private static final long LONG_NANOS = 2_000_000_000;
+
     private int callsAtThisInstant;
     private int misses;
     private long lastPollAt;
@@ -56,6 +59,11 @@ final class PollingLoop {
         pausedNanos += pause;
         misses = 0;
         return pause;
+    }
+
+    /** Returns whether the pause that has just been computed makes the loop a long one. */
+    boolean hasJustBecomeLong(long pause) {
+        return pausedNanos >= LONG_NANOS && pausedNanos - pause < LONG_NANOS;
     }
 
     /**

@@ -63,6 +63,7 @@ public final class NetworkStack implements Booted {
     private final TreeMap<ConnectionKey, List<Packet>> stalled = new TreeMap<>();
 
     private final LateMessages late = new LateMessages();
+    private final LostConnections lost = new LostConnections();
     private final AbortedStreams aborted;
     private final UdpSockets udp = new UdpSockets(this);
     private final TreeMap<Long, Ping> pings = new TreeMap<>();
@@ -196,7 +197,7 @@ public final class NetworkStack implements Booted {
         }
         IpAddress source = IpAddress.ofHost(from);
         if (packet.group() == null) {
-            if (!late.holds(from, packet)) {
+            if (!lost.dropsIncoming(from, packet) && !late.holds(from, packet)) {
                 receive(source, ownAddress, packet);
             }
         } else {
@@ -343,6 +344,34 @@ public final class NetworkStack implements Booted {
         return () -> host.after(0, () -> late.end(delay).forEach(p -> receive(IpAddress.ofHost(peer), ownAddress, p)));
     }
 
+    @Override
+    @Internal
+    public Runnable loseNextConnection(int peer, Runnable onLoss) {
+        LostConnections.Loss loss = lost.begin(peer, onLoss);
+        return () -> {
+            if (loss.first() == null) {
+                lost.end(loss);
+            }
+        };
+    }
+
+    @Override
+    @Internal
+    public Runnable stallNextConnection(int peer, long patienceNanos, Runnable onLoss) {
+        LostConnections.Loss loss = lost.begin(peer, onLoss);
+        return () -> {
+            Packet first = loss.first();
+            boolean isStillUsed = first != null
+                    && connections.values().stream()
+                            .anyMatch(end -> end.local.port() == first.fromPort()
+                                    && end.remote.equals(new HostPort(peer, first.toPort()))
+                                    && end.hasSentRequestSince(first.sentAt() + patienceNanos));
+            if (!isStillUsed) {
+                lost.end(loss);
+            }
+        };
+    }
+
     // Calls from the parts of the stack.
 
     boolean isMachine() {
@@ -467,7 +496,7 @@ public final class NetworkStack implements Booted {
     void send(IpAddress source, IpAddress destination, Packet p) {
         if (isLocal(destination)) {
             host.after(settings.loopbackNanos(), () -> receive(source, destination, p));
-        } else {
+        } else if (!lost.dropsOutgoing(destination.host(), p)) {
             host.send(destination.host(), p.encode(), p.label());
         }
     }

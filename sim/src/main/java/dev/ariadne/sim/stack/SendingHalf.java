@@ -37,6 +37,9 @@ final class SendingHalf {
     /** The first sequence number beyond the peer's receive window. It never decreases. */
     private long permitted;
 
+    /** The time of the host's clock at which the program last wrote data. */
+    long lastWriteAt = Long.MIN_VALUE;
+
     /** The sequence number of the FIN, once it is known. */
     private long end = NEVER;
 
@@ -84,6 +87,7 @@ final class SendingHalf {
     int write(byte[] from, int offset, int length) {
         int count = Math.min(length, bytes.room());
         bytes.add(from, offset, count);
+        lastWriteAt = count > 0 ? host.now() : lastWriteAt;
         transmit();
         return count;
     }

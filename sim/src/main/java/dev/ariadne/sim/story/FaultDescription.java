@@ -161,6 +161,12 @@ public final class FaultDescription {
         } else if (fault instanceof Fault.LateDelivery f) {
             return "one message from " + name(f.from()) + " to " + name(f.to()) + " arrives " + duration(f.nanos())
                     + " late";
+        } else if (fault instanceof Fault.BlackHole f) {
+            return "one connection from " + name(f.from()) + " to " + name(f.to())
+                    + " is lost silently and permanently";
+        } else if (fault instanceof Fault.StallConnection f) {
+            return "one connection from " + name(f.from()) + " to " + name(f.to()) + " is silent" + lasting(f.nanos())
+                    + ", and permanently if " + name(f.from()) + " keeps using it";
         } else if (fault instanceof Fault.Isolate f) {
             return "the current " + f.target() + " is isolated" + lasting(f.nanos());
         } else if (fault instanceof Fault.Hang f) {

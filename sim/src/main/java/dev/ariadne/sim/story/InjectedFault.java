@@ -85,6 +85,8 @@ public record InjectedFault(
     private static String networkSubject(Fault fault, Chronicle run) {
         if (fault instanceof Fault.LateDelivery late) {
             return "The late message from " + run.nameOf(late.from()) + " to " + run.nameOf(late.to());
+        } else if (fault instanceof Fault.BlackHole || fault instanceof Fault.StallConnection) {
+            return "The silent connection";
         } else if (fault instanceof Fault.Partition partition
                 && partition.sides().get(0).size() == 1) {
             return "The partition of " + run.nameOf(partition.sides().get(0).get(0));

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.schedule.Scheduling;
 
 /** Accounts for the processor time of one thread, and pauses the thread while its work takes simulated time. */
@@ -19,6 +20,9 @@ final class Computation {
     /** A thread that only waits for shorter times than this is still busy. */
     private static final long SHORT_WAIT_NANOS = 10_000;
 
+    /** A thread that has computed for this long without a wait is reported as a busy loop. */
+    private static final long BUSY_LOOP_NANOS = 2_000_000_000;
+
     private final SimThread thread;
     private final Threads threads;
     private final ClockPolling polling = new ClockPolling();
@@ -31,6 +35,10 @@ final class Computation {
     private int clockSpins;
 
     private long cpuNanos;
+
+    /** The processor time at which the current busy period will have become a busy loop. */
+    private long busyLoopAt = BUSY_LOOP_NANOS;
+
     private boolean isComputing;
 
     Computation(SimThread thread, Threads threads) {
@@ -68,6 +76,7 @@ final class Computation {
             polling.reset();
             if (!staysBusy && nanos >= SHORT_WAIT_NANOS) {
                 busy.reset();
+                busyLoopAt = cpuNanos + BUSY_LOOP_NANOS;
             }
         }
     }
@@ -128,6 +137,10 @@ final class Computation {
     }
 
     private void computeFor(long nanos) {
+        if (cpuNanos >= busyLoopAt) {
+            busyLoopAt = Long.MAX_VALUE;
+            thread.raise(GenericCheck.BUSY_LOOP, "it has been spinning for 2 s without waiting.");
+        }
         isComputing = true;
         useProcessor(nanos);
         thread.waits.waitFor(nanos, false);

@@ -24,6 +24,17 @@ public final class Stacks {
         return guest == null ? thread.getStackTrace() : guest.stackTrace();
     }
 
+    /** Returns the stack trace of an exception, which the current thread may still print. */
+    public static StackTraceElement[] of(Throwable thrown) {
+        return Guest.of(Thread.currentThread()) instanceof SimThread current
+                ? of(current, thrown)
+                : plain(thrown.getStackTrace());
+    }
+
+    public static StackTraceElement[] ofCurrentThread() {
+        return plain(new Throwable().getStackTrace());
+    }
+
     /** Returns a stack trace without the simulator's frames. */
     static StackTraceElement[] plain(StackTraceElement[] stack) {
         return Arrays.stream(stack)
@@ -59,9 +70,7 @@ public final class Stacks {
 
     /** Returns the innermost line of the program in an exception's stack trace, or else its innermost line. */
     public static String place(Throwable thrown) {
-        return Guest.of(Thread.currentThread()) instanceof SimThread current
-                ? place(current, thrown)
-                : place(plain(thrown.getStackTrace()));
+        return place(of(thrown));
     }
 
     /** Returns a thread's current line in the program, or else in the JDK. */

@@ -34,6 +34,8 @@ class PlanTextTest {
             new Fault.Hang("leader", 1, 2, 9),
             new Fault.Clog(List.of(new Direction(0, 1)), 9),
             new Fault.LateDelivery(0, 1, 5),
+            new Fault.BlackHole(0, 1),
+            new Fault.StallConnection(0, 1, 5),
             new Fault.Reset(0, 1),
             new Fault.Network(
                     new LinkQuality(

@@ -32,7 +32,7 @@ public enum SimOption {
             TEXT,
             BATCH,
             "600 0",
-            "Allows this number of seconds each for shrinking a failure and for the experiments. Zero turns both off. A replay is shrunk only if this option is set."),
+            "Allows this number of seconds for each stage of shrinking and of the experiments. The default is 60. Zero turns both off. A replay is shrunk only if this option is set."),
     INEVITABLE(
             "sim.inevitable",
             TEXT,
@@ -134,7 +134,7 @@ public enum SimOption {
             "Sets the real time after which a run is abandoned. It replaces the annotation's limit. With `-Dsim.all`, it applies to each test, also on a plain JVM, and its default is 180."),
 
     KEEP_GOING("sim.keepGoing", FLAG, SIM_TEST, "", "Runs all seeds after a failure, to show how often it occurs."),
-    FAILURES("sim.failures", NUMBER, SIM_TEST, "3", "Stops after this number of failures."),
+    FAILURES("sim.failures", NUMBER, SIM_TEST, "3", "Stops after this number of failed runs."),
     STATS(
             "sim.stats",
             FLAG,

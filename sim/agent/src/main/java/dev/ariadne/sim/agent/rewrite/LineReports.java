@@ -13,7 +13,7 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * Makes a method of the user's code report each line that it executes, and each exception that it catches or lets escape. Only traced runs listen to
- * the reports, and they are not scheduling points.
+ * the lines. The reports are not scheduling points.
  */
 final class LineReports extends MethodVisitor {
     private final ProgramMethod method;

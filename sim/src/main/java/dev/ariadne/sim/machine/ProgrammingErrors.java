@@ -1,0 +1,68 @@
+package dev.ariadne.sim.machine;
+
+import dev.ariadne.sim.hook.TraceHooks;
+import dev.ariadne.sim.thread.Stacks;
+import java.nio.BufferOverflowException;
+import java.nio.BufferUnderflowException;
+import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
+import java.util.EmptyStackException;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+
+/** Recognizes the exceptions that no API uses to report an outage. The methods run no code of the program, so they do not affect a run. */
+final class ProgrammingErrors {
+    /** Bounds the search through an exception's causes, which can form a cycle. */
+    private static final int CAUSES_MAX = 20;
+
+    private static final List<Class<? extends Throwable>> TYPES = List.of(
+            ArithmeticException.class,
+            ArrayStoreException.class,
+            AssertionError.class,
+            BufferOverflowException.class,
+            BufferUnderflowException.class,
+            ClassCastException.class,
+            ConcurrentModificationException.class,
+            EmptyStackException.class,
+            IllegalMonitorStateException.class,
+            IllegalThreadStateException.class,
+            IndexOutOfBoundsException.class,
+            NegativeArraySizeException.class,
+            NullPointerException.class,
+            StackOverflowError.class);
+
+    private ProgrammingErrors() {}
+
+    /** Returns an exception followed by its causes. */
+    static List<Throwable> chain(Throwable thrown) {
+        List<Throwable> chain = new ArrayList<>();
+        for (Throwable next = thrown; next != null && chain.size() < CAUSES_MAX; next = TraceHooks.causeOf(next)) {
+            chain.add(next);
+        }
+        return chain;
+    }
+
+    /** Returns the innermost programming error among an exception and its causes. */
+    static Optional<Throwable> find(Throwable thrown) {
+        return chain(thrown).stream().filter(ProgrammingErrors::isError).reduce((outer, inner) -> inner);
+    }
+
+    private static boolean isError(Throwable thrown) {
+        Class<?> type = thrown.getClass();
+        if (type == IllegalStateException.class || type == NoSuchElementException.class) {
+            // Pools and clients use these types for outages too, but then they explain the outage.
+            return TraceHooks.causeOf(thrown) == null
+                    && (TraceHooks.messageOf(thrown) == null || isFromCollection(thrown));
+        } else if (type == IllegalArgumentException.class) {
+            // A typical case is a remaining time that has become negative.
+            return TraceHooks.causeOf(thrown) == null;
+        }
+        return TYPES.stream().anyMatch(listed -> listed.isInstance(thrown));
+    }
+
+    private static boolean isFromCollection(Throwable thrown) {
+        StackTraceElement[] stack = Stacks.of(thrown);
+        return stack.length > 0 && stack[0].getClassName().startsWith("java.util.");
+    }
+}

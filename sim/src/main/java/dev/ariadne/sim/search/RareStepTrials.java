@@ -1,0 +1,111 @@
+package dev.ariadne.sim.search;
+
+import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultSpace;
+import dev.ariadne.sim.schedule.Step;
+import dev.ariadne.sim.schedule.StepVisits;
+import dev.ariadne.sim.search.Script.Line;
+import dev.ariadne.sim.search.StepFaults.Choice;
+import dev.ariadne.sim.search.Trial.Exact;
+import dev.ariadne.sim.search.Trial.Group;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Lists pairs of faults at the steps that a server passes only rarely, such as those of a snapshot. Pairs at fixed times almost never hit such a
+ * step. The steps of a change of leader need no entry here, because a first fault leads to them, and {@link TrialFinder} then adds further ones.
+ */
+final class RareStepTrials {
+    /** A step is rare if another step of its machine is at least this many times as frequent. */
+    private static final int RARITY = 10;
+
+    /** Each pair needs a run of its own, so a round tries only this many steps, and after most single faults. */
+    private static final int STEPS_MAX = 6;
+
+    private static final int RANK = 4;
+
+    private final Stage stage;
+    private final FaultSpace space;
+    private final long seed;
+    private final long usual;
+    private final List<Trial> trials = new ArrayList<>();
+
+    private RareStepTrials(Stage stage, long seed) {
+        this.stage = stage;
+        this.seed = seed;
+        space = stage.space();
+        usual = stage.durations().usual();
+    }
+
+    /**
+     * @param steps the steps of the stage's window in the run without faults
+     * @param from the time at which that window opened
+     */
+    static List<Trial> of(Stage stage, List<StepVisits> steps, long from, long seed) {
+        RareStepTrials all = new RareStepTrials(stage, seed);
+        Set<List<StackTraceElement>> lines = new LinkedHashSet<>();
+        for (StepVisits visits : steps) {
+            long offset = visits.times().get(0) - from;
+            boolean isRare = steps.stream()
+                    .anyMatch(other -> other.machine() == visits.machine()
+                            && other.times().size() >= RARITY * visits.times().size());
+            // The first requests pass many steps only once, because they open connections and files.
+            if (isRare
+                    && offset >= stage.warmUp()
+                    && offset < stage.space().timing().window()
+                    && stage.space().canCrash(visits.machine())
+                    && lines.size() < STEPS_MAX
+                    && lines.add(visits.step().lines())) {
+                all.addPairs(visits, offset);
+            }
+        }
+        return all.trials;
+    }
+
+    private void addPairs(StepVisits visits, long offset) {
+        int machine = visits.machine();
+        Optional<Choice> kill = find(StepFaults.instantFaultsOf(machine, space, usual), StepFaults.KILL);
+        if (kill.isEmpty()) {
+            return;
+        }
+        long early = Math.max(0, offset - usual / 2);
+        // The machine crashes in the step while a peer is away, which then needs what the step has produced.
+        space.victims().stream()
+                .filter(other -> other != machine)
+                .findFirst()
+                .flatMap(other -> find(StepFaults.outagesOf(other, space, usual), StepFaults.PARTITION))
+                .ifPresent(away -> add(machine, line(early, away), atStep(visits, early, kill.get())));
+        // The machine completes the step in isolation, and crashes before the others learn of it.
+        find(StepFaults.outagesOf(machine, space, usual), StepFaults.PARTITION)
+                .ifPresent(cut -> add(machine, atStep(visits, offset - 1, cut), line(offset + usual / 3, kill.get())));
+        // The machine is killed in the step, and loses power before it has synced what its recovery has found.
+        find(StepFaults.instantFaultsOf(machine, space, usual), StepFaults.POWER_LOSS)
+                .filter(any -> visits.step().isDisk())
+                .ifPresent(power ->
+                        add(machine, atStep(visits, offset - 1, kill.get()), line(offset + usual / 10, power)));
+    }
+
+    private static Optional<Choice> find(List<Choice> choices, String label) {
+        return choices.stream().filter(choice -> choice.label().equals(label)).findFirst();
+    }
+
+    private Line line(long offset, Choice choice) {
+        return new Line(Math.min(offset, space.timing().window() - 1), choice.kind(), choice.fault());
+    }
+
+    private static Line atStep(StepVisits visits, long offset, Choice choice) {
+        String site = visits.step().name(visits.peer(), false).toString();
+        return new Line(offset, choice.kind(), new Fault.AtSite(visits.machine(), site, 1, choice.fault()));
+    }
+
+    private void add(int machine, Line first, Line second) {
+        Group group = new Group(stage, machine, "pair at a rare step", Step.NO_PEER, false, true);
+        List<Line> placed = List.of(first, second);
+        List<Line> lines =
+                placed.stream().map(line -> line.shiftedBy(-first.offset())).toList();
+        trials.add(new Trial(group, RANK, lines, List.of(), usual, null, new Exact(seed, placed)));
+    }
+}

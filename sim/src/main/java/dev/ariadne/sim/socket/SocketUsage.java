@@ -1,0 +1,21 @@
+package dev.ariadne.sim.socket;
+
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/**
+ * The TCP connections whose sockets a process has open. Durations are nanoseconds.
+ *
+ * @param sentBytes the data that the process has ever sent, including that of closed sockets and datagrams
+ */
+@Internal
+public record SocketUsage(long sentBytes, List<Connection> connections) {
+    /**
+     * One connection.
+     *
+     * @param peer the host name and port of the other end
+     * @param hasEnded whether the program has read the end of the stream or received an error
+     * @param unusedNanos the time since the program last sent data on the connection or noticed its end
+     */
+    public record Connection(String peer, boolean isOutgoing, boolean hasEnded, long unusedNanos) {}
+}

@@ -1,0 +1,157 @@
+package dev.ariadne.sim.workload;
+
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.workload.Load.Call;
+import dev.ariadne.sim.workload.Load.Failure;
+import dev.ariadne.sim.workload.Outcomes.Share;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides whether a load has recovered. It has once every thread has completed a new operation, and the recent operations have succeeded as often
+ * as in the reference run. Times are nanoseconds.
+ */
+final class Recovery {
+    /** Clients back off for up to two minutes, and Linux abandons a connect after 127 s. The last quarter of this time is the evidence. */
+    static final Duration LIMIT = Duration.ofSeconds(400);
+
+    /** An operation that has been running for this long after the faults counts as one that never ends. */
+    static final Duration ENDLESS = Duration.ofMinutes(5);
+
+    private static final long SHORTEST = TimeUnit.SECONDS.toNanos(2);
+
+    /** The operations of at least this time must have succeeded. A shorter time misses a single broken connection in a pool. */
+    private static final long RECENT = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long LATE = TimeUnit.SECONDS.toNanos(5);
+
+    /** Most loads recover within this time, so they need no reference run. */
+    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(15);
+
+    /** The rounds become rarer after each such period, which bounds the cost of a load that does not recover. */
+    private static final long SLOWDOWN_PERIOD = TimeUnit.SECONDS.toNanos(20);
+
+    private static final String SUCCESSES = "successes-per-mille";
+    private static final String LONGEST = "longest-millis";
+
+    private final Load load;
+    private final Harness harness;
+    private final long start;
+    private boolean isComplete;
+
+    /** Starts to measure now. */
+    Recovery(Load load, Harness harness) {
+        this.load = load;
+        this.harness = harness;
+        start = harness.world().now();
+    }
+
+    /** Records the usual service of a load in the reference run. */
+    static void measure(Load load, Harness harness) {
+        long now = harness.world().now();
+        Share share = load.outcomes.share(0, now, Long.MAX_VALUE);
+        if (share.all() > 0) {
+            harness.reference().put(load.measurement(SUCCESSES), share.perMille());
+            harness.reference().put(load.measurement(LONGEST), load.outcomes.longest(0, now) / 1_000_000);
+        }
+    }
+
+    /** Returns how many of 1,000 operations succeed in the reference run, or nothing if the test has failed there. */
+    static OptionalLong usualPerMille(Load load, Harness harness) {
+        return harness.reference().get(load.measurement(SUCCESSES));
+    }
+
+    private long elapsed() {
+        return harness.world().now() - start;
+    }
+
+    private long usualPerMille() {
+        return elapsed() < PATIENCE ? 1_000 : usualPerMille(load, harness).orElse(1_000);
+    }
+
+    private long lateNanos() {
+        long usualMillis = elapsed() < PATIENCE
+                ? 0
+                : harness.reference().get(load.measurement(LONGEST)).orElse(0);
+        return LATE + 2 * TimeUnit.MILLISECONDS.toNanos(usualMillis);
+    }
+
+    /** Returns the start of the interval that counts. It includes the last operation of each thread. */
+    private long recentStart() {
+        long byTime = harness.world().now() - Math.max(RECENT, elapsed() / 4);
+        return load.workers.stream().mapToLong(worker -> worker.lastEnd - 1).reduce(byTime, Math::min);
+    }
+
+    private Share recent() {
+        return load.outcomes.share(recentStart(), harness.world().now(), lateNanos());
+    }
+
+    /** Returns whether the load has recovered, or has been shown to fail without faults too. */
+    boolean isComplete() {
+        load.slowdown = 1 + (int) (elapsed() / SLOWDOWN_PERIOD);
+        isComplete = isComplete || (elapsed() >= SHORTEST && (usualPerMille() == 0 || hasRecovered()));
+        return isComplete;
+    }
+
+    private boolean hasRecovered() {
+        long now = harness.world().now();
+        if (!load.isOpen()
+                || load.workers.stream().anyMatch(worker -> worker.lastStart < start)
+                || load.oldestCall()
+                        .filter(call -> now - call.start() >= lateNanos())
+                        .isPresent()) {
+            return false;
+        }
+        Share recent = recent();
+        long usual = usualPerMille();
+        // If operations also fail without faults, a correct program reaches this share by chance within a few seconds.
+        return usual == 1_000 ? recent.successes() == recent.all() : 10 * recent.perMille() >= 9 * usual;
+    }
+
+    /**
+     * Raises an alarm unless the load has recovered.
+     *
+     * @param event the start of the recovery, such as "the faults ended"
+     */
+    void check(String event) {
+        Failure failure = load.lastFailure;
+        Optional<Call> oldest = load.oldestCall();
+        long now = harness.world().now();
+        String since = TimeUnit.NANOSECONDS.toSeconds(elapsed()) + " s after " + event;
+        if (isComplete) {
+            if (failure != null && load.workload.acknowledged.isEmpty()) {
+                load.raiseAt(
+                        failure,
+                        GenericCheck.RECOVERY,
+                        "No operation of " + load.workload.name
+                                + " succeeds, even without faults. The last one failed with " + failure.text());
+            }
+        } else if (oldest.isPresent() && now - oldest.get().start() >= ENDLESS.toNanos()) {
+            raiseEndless(load, oldest.get(), since);
+        } else {
+            Share recent = recent();
+            OptionalLong usual = usualPerMille(load, harness);
+            String detail = "The workload " + load.workload.name + " has not recovered " + since + ": "
+                    + recent.successes() + " of its last " + recent.all() + " operations succeeded within "
+                    + TimeUnit.NANOSECONDS.toSeconds(lateNanos()) + " s"
+                    + (usual.isPresent() ? ", but " + usual.getAsLong() / 10 + "% do without faults." : ".");
+            if (failure != null && failure.at() >= recentStart()) {
+                load.raiseAt(
+                        failure,
+                        GenericCheck.RECOVERY,
+                        detail + "\n" + failure.id() + " failed with " + failure.text());
+            } else {
+                harness.alarms().raise(GenericCheck.RECOVERY, detail);
+            }
+        }
+    }
+
+    static void raiseEndless(Load load, Call call, String since) {
+        load.raiseAt(
+                call,
+                GenericCheck.UNFINISHED_OPERATION,
+                "began at " + Load.seconds(call.start()) + ", and is still running " + since + ".");
+    }
+}

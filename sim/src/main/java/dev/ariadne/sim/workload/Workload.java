@@ -1,0 +1,142 @@
+package dev.ariadne.sim.workload;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
+
+import dev.ariadne.sim.machine.Machine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats one operation in several threads during the next {@code Sim.run}, and checks that the operation works again after the faults.
+ *
+ * <pre>{@code
+ * sim.server("cache", CacheServer.class);
+ * sim.workload("app", () -> {
+ *     CacheClient cache = new CacheClient("cache", 7000);
+ *     return id -> assertThat(cache.echo(id)).isEqualTo(id);
+ * });
+ * sim.run(Faults.usual());
+ * }</pre>
+ *
+ * <p>The constants of {@link dev.ariadne.sim.check.GenericCheck} describe the checks. Call the methods that change settings before {@code Sim.run}.
+ */
+public final class Workload {
+    private static final int THREADS_MAX = 1_000;
+
+    final String name;
+    final Machine machine;
+    final Setup setup;
+    final List<Class<? extends Exception>> expected = new ArrayList<>();
+    final List<String> attempted = new ArrayList<>();
+    final List<String> acknowledged = new ArrayList<>();
+
+    int threads = 4;
+    Duration interval = Duration.ofSeconds(1);
+
+    @Nullable
+    Duration timeLimit;
+
+    boolean retries;
+    boolean probesCapacity;
+    boolean hasStarted;
+
+    /** One use of the system under test. */
+    @FunctionalInterface
+    public interface Operation {
+        /**
+         * Must throw an exception unless the operation has achieved its effect. For example, it must wait for the acknowledgement of a message, and
+         * throw on an HTTP error status. A failed assertion fails the run.
+         *
+         * @param id is unique within the run, such as {@code app-17}
+         */
+        void run(String id) throws Exception;
+    }
+
+    /** Creates the objects that the threads share, such as a client library. It runs on the workload's machine. */
+    @FunctionalInterface
+    public interface Setup {
+        Operation open() throws Exception;
+    }
+
+    Workload(String name, Machine machine, Setup setup) {
+        this.name = name;
+        this.machine = machine;
+        this.setup = setup;
+    }
+
+    /** Sets the number of threads that share the operation. The default is 4, so pass 1 if the operation is not thread-safe. */
+    public Workload threads(int count) {
+        checkArgument(
+                count >= 1 && count <= THREADS_MAX,
+                "The workload %s needs from 1 to %s threads, but got %s.",
+                name,
+                THREADS_MAX,
+                count);
+        return change(() -> threads = count);
+    }
+
+    /** Sets the time between two rounds. In a round, all threads start together, and each runs three operations. The default is one second. */
+    public Workload every(Duration time) {
+        checkTime("every", time);
+        return change(() -> interval = time);
+    }
+
+    /** Repeats a failed operation with the same ID until it succeeds. Use this for an operation that is meant to be idempotent. */
+    public Workload retrying() {
+        return change(() -> retries = true);
+    }
+
+    /**
+     * Fails the run if an operation neither returns nor throws within the given time, even during an outage. Pass the sum of the timeouts that the
+     * operation has configured. The check tolerates a further tenth of that time, but at least one second.
+     */
+    public Workload within(Duration limit) {
+        checkTime("within", limit);
+        return change(() -> timeLimit = limit);
+    }
+
+    /**
+     * Checks after the faults that many concurrent operations can still use as many connections as without faults. This finds a pool that has leaked
+     * a slot. The operation must be thread-safe, and the pool must be limited to at most 16 connections.
+     */
+    public Workload probeCapacity() {
+        return change(() -> probesCapacity = true);
+    }
+
+    /** Declares an exception that the operation documents. It counts as an ordinary failure, even without a fault, and never as a programming error. */
+    public Workload expecting(Class<? extends Exception> type) {
+        return change(() -> expected.add(type));
+    }
+
+    /** Returns the IDs of the operations that have succeeded, in the order in which they ended. */
+    public List<String> acknowledged() {
+        return List.copyOf(acknowledged);
+    }
+
+    /** Returns the IDs of all operations that have begun, in order. One that is not acknowledged may or may not have taken effect. */
+    public List<String> attempted() {
+        return List.copyOf(attempted);
+    }
+
+    /** Returns the machine that runs the operation. */
+    public Machine machine() {
+        return machine;
+    }
+
+    private static void checkTime(String method, Duration time) {
+        checkArgument(
+                time.toMillis() >= 1 && time.toMinutes() < 5,
+                "Workload.%s needs at least 1 ms and less than 5 minutes, but got %s.",
+                method,
+                time);
+    }
+
+    private Workload change(Runnable setting) {
+        checkState(!hasStarted, "The workload %s has already started. Change its settings before sim.run.", name);
+        setting.run();
+        return this;
+    }
+}

@@ -1,0 +1,424 @@
+package workloads;
+
+import static dev.ariadne.sim.nemesis.FaultKind.BLACK_HOLE;
+import static dev.ariadne.sim.nemesis.FaultKind.KILL;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.workload.Workload;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Queue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import services.Runs;
+
+/** Each generic check has a small client with the bug that it detects, and most have a similar client that must pass. */
+@Tag("live")
+class GenericChecksTest {
+    private static final Runs RUNS = new Runs(GenericChecksTest.class);
+    private static final int TIMEOUT = 500;
+
+    /** The seed in which the system idles. */
+    private static final long IDLE_SEED = 5;
+
+    private static Workload against(Sim sim, Workload.Setup setup) {
+        sim.server("server", Echo.class);
+        return sim.workload("app", setup).threads(1);
+    }
+
+    private static void killServer(Sim sim) {
+        sim.run(Faults.of(KILL).during(ofSeconds(6)));
+    }
+
+    private static void loseConnections(Sim sim) {
+        sim.run(Faults.of(BLACK_HOLE).during(ofSeconds(6)));
+    }
+
+    private static List<String> warnings(String method, long seed) {
+        Sim run = RUNS.seed(method, seed);
+        assertThat(Runs.describe(run)).isEqualTo("passed");
+        return run.warnings();
+    }
+
+    private static String topOfStack(Sim run) {
+        return List.of(run.checks().where().getStackTrace()).toString();
+    }
+
+    // Recovery.
+
+    static void neverReconnects(Sim sim) {
+        against(sim, () -> new Echo(TIMEOUT)::call);
+        loseConnections(sim);
+    }
+
+    @Test
+    void client_that_keeps_a_lost_connection_does_not_recover() {
+        Sim run = RUNS.seed("neverReconnects", 1);
+
+        assertThat(Runs.describe(run))
+                .startsWith("No recovery: The workload app has not recovered 400 s after the faults ended: 0 of its")
+                .contains("100% do without faults", "Read timed out");
+        assertThat(topOfStack(run)).contains("Echo.call");
+    }
+
+    /** Two of three operations always fail, and after the first outage five of six do if the client is broken. */
+    private static void flaky(Sim sim, boolean isBroken) {
+        AtomicInteger calls = new AtomicInteger();
+        AtomicInteger period = new AtomicInteger(3);
+        against(sim, () -> id -> {
+                    try {
+                        Echo.once(id, TIMEOUT);
+                    } catch (IOException e) {
+                        period.set(isBroken ? 6 : 3);
+                        throw e;
+                    }
+                    if (calls.incrementAndGet() % period.get() != 0) {
+                        throw new IOException("conflict");
+                    }
+                })
+                .threads(4);
+        killServer(sim);
+    }
+
+    static void alwaysFlaky(Sim sim) {
+        flaky(sim, false);
+    }
+
+    static void flakierAfterAnOutage(Sim sim) {
+        flaky(sim, true);
+    }
+
+    @Test
+    void recovery_is_measured_against_the_share_of_successes_without_faults() {
+        assertThat(RUNS.failure("alwaysFlaky")).isEqualTo("passed");
+        assertThat(RUNS.failure("flakierAfterAnOutage"))
+                .startsWith("No recovery")
+                .contains("% do without faults");
+    }
+
+    @Test
+    void plan_keeps_the_reference_so_that_its_replay_agrees() {
+        Sim run = RUNS.seed("alwaysFlaky", 1);
+        String knob = run.plan().knobs().keySet().stream()
+                .filter(name -> name.endsWith("successes-per-mille"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(RUNS.plan("alwaysFlaky", run.plan()).world().trace().hash())
+                .isEqualTo(run.world().trace().hash());
+        assertThat(Runs.describe(RUNS.plan("alwaysFlaky", run.plan().withKnob(knob, "900"))))
+                .contains("but 90% do without faults");
+    }
+
+    // Operations that take too long.
+
+    static void readsWithoutTimeout(Sim sim) {
+        against(sim, () -> id -> Echo.once(id, 0));
+        loseConnections(sim);
+    }
+
+    @Test
+    void operation_that_never_ends_fails_with_the_stack_of_its_thread() {
+        Sim run = RUNS.seed("readsWithoutTimeout", 1);
+
+        assertThat(Runs.describe(run))
+                .startsWith("Operation never ended: The operation app-")
+                .contains("in thread app-worker-1");
+        assertThat(topOfStack(run)).contains("readLine", "Echo.call");
+    }
+
+    static void exceedsItsLimit(Sim sim) {
+        against(sim, () -> id -> Echo.once(id, 5_000)).within(ofSeconds(1));
+        loseConnections(sim);
+    }
+
+    @Test
+    void operation_that_exceeds_the_declared_limit_fails() {
+        assertThat(RUNS.failure("exceedsItsLimit"))
+                .startsWith("Time limit exceeded")
+                .endsWith("has been running for 2000 ms, but its limit is 1000 ms.");
+    }
+
+    private static void connectDuringPartition(Sim sim, int connectMillis) {
+        Machine server = sim.server("server", Echo.class);
+        Machine app = sim.client("app", client -> {
+            for (int i = 0; i < 3; i++) {
+                client.retry(() -> {
+                    try (Echo echo = new Echo(connectMillis, TIMEOUT)) {
+                        echo.call("hello");
+                    }
+                });
+                Thread.sleep(2_000);
+            }
+        });
+        sim.after(ofSeconds(1), () -> app.disconnect(server));
+        sim.after(ofSeconds(50), () -> app.reconnect(server));
+        sim.run();
+    }
+
+    static void connectsWithoutTimeout(Sim sim) {
+        connectDuringPartition(sim, 0);
+    }
+
+    static void retriesItsConnect(Sim sim) {
+        connectDuringPartition(sim, TIMEOUT);
+    }
+
+    static void mustHaveTimeouts(Sim sim) {
+        sim.failOn(GenericCheck.MISSING_TIMEOUT);
+        connectsWithoutTimeout(sim);
+    }
+
+    static void acceptsMissingTimeout(Sim sim) {
+        sim.accept(GenericCheck.MISSING_TIMEOUT, "The caller has a deadline of its own.");
+        connectsWithoutTimeout(sim);
+    }
+
+    @Test
+    void missing_timeout_warns_unless_the_test_decides_otherwise() {
+        assertThat(warnings("connectsWithoutTimeout", 1))
+                .singleElement()
+                .asString()
+                .startsWith("MISSING_TIMEOUT: app, thread main")
+                .contains("without a timeout", "within 500 ms", "Echo.<init>");
+        assertThat(warnings("retriesItsConnect", 1)).isEmpty();
+        assertThat(warnings("acceptsMissingTimeout", 1)).isEmpty();
+        assertThat(RUNS.failure("mustHaveTimeouts")).startsWith("Missing timeout: app");
+    }
+
+    // Exceptions.
+
+    private static Workload.Operation throwingDuringOutage(RuntimeException thrown) {
+        return id -> {
+            try {
+                Echo.once(id, TIMEOUT);
+            } catch (IOException e) {
+                throw new IOException("request failed", thrown);
+            }
+        };
+    }
+
+    static void wrapsNullPointer(Sim sim) {
+        against(sim, () -> throwingDuringOutage(new NullPointerException("route")));
+        killServer(sim);
+    }
+
+    static void poolIsExhausted(Sim sim) {
+        against(sim, () -> throwingDuringOutage(new NoSuchElementException("Timeout waiting for idle object")));
+        killServer(sim);
+    }
+
+    static void documentsNullPointer(Sim sim) {
+        against(sim, () -> throwingDuringOutage(new NullPointerException())).expecting(IOException.class);
+        killServer(sim);
+    }
+
+    @Test
+    void programming_error_fails_a_workload_unless_it_is_documented() {
+        assertThat(RUNS.failure("wrapsNullPointer"))
+                .startsWith("Programming error: app, thread app-worker-1")
+                .endsWith("an operation threw java.lang.NullPointerException: route");
+        assertThat(RUNS.failure("poolIsExhausted")).isEqualTo("passed");
+        assertThat(RUNS.failure("documentsNullPointer")).isEqualTo("passed");
+    }
+
+    static void attemptsEmptyList(Sim sim) {
+        sim.client("app", client -> client.attempt(() -> List.of().iterator().next()));
+        sim.run();
+    }
+
+    @Test
+    void programming_error_in_an_attempt_only_warns() {
+        assertThat(warnings("attemptsEmptyList", 1))
+                .singleElement()
+                .asString()
+                .startsWith("PROGRAMMING_ERROR: app")
+                .contains("NoSuchElementException", "GenericChecksTest.java");
+    }
+
+    /** The operation fails only if a thread is held for a millisecond between two of its lines. */
+    static void failsWhenHeld(Sim sim) {
+        AtomicInteger shared = new AtomicInteger();
+        sim.workload("app", id -> {
+            long start = System.nanoTime();
+            shared.incrementAndGet();
+            shared.decrementAndGet();
+            if (System.nanoTime() - start > 1_000_000) {
+                throw new IOException("closed by the reaper");
+            }
+        });
+        sim.run();
+    }
+
+    @Test
+    void failure_that_needs_only_a_schedule_is_reported() {
+        assertThat(LongStream.of(2, 3, 6, 8).mapToObj(seed -> Runs.describe(RUNS.seed("failsWhenHeld", seed))))
+                .anyMatch(text -> text.startsWith("Failure without a fault") && text.contains("closed by the reaper"));
+    }
+
+    // Leaks.
+
+    private static void pool(Sim sim, boolean leaksSlot) {
+        against(sim, () -> {
+                    Semaphore slots = new Semaphore(4);
+                    Queue<Echo> idle = new ArrayDeque<>();
+                    AtomicBoolean leaksNext = new AtomicBoolean(leaksSlot);
+                    return id -> {
+                        slots.acquire();
+                        Echo echo = null;
+                        try {
+                            synchronized (idle) {
+                                echo = idle.poll();
+                            }
+                            echo = echo == null ? new Echo(TIMEOUT) : echo;
+                            echo.call(id);
+                            synchronized (idle) {
+                                idle.add(echo);
+                            }
+                            slots.release();
+                        } catch (IOException e) {
+                            slots.release(leaksNext.getAndSet(false) ? 0 : 1);
+                            if (echo != null) {
+                                echo.close();
+                            }
+                            throw e;
+                        }
+                    };
+                })
+                .threads(2)
+                .probeCapacity();
+        killServer(sim);
+    }
+
+    static void leakyPool(Sim sim) {
+        pool(sim, true);
+    }
+
+    static void correctPool(Sim sim) {
+        pool(sim, false);
+    }
+
+    @Test
+    void probe_finds_a_slot_that_a_pool_has_lost() {
+        assertThat(RUNS.failure("leakyPool"))
+                .startsWith("Lost capacity")
+                .contains("app has 3 connections in use, but 4 without faults");
+        assertThat(RUNS.failure("correctPool")).isEqualTo("passed");
+    }
+
+    static void leaksWhenReconnecting(Sim sim) {
+        List<AutoCloseable> forgotten = new ArrayList<>();
+        against(sim, () -> {
+            AtomicReference<Echo> current = new AtomicReference<>(new Echo(TIMEOUT));
+            Path log = Files.writeString(Path.of("log"), "");
+            return id -> {
+                try {
+                    current.get().call(id);
+                } catch (IOException e) {
+                    InputStream file = Files.newInputStream(log);
+                    forgotten.add(file);
+                    forgotten.add(current.getAndSet(new Echo(TIMEOUT)));
+                    new Thread(GenericChecksTest::awaitResponse, "waiter").start();
+                    throw e;
+                }
+            };
+        });
+        killServer(sim);
+        assertThat(forgotten).isNotEmpty();
+    }
+
+    private static void awaitResponse() {
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void idle_system_shows_leaked_files_and_sockets_and_stuck_threads() {
+        assertThat(warnings("leaksWhenReconnecting", IDLE_SEED))
+                .hasSize(3)
+                .anyMatch(text -> text.startsWith("LEAK: app has") && text.contains("open files when it is idle"))
+                .anyMatch(text -> text.startsWith("LEAK: app has not closed") && text.contains("server:7000"))
+                .anyMatch(
+                        text -> text.startsWith("STUCK_THREAD: app, thread waiter") && text.contains("awaitResponse"));
+    }
+
+    // Traffic.
+
+    static void buffersForever(Sim sim) {
+        AtomicBoolean isOffline = new AtomicBoolean();
+        against(sim, () -> id -> {
+            try {
+                if (!isOffline.get()) {
+                    Echo.once(id.repeat(10), TIMEOUT);
+                }
+            } catch (IOException e) {
+                isOffline.set(true);
+            }
+        });
+        killServer(sim);
+    }
+
+    @Test
+    void operations_that_succeed_without_sending_cause_a_warning() {
+        assertThat(warnings("buffersForever", 1))
+                .singleElement()
+                .asString()
+                .startsWith("TRAFFIC_COLLAPSE: After the faults, app sends 0 bytes");
+    }
+
+    static void reconnectsAtOnce(Sim sim) {
+        Machine server = sim.server("server", Echo.class);
+        sim.awaitReady();
+        server.kill();
+        sim.client("app", () -> {
+            for (int i = 0; i < 600; i++) {
+                try {
+                    Echo.once("hello", TIMEOUT);
+                } catch (IOException e) {
+                    System.out.println("retrying at once after " + e);
+                }
+            }
+        });
+        sim.run();
+    }
+
+    static void spins(Sim sim) {
+        AtomicBoolean isDone = new AtomicBoolean();
+        sim.after(ofSeconds(3), () -> isDone.set(true));
+        sim.client("app", () -> {
+            while (!isDone.get()) {
+                Thread.onSpinWait();
+            }
+        });
+        sim.run();
+    }
+
+    @Test
+    void busy_loops_and_reconnections_without_backoff_cause_warnings() {
+        assertThat(warnings("reconnectsAtOnce", 1))
+                .singleElement()
+                .asString()
+                .contains("BUSY_LOOP", "reconnects to server:7000 without a backoff");
+        assertThat(warnings("spins", 1)).singleElement().asString().contains("BUSY_LOOP", "spinning", "spins");
+    }
+}

@@ -1,0 +1,53 @@
+package workloads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static searching.Launches.find;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import searching.Launches;
+
+/** One bug must not hide the next from the search. */
+@Tag("live")
+class SeveralBugsTest {
+    private final Launches samples = new Launches(SeveralBugsSamples.class);
+
+    @Test
+    void later_runs_continue_past_a_known_finding_and_their_plans_replay() {
+        List<String> reports = samples.failures("early_error_and_no_recovery", "shrink=0");
+
+        assertThat(reports).hasSize(2);
+        assertThat(reports.get(0)).startsWith("Programming error at SeveralBugsSamples.java");
+        assertThat(reports.get(1))
+                .startsWith("No recovery at Echo.java")
+                .contains("This run also has a failure that is reported separately");
+        String plan = find("-Dsim.plan=(\\S+)", reports.get(1));
+        assertThat(samples.report("early_error_and_no_recovery", "plan=" + plan))
+                .contains(find("(hash \\w+)", reports.get(1)));
+    }
+
+    @Test
+    void dying_thread_of_a_library_fails_the_test_but_does_not_end_the_search() {
+        assertThat(samples.failures("dying_thread_and_lost_state", "shrink=0"))
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("Uncaught NoSuchElementException"),
+                        second -> assertThat(second)
+                                .startsWith("Assertion failed")
+                                .contains("[starts]"));
+    }
+
+    @Test
+    void report_lists_the_runs_that_fail_the_same_assertion_for_another_reason() {
+        assertThat(samples.report("two_bugs_at_one_assertion"))
+                .contains("[the value is intact when written]", "power loss on app")
+                .contains("Other runs fail at the same place", "[the value is intact when being rewritten]");
+    }
+
+    @Test
+    void late_delivery_becomes_permanent_only_for_a_client_that_keeps_using_the_connection() {
+        assertThat(samples.report("keeps_a_silent_connection", "shrink=0", "failures=1"))
+                .contains("app did not finish", "one connection from app to server is silent for 30 s");
+        assertThat(samples.failures("replaces_a_silent_connection")).isEmpty();
+    }
+}
