@@ -32,7 +32,7 @@ public enum SimOption {
             TEXT,
             BATCH,
             "600 0",
-            "Allows this number of seconds for each stage of shrinking and of the experiments. The default is 60. Zero turns both off. A replay is shrunk only if this option is set."),
+            "Sets the seconds for each stage of shrinking and of the experiments. Zero turns both off. The default is 60, but 20 in a `-Dsim.all` search other than `reproduce`. A replay is shrunk only if this option is set."),
     INEVITABLE(
             "sim.inevitable",
             TEXT,
@@ -106,7 +106,7 @@ public enum SimOption {
             NUMBER,
             SCHEDULE,
             "16 0",
-            "Sets the longest time for which a thread is held. The default is 2 ms with `-Dsim.all`, and 16 ms otherwise."),
+            "Sets the longest hold of a thread. The default is 16 ms, but 2 ms with `-Dsim.all`, and 0 in `fast` and `faults`."),
     FIELDS("sim.fields", FLAG, SCHEDULE, "", "Lets threads switch at every field access, even in libraries."),
     DATA_RACES(
             "sim.dataRaces",
