@@ -18,7 +18,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import services.Runs;
 
-/** Guava plays the library that catches {@code Throwable}. */
+/** In these tests, Guava is the library that catches {@code Throwable}. */
 class SwallowedAssertionTest {
     private static final Runs RUNS = new Runs(SwallowedAssertionTest.class);
 

@@ -86,7 +86,7 @@ public final class Diagnosis {
         return ofBatch(inBatch, new SimilarFailures(), fields);
     }
 
-    /** Like {@link #ofBatch(RunResult, List)}, and lists the runs that fail in the same place for what may be another reason. */
+    /** Like {@link #ofBatch(RunResult, List)}, and lists the runs that fail in the same place but may show another bug. */
     SimFailure ofBatch(RunResult inBatch, SimilarFailures similar, List<String> fields) {
         shownRun = null;
         // Other seeds ran beside this one and before it. The report must show the run that its replay command gives.

@@ -72,7 +72,7 @@ final class RareStepTrials {
             return;
         }
         long early = Math.max(0, offset - usual / 2);
-        // The machine crashes in the step while a peer is away, which then needs what the step has produced.
+        // The machine crashes in the step while a peer is away. The peer then needs the step's result.
         space.victims().stream()
                 .filter(other -> other != machine)
                 .findFirst()
@@ -81,7 +81,7 @@ final class RareStepTrials {
         // The machine completes the step in isolation, and crashes before the others learn of it.
         find(StepFaults.outagesOf(machine, space, usual), StepFaults.PARTITION)
                 .ifPresent(cut -> add(machine, atStep(visits, offset - 1, cut), line(offset + usual / 3, kill.get())));
-        // The machine is killed in the step, and loses power before it has synced what its recovery has found.
+        // The machine is killed in the step, and loses power before its recovery has synced the partial result.
         find(StepFaults.instantFaultsOf(machine, space, usual), StepFaults.POWER_LOSS)
                 .filter(any -> visits.step().isDisk())
                 .ifPresent(power ->
