@@ -23,6 +23,7 @@ public final class OptionCheck {
             SimOption.SHARD,
             SimOption.RESULTS,
             SimOption.HASHES,
+            SimOption.SWEEP,
             SimOption.KEEP_GOING,
             SimOption.FAILURES,
             SimOption.STATS,

@@ -59,8 +59,9 @@ public final class MergeCommand extends BaseCommand implements Callable<Integer>
         }
         int code = 0;
         for (SortedMap<Integer, ShardResult> shards : batches.values()) {
-            code = Math.max(code, report(List.copyOf(shards.values())) ? 0 : 1);
-            if (code == 0 && !missing(List.copyOf(shards.values())).isEmpty()) {
+            if (!report(List.copyOf(shards.values()))) {
+                code = 1; // a failure takes precedence over a missing shard of any batch
+            } else if (code == 0 && !missing(List.copyOf(shards.values())).isEmpty()) {
                 code = INCOMPLETE;
             }
         }

@@ -68,6 +68,22 @@ class MergeCommandTest {
                 .containsPattern("simulated millis +4 +1.0");
     }
 
+    @Test
+    void failure_takes_precedence_over_a_missing_shard_of_another_batch() throws IOException {
+        Files.writeString(results.resolve("first.tsv"), """
+            ariadne-shard\t1
+            batch\t0\tcalm\t1\t2\t2
+            shard\t1/2
+            runs\t1
+            hash\t0123456789abcdef
+            seconds\t1.5
+            """);
+        shardOfTest(1);
+        shardOfTest(2);
+        assertThat(ariadne("merge %s", results)).isEqualTo(1);
+        assertThat(out.toString()).containsSubsequence("MISSING shard 2/2", "FAILED not four");
+    }
+
     private void shardOfTest(int index) {
         SeededTest test = sim -> {
             sim.runFor(Duration.ofMillis(1));

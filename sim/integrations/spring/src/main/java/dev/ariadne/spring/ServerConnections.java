@@ -10,6 +10,7 @@ import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.redis.Redis;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,7 +106,8 @@ final class ServerConnections implements ContextCustomizerFactory {
             properties.put("spring.mongodb.uri", mongo.url());
             properties.put("spring.data.mongodb.uri", mongo.url()); // before Spring Boot 4
         } else if (server instanceof Redis redis) {
-            properties.put("spring.data.redis.host", redis.machine().name());
+            // The host name of the URL follows a failover.
+            properties.put("spring.data.redis.host", URI.create(redis.url()).getHost());
             properties.put("spring.data.redis.port", Redis.PORT);
             overrideIfSet(usual, properties, redis.url(), "spring.data.redis.url");
         } else if (server instanceof Kafka kafka) {
@@ -122,7 +124,7 @@ final class ServerConnections implements ContextCustomizerFactory {
         // The driver's options, such as timeouts, decide how the service handles faults.
         String own = usual.resolvePlaceholders("${spring.datasource.url:}");
         String options = own.startsWith(url.substring(0, url.indexOf("//"))) ? own.replaceFirst("[^?]*", "") : "";
-        properties.put("spring.datasource.url", url + options);
+        properties.put("spring.datasource.url", url + (url.contains("?") ? options.replace('?', '&') : options));
         properties.put("spring.datasource.username", "app");
         properties.put("spring.datasource.password", password);
         properties.put("spring.datasource.driver-class-name", driver);
