@@ -13,7 +13,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.TestMachine;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.HttpScript;
 import dev.ariadne.sim.workload.Workload;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import services.Runs;
 
@@ -79,6 +82,28 @@ class WorkloadTest {
         sim.workload("app", id -> Echo.once(id, 500)).threads(1);
         sim.run(briefly(Faults.usual().without(BLACK_HOLE, CRASH).and(KILL)));
         assertThat(sim.faultCounts()).containsKeys("KILL", "PAUSE").doesNotContainKeys("BLACK_HOLE", "CRASH");
+    }
+
+    /** Runs the test on a machine, as for a Spring test. */
+    static void insideTheProcessOfTheTest(Sim sim) {
+        TestMachine host = new TestMachine(sim, TestClasses.defaultOrigin());
+        AtomicBoolean isOver = new AtomicBoolean();
+        host.machine().run(() -> {
+            host.enter();
+            sim.server("server", Echo.class);
+            Echo shared = new Echo(500);
+            sim.workload("app", id -> shared.call(id)).threads(1);
+            sim.run(briefly(Faults.of(KILL)));
+            isOver.set(true);
+        });
+        host.runUntil(isOver::get, ofSeconds(1_000));
+    }
+
+    @Test
+    void a_test_that_runs_on_a_machine_shares_its_objects_with_the_workload() {
+        assertThat(RUNS.failure("insideTheProcessOfTheTest"))
+                .startsWith("No recovery")
+                .contains("100% do without faults");
     }
 
     private static void unsyncedJournal(Sim sim, Faults faults) {
