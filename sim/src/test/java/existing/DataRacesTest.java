@@ -23,6 +23,13 @@ class DataRacesTest {
     }
 
     @Test
+    void race_that_every_seed_finds_is_not_left_to_a_plain_jvm() {
+        assertThat(only(run(Unsynchronized.Repeated.class, "sim.all=true sim.shrink=0")))
+                .startsWith("FAILED")
+                .contains("5 of 5 failed", "Verify");
+    }
+
+    @Test
     void shared_objects_of_the_jdk_fail() {
         assertThat(run(Unsynchronized.OfJdk.class, "sim.all=true sim.shrink=0"))
                 .hasSize(7)

@@ -23,9 +23,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Ordinary tests of thread safety, which {@link DataRacesTest} runs. Their threads pass no lock and no volatile field. */
+/** Ordinary tests of thread safety, which {@link DataRacesTest} runs. Most of them have no switch point. */
 final class Unsynchronized {
     private static final int THREADS = 4;
     private static final int STEPS = 10;
@@ -65,6 +66,18 @@ final class Unsynchronized {
         void counts() throws Exception {
             concurrently(number -> count++);
             assertEquals(THREADS * STEPS, count);
+        }
+    }
+
+    /** Repeats a race so often that every seed loses an update. */
+    static class Repeated {
+        @Test
+        void counts() throws Exception {
+            for (int round = 0; round < 50; round++) {
+                AtomicInteger count = new AtomicInteger();
+                concurrently(number -> count.set(count.get() + 1));
+                assertEquals(THREADS * STEPS, count.get());
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package dev.ariadne.sim.settings;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.schedule.Scheduling;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,10 +15,22 @@ import java.util.List;
  * @param searchesDataRaces whether threads may switch at the access sites of the test's own code
  * @param lags whether a thread may also be held until the sleeping threads have woken up
  * @param wakesUp whether waits may end spuriously
+ * @param preempts whether the seed may switch threads that have not blocked
  */
 public record Intensity(
-        int holdMillis, boolean interleavesFields, boolean searchesDataRaces, boolean lags, boolean wakesUp) {
+        int holdMillis,
+        boolean interleavesFields,
+        boolean searchesDataRaces,
+        boolean lags,
+        boolean wakesUp,
+        boolean preempts) {
     public static final Intensity CALM = holds(0);
+
+    /**
+     * A test that repeats a race hundreds of times fails on every seed, even without holds. It passes with this intensity, which shows that thread
+     * switches cause the failure. No option selects this intensity, because only its passing runs matter.
+     */
+    public static final Intensity WITHOUT_PREEMPTIONS = new Intensity(0, false, false, false, false, false);
 
     /** Longer holds often break the timing assumptions of tests that are not flaky in practice. */
     public static final Intensity USUAL = holds(2);
@@ -39,28 +52,28 @@ public record Intensity(
     public static final List<Intensity> LAST_RESORT = List.of(USUAL.withWakeUps(), holds(250), holds(4_000));
 
     private static Intensity holds(int millis) {
-        return new Intensity(millis, false, false, false, false);
+        return new Intensity(millis, false, false, false, false, true);
     }
 
     private Intensity withFields() {
-        return new Intensity(holdMillis, true, searchesDataRaces, lags, wakesUp);
+        return new Intensity(holdMillis, true, searchesDataRaces, lags, wakesUp, preempts);
     }
 
     public Intensity withDataRaces() {
-        return new Intensity(holdMillis, interleavesFields, true, lags, wakesUp);
+        return new Intensity(holdMillis, interleavesFields, true, lags, wakesUp, preempts);
     }
 
     private Intensity withLag() {
-        return new Intensity(holdMillis, interleavesFields, searchesDataRaces, true, wakesUp);
+        return new Intensity(holdMillis, interleavesFields, searchesDataRaces, true, wakesUp, preempts);
     }
 
     private Intensity withWakeUps() {
-        return new Intensity(holdMillis, interleavesFields, searchesDataRaces, lags, true);
+        return new Intensity(holdMillis, interleavesFields, searchesDataRaces, lags, true, preempts);
     }
 
     /** Returns the intensity of a test with one of Ariadne's annotations. */
     public static Intensity ofAnnotation(boolean interleavesFields) {
-        return new Intensity(-1, interleavesFields, false, false, true);
+        return new Intensity(-1, interleavesFields, false, false, true, true);
     }
 
     /** Returns this intensity with the changes that the options request. */
@@ -70,7 +83,8 @@ public record Intensity(
                 interleavesFields || options.isOn(SimOption.FIELDS, false),
                 options.isOn(SimOption.DATA_RACES, searchesDataRaces),
                 options.isOn(SimOption.LAG, lags),
-                options.isOn(SimOption.WAKE_UPS, wakesUp));
+                options.isOn(SimOption.WAKE_UPS, wakesUp),
+                preempts);
     }
 
     /** @param hasMachines whether the run is known to add machines; only their classes can switch threads at fields */
@@ -89,6 +103,9 @@ public record Intensity(
         }
         if (!wakesUp) {
             Simulator.of(sim).schedule().omitWakeUps();
+        }
+        if (!preempts) {
+            Simulator.of(sim).schedule().use(Scheduling.PLANNED);
         }
     }
 

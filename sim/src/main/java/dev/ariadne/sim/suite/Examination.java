@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /** Runs the tests of one JVM on machines, and collects the {@link Evidence} on each. */
 final class Examination {
-    /** A test counts as failing on every seed after this many failures, and one more without holds. */
+    /** A test counts as failing on every seed after this many failures, one more without holds, and one without preemptions. */
     static final int FAILURES_FOR_EVERY_SEED = 5;
 
     /**
@@ -227,6 +227,9 @@ final class Examination {
         }
         if (failed.stream().anyMatch(Evidence::hasOnlyFailed)) {
             run(setup.with(Intensity.CALM), List.of(seed + FAILURES_FOR_EVERY_SEED), untilAllPass);
+        }
+        if (!hangs && failed.stream().anyMatch(each -> each.hasOnlyFailed() && each.isConcurrent)) {
+            run(setup.with(Intensity.WITHOUT_PREEMPTIONS), List.of(seed), untilAllPass);
         }
     }
 

@@ -107,9 +107,13 @@ final class Trials {
             return !isLate() && (sample.failed == null || sample.runs < SEEDS);
         };
         run(setup, Seeds.range(original.seed(), seedsMax), count);
-        if (sample.alwaysFails() && !setup.intensity.equals(Intensity.CALM)) {
-            Attempt calm = once(setup.with(Intensity.CALM));
-            sample.passed = calm != null && calm.failure() == null ? calm : null;
+        for (Intensity milder : List.of(Intensity.CALM, Intensity.WITHOUT_PREEMPTIONS)) {
+            if (sample.alwaysFails()
+                    && !setup.intensity.equals(milder)
+                    && (milder.preempts() || original.execution().isConcurrent)) {
+                Attempt attempt = once(setup.with(milder));
+                sample.passed = attempt != null && attempt.failure() == null ? attempt : null;
+            }
         }
         return sample;
     }
