@@ -420,7 +420,7 @@
               <include>scenarios/systems/*/src/**/*.java</include>
               <include>sim/tests/compatibility/**/src/**/*.java</include>
               <include>sim/tests/conformance/src/**/*.java</include>
-              <include>sim/tests/jupiter/src/**/*.java</include>
+              <include>sim/tests/jupiter/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir.version}</version>

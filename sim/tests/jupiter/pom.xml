@@ -35,9 +35,18 @@
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-suite</artifactId>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- JUnit has no suite engine before 5.8. -->
+    <profile>
+      <id>suites</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-suite</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

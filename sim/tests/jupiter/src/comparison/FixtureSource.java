@@ -102,9 +102,12 @@ record FixtureSource(Fixture fixture, boolean isOracle) {
 
     /** A suite counts a template without invocations as no test. A {@code @SimTest} is a template, and has none if the set-up of its class throws. */
     private String suite() {
+        // A class template registers its own copies of the methods, so Ariadne cannot count a disabled one.
+        boolean isInClassTemplate = !fixture.has(ClassTemplate.ORDINARY_CLASS);
         boolean needsTest = fixture.has(Callback.NO_CALLBACK)
                 && fixture.has(Template.SINGLE)
-                && !fixture.has(Sibling.TEST_EXCLUDED);
+                && !fixture.has(Sibling.TEST_EXCLUDED)
+                && !(fixture.isSimTest() && fixture.has(Outcome.DISABLED) && isInClassTemplate);
         return when(fixture.has(Selection.BY_SUITE), """
                 @Suite(failIfNoTests = %b) @SelectClasses(%s.class) @ExcludeTags("%s") class %2$sSuite {
                 %s}

@@ -106,9 +106,7 @@ class DocumentedBlocksTest {
                     linearizability.md | (require | ShownExamplesTest
                     clusters.md |  | TemplateTest
                     compatibility.md | .ci/platforms | .ci/platforms
-                    compatibility.md | mvn test | .ci/platforms
-                    compatibility.md | .ci/examples | .ci/nightly
-                    compatibility.md | .ci/frameworks | .ci/nightly
+                    compatibility.md | .ci/compatibility/behaviour | .ci/nightly
                     seeds-plans-traces.md | ./ariadne prove | SimTestTest
                     what-is-simulated.md | mvn test | RealFileSystemTest
                     existing-tests.md | mvn dev.ariadne | .ci/existing-tests
