@@ -6,6 +6,7 @@ import static existing.SuiteRuns.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static searching.Launches.find;
 
+import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,14 @@ class DataRacesTest {
         assertThat(only(run(Unsynchronized.Repeated.class, "sim.all=true sim.shrink=0")))
                 .startsWith("FAILED")
                 .contains("5 of 5 failed", "Verify");
+    }
+
+    @Test
+    void costly_class_repeats_only_its_concurrent_tests() throws IOException {
+        assertThat(run(Unsynchronized.Mixed.class, "sim.all=true").values()).containsOnly("SUCCESSFUL");
+
+        // The costly test has the first seed and one further seed. The other test has ten seeds.
+        assertThat(SuiteRuns.summary()).contains("Runs: 12.");
     }
 
     @Test

@@ -81,6 +81,27 @@ final class Unsynchronized {
         }
     }
 
+    /** Has a costly test with a single thread next to a concurrent test. */
+    static class Mixed {
+        private final AtomicInteger count = new AtomicInteger();
+
+        @Test
+        void computes() {
+            for (int step = 0; step < 400_000; step++) {
+                count.set(step);
+            }
+            assertEquals(399_999, count.get());
+        }
+
+        @Test
+        void joins() throws InterruptedException {
+            Thread thread = new Thread(count::incrementAndGet);
+            thread.start();
+            thread.join();
+            assertEquals(1, count.get());
+        }
+    }
+
     static class OfJdk {
         @Test
         @SuppressWarnings("JavaUtilDate")

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -164,8 +165,7 @@ final class Examination {
         };
         Map<Boolean, List<Long>> seeds = settings.furtherSeeds.stream()
                 .collect(Collectors.partitioningBy(seed -> settings.addsDataRaces && searchesDataRaces(seed)));
-        Setup usual = ofBuild.with(unit);
-        runWithinBudget(usual, Objects.requireNonNull(seeds.get(false)), listener);
+        Setup usual = runWithinBudget(ofBuild.with(unit), Objects.requireNonNull(seeds.get(false)), listener);
         boolean hasThreads = unit.stream().anyMatch(test -> of(test).isConcurrent);
         if ((hasThreads || settings.hasExplicitSeeds) && isUndecided(unit)) {
             runWithinBudget(
@@ -180,16 +180,32 @@ final class Examination {
         return seed % 3 == 1 || seed % 10 == 5;
     }
 
-    private void runWithinBudget(Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
+    /**
+     * After a costly run, the remaining seeds omit the tests that have a single thread. If there are none, the class gets fewer seeds. Returns the
+     * setup for later seeds.
+     */
+    private Setup runWithinBudget(Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
         long before = runs;
         boolean runsAll = settings.hasExplicitSeeds || !settings.addsDataRaces;
-        run(
-                setup,
-                seeds,
-                attempts -> listener.test(attempts)
-                        && (runsAll
-                                || latestPasses < PASSES_OF_STRESS_TEST
-                                || runs - before < FURTHER_SEEDS_OF_STRESS_TEST));
+        List<SelectedTest> needed = setup.tests.stream()
+                .filter(test -> settings.hasOrder || !test.isMovable() || of(test).isConcurrent)
+                .toList();
+        boolean canOmitTests = !needed.isEmpty() && needed.size() < setup.tests.size();
+        AtomicBoolean omitsTests = new AtomicBoolean();
+        run(setup, seeds, attempts -> {
+            if (!listener.test(attempts)) {
+                return false;
+            } else if (runsAll || latestPasses < PASSES_OF_STRESS_TEST) {
+                return true;
+            }
+            omitsTests.set(canOmitTests);
+            return !canOmitTests && runs - before < FURTHER_SEEDS_OF_STRESS_TEST;
+        });
+        if (!omitsTests.get()) {
+            return setup;
+        }
+        List<Long> remaining = seeds.stream().skip(runs - before).toList();
+        return remaining.isEmpty() ? setup.with(needed) : runWithinBudget(setup.with(needed), remaining, listener);
     }
 
     private boolean isUndecided(List<SelectedTest> unit) {
