@@ -38,8 +38,8 @@ final class LimitOptions {
 
     @Option(
             names = "--bodies-mib",
-            description = "Maximum total size in MiB of the bodies of all pending requests. Default: 64, or 1/16 of the"
-                    + " heap if that is less.")
+            description = "Maximum total size in MiB of the bodies of all pending requests. Default: 1/16 of the"
+                    + " heap, between 3 and 64, or the size of --body-kib if that is larger.")
     private @Nullable Integer bodiesMib;
 
     @Option(

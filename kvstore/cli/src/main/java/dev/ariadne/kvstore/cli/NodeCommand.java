@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
             "With an empty or missing data directory, the node starts as a founding member of a new "
                     + "cluster, or with --join as a new member of a running cluster. Stop it with Ctrl-C.",
             "",
-            "Every option can also be set in a file (--config) or in the environment (ARIADNE_PORT for "
+            "Every setting can also be given in a file (--config) or in the environment (ARIADNE_PORT for "
                     + "--port). The command line overrides the environment, which overrides the file.",
             ""
         },
@@ -54,7 +54,7 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
             names = {"--cluster", "-cluster"},
             defaultValue = "http://127.0.0.1:9021",
             split = ",",
-            description = "Comma-separated peer addresses of all nodes. Every node must get the same list. Default: "
+            description = "Comma-separated peer addresses of all nodes. Founders must get the same list. Default: "
                     + "${DEFAULT-VALUE}.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private List<String> cluster;
@@ -62,19 +62,19 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
     @Option(
             names = {"--id", "-id"},
             defaultValue = "1",
-            description = "ID of this node: its position in --cluster, counting from 1. Default: ${DEFAULT-VALUE}.")
+            description = "ID of this node; for a founder, its position in --cluster. Default: ${DEFAULT-VALUE}.")
     private int id;
 
     @Option(
             names = {"--port", "-port"},
             defaultValue = "9121",
-            description = "Port for clients, on the host of this node's peer address. Default: ${DEFAULT-VALUE}.")
+            description = "Port for clients, on the host that listens for peers. Default: ${DEFAULT-VALUE}.")
     private int port;
 
     @Option(
             names = {"--join", "-join"},
             description = "Join a running cluster to which this node has been added (POST /ID). --cluster then lists"
-                    + " some nodes of that cluster. This flag is ignored once the node has joined.")
+                    + " some nodes of that cluster. The flag may stay set after the node has joined.")
     private boolean join;
 
     @Option(
@@ -102,7 +102,7 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
     @Option(
             names = "--changes",
             defaultValue = "10000",
-            description = "Number of recent changes that are kept for watches. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum number of recent changes that are kept for watches. Default: ${DEFAULT-VALUE}.")
     private int changes;
 
     @Option(
@@ -110,28 +110,28 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
             defaultValue = "30000",
             description = "Number of log entries between snapshots. Each node increases this number by at most 20"
                     + " percent, depending on its ID, so that nodes take snapshots at different times. After a"
-                    + " snapshot, the log keeps half this number of entries so that lagging followers can catch up."
+                    + " snapshot, the log keeps up to half this number of entries, or more while a follower catches up."
                     + " Default: ${DEFAULT-VALUE}.")
     private int snapshotEntries;
 
     @Option(
             names = "--snapshot-mib",
             description = "Log growth in MiB that triggers a snapshot before --snapshot-entries is reached. Default: "
-                    + "64, or 1/32 of the heap if that is less.")
+                    + "1/32 of the heap, but at least 2 and at most 64.")
     private @Nullable Integer snapshotMib;
 
     @Option(
             names = "--quota-mib",
             description = "Maximum size in MiB of the keys and values, including their overhead in the heap. Fractions"
                     + " such as 0.5 are allowed. A full store rejects writes that add data. The smallest quota of all"
-                    + " members applies. Default: about 1/6 of the heap.")
+                    + " members applies. Default: 1/6 of the heap beyond 32 MiB.")
     private @Nullable Double quotaMib;
 
     @Option(
             names = "--disk-timeout-millis",
             defaultValue = "5000",
             description = "Time that one disk operation may take before the disk counts as hung. The node then reports"
-                    + " itself as unhealthy, and yields leadership. Default: ${DEFAULT-VALUE}.")
+                    + " itself as unhealthy, and tries to yield leadership. Default: ${DEFAULT-VALUE}.")
     private int diskTimeoutMillis;
 
     @Option(
@@ -147,7 +147,7 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
                     + " this command.")
     private @Nullable Path configFile;
 
-    @Option(names = "--print-config", description = "Print the effective settings and exit.")
+    @Option(names = "--print-config", description = "Print the settings, without computed defaults, and exit.")
     private boolean printConfig;
 
     @Mixin

@@ -16,8 +16,8 @@ final class PollOption {
             names = "--poll-micros",
             description = "Time in microseconds that threads busy-poll for more work before they sleep. Threads poll"
                     + " only while the gaps between requests are no longer than this time. Polling lowers latency, but"
-                    + " keeps up to three processors busy. Default: " + USUAL_MICROS
-                    + ", or 0 if the process has only one processor or a CPU quota.")
+                    + " keeps processors busy. Default: " + USUAL_MICROS
+                    + ", or 0 if the process has only one processor or, on Linux, cannot use all processors.")
     private @Nullable Integer micros;
 
     /** @throws UsageException if the value is out of range */

@@ -46,7 +46,7 @@ final class SecurityOptions {
 
     @Option(
             names = "--token-file",
-            description = "File of client tokens, one per line. Unauthenticated requests are then rejected.")
+            description = "File of client tokens, one per line. Requests then need one, except for monitoring.")
     private @Nullable Path tokens;
 
     @Option(

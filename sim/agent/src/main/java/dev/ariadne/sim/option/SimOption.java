@@ -133,7 +133,12 @@ public enum SimOption {
             "600",
             "Sets the real time after which a run is abandoned. It replaces the annotation's limit. With `-Dsim.all`, it applies to each test, also on a plain JVM, and its default is 180."),
 
-    KEEP_GOING("sim.keepGoing", FLAG, SIM_TEST, "", "Runs all seeds after a failure, to show how often it occurs."),
+    KEEP_GOING(
+            "sim.keepGoing",
+            FLAG,
+            SIM_TEST,
+            "",
+            "Runs the remaining seeds after a failure, to show how often it occurs. Ten kinds of failures end a test."),
     FAILURES("sim.failures", NUMBER, SIM_TEST, "3", "Stops after this number of failed runs."),
     STATS(
             "sim.stats",
