@@ -125,6 +125,23 @@ class WorkloadTest {
         unsyncedJournal(sim, Faults.of(KILL, PAUSE));
     }
 
+    @SimTest(seeds = 1)
+    void an_embedded_store_retries_an_operation_after_its_restart(Sim sim) {
+        List<String> calls = new ArrayList<>();
+        Workload load = sim.embeddedWorkload("app", () -> id -> {
+                    calls.add(id);
+                    if (calls.size() == 2) {
+                        throw new IOException("busy");
+                    }
+                })
+                .threads(1)
+                .expecting(IOException.class)
+                .retrying();
+        sim.run();
+        assertThat(calls).startsWith("app-1", "app-2", "app-2", "app-3");
+        assertThat(load.acknowledged()).isEqualTo(load.attempted());
+    }
+
     static void journalWithUsualFaults(Sim sim) {
         unsyncedJournal(sim, Faults.usual());
     }
