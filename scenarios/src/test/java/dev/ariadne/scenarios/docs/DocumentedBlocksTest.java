@@ -91,6 +91,7 @@ class DocumentedBlocksTest {
                     benchmarks.md | mvn -q -pl raft -Pbench | by hand
                     benchmarks.md | mvn -f scenarios/jetcd.xml | by hand
                     benchmarks.md | .ci/incidents | .ci/nightly
+                    benchmarks.md | .ci/shipped-bugs | .ci/nightly
                     benchmarks.md | .ci/nightly | by hand
                     benchmarks.md | .ci/availability | by hand
                     benchmarks.md | .ci/speed | by hand
