@@ -185,7 +185,12 @@ public final class BatchResults {
 
     /** Returns whether the batch will stop soon because it has found a failure. */
     boolean isEnding() {
-        return !keepsGoing && kinds > 0 && (!isExploring || streak >= STREAK_MAX);
+        return endsWithFailure() && (!isExploring || streak >= STREAK_MAX);
+    }
+
+    /** Returns whether a run has failed in a batch that need not run all its seeds. */
+    boolean endsWithFailure() {
+        return !keepsGoing && kinds > 0;
     }
 
     boolean isComplete() {

@@ -80,7 +80,8 @@ final class SimilarFailures {
      * @param hasFewFaults whether the run is one of the sweep's. The faults of a random seed say little until they are shrunk.
      */
     void add(RunResult run, boolean hasFewFaults) {
-        if (run.sim() == null) {
+        // Without a fault, the messages of one race differ too often.
+        if (run.sim() == null || run.faultsBeforeFailure().isEmpty()) {
             return;
         }
         Signature signature = Signature.of(run);
@@ -117,7 +118,7 @@ final class SimilarFailures {
             RunResult shrunk = PlanShrinker.shrink(runner, other, limit.dividedBy(others.size()), 1)
                     .run();
             Signature signature = Signature.of(shrunk);
-            if (seen.stream().noneMatch(signature::repeats)) {
+            if (!signature.faults.isEmpty() && seen.stream().noneMatch(signature::repeats)) {
                 seen.add(signature);
                 lines.add(opening(shrunk));
                 lines.add("  " + Abbreviation.middle(faultsOf(shrunk, names), WIDTH));
@@ -129,9 +130,6 @@ final class SimilarFailures {
 
     private static String faultsOf(RunResult run, Chronicle names) {
         List<TimedFault> faults = run.faultsBeforeFailure();
-        if (faults.isEmpty()) {
-            return "without faults";
-        }
         String last = FaultDescription.of(faults.get(faults.size() - 1).fault(), names::nameOf);
         return faults.size() == 1 ? "with one fault: " + last : "with " + faults.size() + " faults; the last: " + last;
     }

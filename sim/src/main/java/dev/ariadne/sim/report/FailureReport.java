@@ -21,12 +21,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Composes the report of a failure, with the most important facts first. Build tools print it twice, so it must be short. */
 public final class FailureReport {
     private static final int LOG_LINES_SHOWN = 5;
+    private static final Pattern TIMEOUT_AS_DIFFERENCE = Pattern.compile("first difference: (at .+?) timed out ");
     private static final int NOTES_SHOWN = 5;
     private static final int WIDTH = 200;
 
@@ -100,7 +103,7 @@ public final class FailureReport {
     private void addExperiments(List<String> results, Cause cause) {
         experiments.addAll(results);
         List<String> others = new ArrayList<>(results);
-        others.removeIf(line -> cause.details().contains(line.strip()));
+        others.removeIf(line -> cause.details().contains(line.strip()) || repeatsException(line, results));
         // A fault needs no heading if nothing is left to say about it.
         IntPredicate isResult =
                 index -> index < others.size() && others.get(index).startsWith(" ");
@@ -113,6 +116,13 @@ public final class FailureReport {
         if (!shown.isEmpty() && (hasSeveralFaults || !cause.kind().isOfExperiment())) {
             section("Experiments:", shown.stream());
         }
+    }
+
+    /** Returns whether the line describes a timeout whose exception another line already shows. */
+    private static boolean repeatsException(String line, List<String> lines) {
+        Matcher timeout = TIMEOUT_AS_DIFFERENCE.matcher(line.strip());
+        return timeout.lookingAt()
+                && lines.stream().anyMatch(other -> other.strip().startsWith(timeout.group(1) + " got "));
     }
 
     private void addTrail(TracedRun run) {
