@@ -101,6 +101,22 @@ public final class ParallelRuns<R> {
         return Thread.currentThread() instanceof ParallelRuns<?>.Worker worker ? worker::renewTimeLimit : () -> {};
     }
 
+    /** Returns the context class loader that the threads of further runs would inherit from the caller. */
+    static ClassLoader inheritedLoader() {
+        return Thread.currentThread().getContextClassLoader();
+    }
+
+    /** Calls a task whose runs inherit the given context class loader instead of the caller's. */
+    static void withInheritedLoader(ClassLoader loader, Runnable task) {
+        ClassLoader own = inheritedLoader();
+        Thread.currentThread().setContextClassLoader(loader);
+        try {
+            task.run();
+        } finally {
+            Thread.currentThread().setContextClassLoader(own);
+        }
+    }
+
     private void perform(int threads) {
         checkArgument(threads > 0, "threads must be positive, but is %s", threads);
         while (workers.size() < Math.min(threads, count)) {
