@@ -2,16 +2,16 @@ package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.nemesis.PlanText;
-import dev.ariadne.sim.report.FailureReport;
+import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.PageFiles;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.ListedFault;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -42,37 +42,24 @@ final class FailureJson {
         return json;
     }
 
-    /** @param shown the run that the report shows, or null if the failure could not be repeated */
-    void addDiagnosis(String report, @Nullable TracedRun shown, OutputFolder folder) {
-        Map<String, @Nullable Object> diagnosis = new LinkedHashMap<>();
-        boolean hasFailed =
-                shown != null && shown.result().sim() != null && shown.result().failure() != null;
-        List<Cause> causes = shown == null ? List.of() : shown.causes();
-        diagnosis.put("report", report);
-        diagnosis.put("replay", field(report, "Replay").orElse(null));
-        diagnosis.put("hash", shown == null ? null : shown.result().trace().hashText());
-        diagnosis.put("faults", shown != null && hasFailed ? faults(shown) : List.of());
-        diagnosis.put(
+    /** @param report the text of the diagnosis */
+    void add(Diagnosis diagnosis, String report, OutputFolder folder) {
+        Map<String, @Nullable Object> described = new LinkedHashMap<>();
+        TracedRun shown = diagnosis.failed().sim() == null ? null : diagnosis.shown();
+        ReplayLine replay = diagnosis.replay();
+        Optional<TracedRun> failing = diagnosis.reproduced();
+        described.put("report", report);
+        described.put("replay", replay == null ? null : replay.text());
+        described.put("hash", shown == null ? null : shown.result().trace().hashText());
+        described.put("faults", failing.map(FailureJson::faults).orElse(List.of()));
+        described.put(
                 "causes",
-                shown == null
-                        ? List.of()
-                        : causes.stream().map(cause -> cause(cause, shown)).toList());
-        diagnosis.put("experiments", shown == null ? List.of() : shown.facts());
-        // The files of a run share the name of its page. A run that has no page has only a report.
-        String stem = field(report, "Page")
-                .map(page -> Path.of(page).getFileName().toString().replaceFirst("\\.html$", ""))
-                .orElse(String.valueOf(json.get("seed")));
-        diagnosis.put("files", files(stem, shown, folder));
-        json.put("diagnosis", diagnosis);
-    }
-
-    /** Returns the value of a report's {@link FailureReport#field}. The lines of a failure's message are indented, so they cannot match. */
-    private static Optional<String> field(String report, String label) {
-        String prefix = FailureReport.field(label, "");
-        return report.lines()
-                .filter(line -> line.startsWith(prefix))
-                .map(line -> line.substring(prefix.length()))
-                .findFirst();
+                failing.stream()
+                        .flatMap(run -> diagnosis.conclusion().causes().stream().map(cause -> cause(cause, run)))
+                        .toList());
+        described.put("experiments", diagnosis.conclusion().facts());
+        described.put("files", files(diagnosis.stem(), shown, folder));
+        json.put("diagnosis", described);
     }
 
     private static List<Map<String, @Nullable Object>> faults(TracedRun run) {

@@ -2,9 +2,9 @@ package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.SimFailure;
 import dev.ariadne.sim.report.SweepSummary;
-import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
@@ -90,10 +90,9 @@ final class ResultsFile {
         write();
     }
 
-    /** @param shown the run that the report shows, or null */
-    synchronized void addDiagnosis(Group<RunResult> group, SimFailure report, @Nullable TracedRun shown) {
+    synchronized void add(Group<RunResult> group, Diagnosis diagnosis, SimFailure report) {
         Objects.requireNonNull(failures.get(group.kind()))
-                .addDiagnosis(String.valueOf(report.getMessage()), shown, runner.folder);
+                .add(diagnosis, String.valueOf(report.getMessage()), runner.folder);
         write();
     }
 

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.junit;
 
 import com.google.common.collect.Maps;
-import dev.ariadne.sim.batch.Diagnosis;
+import dev.ariadne.sim.batch.Diagnoser;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.debug.replay.ReplayDebugger;
@@ -22,7 +22,6 @@ import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Warnings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -139,19 +138,23 @@ final class OnMachineRunner {
     }
 
     private SimFailure diagnose(RunResult failed) {
-        return new Diagnosis(runner, Duration.ZERO, options).diagnose(failed, List.of());
+        return FailureReport.publish(new Diagnoser(runner, Duration.ZERO, options).ofRun(failed), runner);
     }
 
     /** Repeats the run of a test factory with a trace, and returns a function that writes the report for a dynamic test's exception. */
     private Function<Throwable, SimFailure> reportsOf(Sim sim, SeedFailure failure) {
-        List<String> fields = new ArrayList<>(List.of(FailureReport.field("Replay", runner.replay.text())));
-        fields.addAll(TracedRun.saved(runner, sim.seed(), null, Long.toString(sim.seed()))
-                .files());
+        Map<String, String> files = TracedRun.saved(runner, sim.seed(), null, Long.toString(sim.seed()))
+                .files();
         return thrown -> {
             Violation violation = new Violation(
                     FailureType.UNCAUGHT.label, failure.violation().at(), thrown.toString());
             FailureReport report = new FailureReport(new SeedFailure(sim.seed(), "", violation, thrown));
-            return new SimFailure(report.fields(fields).details(sim).lines(), thrown);
+            return new SimFailure(
+                    report.with("Replay", runner.replay.text())
+                            .with(files)
+                            .details(sim)
+                            .lines(),
+                    thrown);
         };
     }
 }

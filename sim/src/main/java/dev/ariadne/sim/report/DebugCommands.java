@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Writes the commands of a report that stop a replay in a debugger. */
-public final class DebugCommands {
+final class DebugCommands {
     /** The number of key events that fit in the report's line. */
     private static final int EVENTS_SHOWN = 3;
 
@@ -26,14 +26,13 @@ public final class DebugCommands {
         return replay.with(SimOption.STOP_AT, EventStop.FAILURE).text();
     }
 
-    /** Returns the report's fields for a run that the given command replays. For a test, also writes a file with the command of each key event. */
-    public static List<String> fields(Runner runner, TracedRun traced, ReplayLine replay) {
+    /** Returns the report's advice for a run that the given command replays. For a test, also writes a file with the command of each key event. */
+    static String publish(Runner runner, TracedRun traced, Diagnosis diagnosis, ReplayLine replay) {
         if (runner.hasCompletePlans()) {
             String last = Integer.toString(traced.chronicle().events().size() - 1);
-            return List.of(FailureReport.field(
-                    "Debug", replay.with(SimOption.STOP_AT, last).text()));
+            return replay.with(SimOption.STOP_AT, last).text();
         }
-        List<Activity> events = keyEvents(traced);
+        List<Activity> events = keyEvents(traced, diagnosis);
         String atFailure = stopAtFailure(replay);
         StringBuilder file = new StringBuilder();
         List<String> names = new ArrayList<>();
@@ -60,16 +59,14 @@ public final class DebugCommands {
         names.add(0, EventStop.FAILURE);
         // The line has no NAME=VALUE, because a script that collects the report's options would then wait for a
         // debugger.
-        return List.of(FailureReport.field(
-                "Debug",
-                "set " + option + " to " + String.join(" or ", names)
-                        + (events.size() >= names.size() ? "; more in " + name : "")));
+        return "set " + option + " to " + String.join(" or ", names)
+                + (events.size() >= names.size() ? "; more in " + name : "");
     }
 
     /** Returns the activities that the causes refer to, those of the most likely cause first. */
-    private static List<Activity> keyEvents(TracedRun traced) {
+    private static List<Activity> keyEvents(TracedRun traced, Diagnosis diagnosis) {
         List<Activity> all = traced.chronicle().activities();
-        return traced.causes().stream()
+        return diagnosis.conclusion().causes().stream()
                 .flatMap(cause -> cause.activities().stream())
                 .filter(event -> event.number() >= 1 && event.number() <= all.size())
                 .distinct()

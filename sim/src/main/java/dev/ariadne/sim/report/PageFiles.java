@@ -1,5 +1,6 @@
 package dev.ariadne.sim.report;
 
+import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
@@ -19,14 +20,26 @@ public final class PageFiles {
 
     private PageFiles() {}
 
-    static void write(TracedRun run, OutputFolder folder, String stem, ReplayLine replay) {
+    /** Writes the files of a run that has passed. The given command replays the run. */
+    public static void write(TracedRun run, OutputFolder folder, String stem, ReplayLine replay) {
+        write(run, Diagnosis.of(run.result(), stem, replay), folder, replay);
+    }
+
+    static void write(TracedRun run, Diagnosis diagnosis, OutputFolder folder, ReplayLine replay) {
+        if (run.result().sim() == null) {
+            return;
+        }
+        String stem = diagnosis.stem();
+        Conclusion conclusion = diagnosis.conclusion();
         String perfetto = stem + PERFETTO_SUFFIX;
         folder.write(
                 perfetto,
-                PerfettoTrace.of(run.chronicle(), run.causes(), run.result().headline()));
+                PerfettoTrace.of(
+                        run.chronicle(), conclusion.causes(), run.result().headline()));
         Page page = run.page();
         page.withPerfettoFile(perfetto);
-        page.withExperiments(run.facts());
+        page.withCauses(conclusion.causes());
+        page.withExperiments(conclusion.facts());
         page.withReplay(replay.text());
         page.withDebugCommands(activity -> DebugCommands.stopAt(activity, replay), DebugCommands.stopAtFailure(replay));
         page.withSources(ProjectSources.ofCurrentModule(), frames(run.result()));

@@ -1,9 +1,7 @@
 package dev.ariadne.sim.report;
 
-import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.disk.DiskModel;
-import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.FaultWindow;
@@ -15,9 +13,7 @@ import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.TraceFile;
 import dev.ariadne.sim.schedule.Scheduling;
-import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Abbreviation;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.MachineLogs;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.workload.Reference;
@@ -25,31 +21,24 @@ import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run with its events, likely causes and HTML page.
+ * A run with its events and its HTML page.
  *
- * @param causes those that need no experiment, or those that the experiments support after {@link #concluded}
- * @param facts the results of the experiments
- * @param duration the real time that the run took
- * @param files lines that point to the run's files; empty if the run was not saved
+ * @param files the paths of the run's files for a report, by their labels; empty if the run was not saved
  */
-public record TracedRun(
-        RunResult result,
-        Chronicle chronicle,
-        List<Cause> causes,
-        List<String> facts,
-        Duration duration,
-        Page page,
-        List<String> files) {
+public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<String, String> files) {
     /** The name of the attachment that the page embeds as the clients' history, unless it is empty. */
     public static final String HISTORY_PAGE = "history.html";
+
+    static final String LOGS = "Logs";
 
     /**
      * Runs a plan, or the seed if the plan is null.
@@ -59,12 +48,9 @@ public record TracedRun(
     public static TracedRun of(Runner runner, long seed, @Nullable Plan plan, Consumer<String> lines) {
         Chronicle chronicle = new Chronicle();
         DebuggedJvm.watch(chronicle);
-        FairClock clock = new FairClock();
         RunResult result = runner.runTraced(seed, plan, new Trace(lines, chronicle));
-        Duration duration = Duration.ofNanos(clock.update());
         Sim sim = result.sim();
         boolean hasFailed = sim != null && result.failure() != null;
-        List<Cause> causes = hasFailed ? Conclusion.of(chronicle).causes() : List.of();
         String invariant = hasFailed ? runner.invariant(result.violation().check()) : "";
         String setup = Optional.ofNullable(sim)
                 .flatMap(TracedRun::settings)
@@ -74,19 +60,12 @@ public record TracedRun(
                 result.headline(),
                 (invariant + " " + runner.folder.test()).strip() + ", seed " + seed + setup,
                 chronicle);
-        page.withCauses(causes);
         if (sim != null) {
             page.withWarnings(sim.warnings());
             page.withHistory(
                     sim.attachments().getOrDefault(HISTORY_PAGE, () -> "").get());
         }
-        return new TracedRun(result, chronicle, causes, List.of(), duration, page, new ArrayList<>());
-    }
-
-    /** Returns this run with the conclusion of the experiments, and adds that to the page. */
-    public TracedRun concluded(Conclusion conclusion) {
-        page.withCauses(conclusion.causes());
-        return new TracedRun(result, chronicle, conclusion.causes(), conclusion.facts(), duration, page, files);
+        return new TracedRun(result, chronicle, page, Map.of());
     }
 
     /**
@@ -96,36 +75,21 @@ public record TracedRun(
      */
     public static TracedRun saved(Runner runner, long seed, @Nullable Plan plan, String stem) {
         try (TraceFile file = runner.folder.trace(stem + ".trace")) {
-            TracedRun traced = of(runner, seed, plan, file::add);
-            traced.save(runner.folder, stem);
-            return traced;
+            TracedRun run = of(runner, seed, plan, file::add);
+            return new TracedRun(run.result, run.chronicle, run.page, run.save(runner.folder, stem));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Returns the most likely cause if it is a race and the run has no fault that could also explain the failure. */
-    public Optional<Cause> race() {
-        return causes.stream()
-                .findFirst()
-                .filter(cause -> cause.kind() == Cause.Kind.RACE
-                        && result.faultsBeforeFailure().isEmpty());
-    }
-
-    /** Writes the page again, after the diagnosis has added its results. The given command replays the run. */
-    public void completePage(OutputFolder folder, String stem, ReplayLine replay) {
-        if (result.sim() != null) {
-            PageFiles.write(this, folder, stem, replay);
-        }
-    }
-
-    private void save(OutputFolder folder, String stem) {
+    private Map<String, String> save(OutputFolder folder, String stem) {
+        Map<String, String> saved = new LinkedHashMap<>();
         Sim sim = result.sim();
         if (sim != null) {
             folder.write(stem + ".plan", PlanText.write(sim.plan()));
             sim.attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
             folder.write(stem + ".html", page.html());
-            files.add(FailureReport.field("Page", folder.pathOf(stem + ".html")));
+            saved.put("Page", folder.pathOf(stem + ".html"));
         }
         List<String> logs = new ArrayList<>();
         MachineLogs.of(chronicle).forEach((machine, text) -> {
@@ -134,11 +98,12 @@ public record TracedRun(
             logs.add(name);
         });
         if (!logs.isEmpty()) {
-            files.add(FailureReport.field("Logs", folder.pathOf(logs.size() == 1 ? logs.get(0) : stem + ".*.log")));
+            saved.put(LOGS, folder.pathOf(logs.size() == 1 ? logs.get(0) : stem + ".*.log"));
         }
-        files.add(FailureReport.field(
+        saved.put(
                 "Trace",
-                folder.pathOf(stem + ".trace") + ", hash " + result.trace().hashText()));
+                folder.pathOf(stem + ".trace") + ", hash " + result.trace().hashText());
+        return saved;
     }
 
     /** Describes the values that the run picked, and its file system. */

@@ -6,7 +6,6 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.shrink.PlanShrinker.Shrunk;
 import dev.ariadne.sim.world.Activity;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +51,7 @@ public final class AnchoredShrinker {
         // The remaining faults now hit other code, so the run may show another bug with the same symptom.
         Variants.Run anchored = keepOnly(original, left);
         Variants.Run smaller = shrink(anchored == null ? original : anchored);
-        return smaller.equals(original) ? shrunk.possiblyOtherBug() : replace(shrunk, smaller);
+        return smaller.equals(original) ? shrunk.from(Shrunk.Source.SHIFTED) : replace(shrunk, smaller);
     }
 
     private Shrunk replace(Shrunk shrunk, Variants.Run smaller) {

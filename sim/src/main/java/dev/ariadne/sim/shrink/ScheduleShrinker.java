@@ -6,7 +6,6 @@ import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.schedule.Scheduling;
@@ -31,14 +30,15 @@ public final class ScheduleShrinker {
     /**
      * Shrinks the schedule. Returns an empty result if the failure has another explanation or no race is found.
      *
-     * @param traced a failing run whose faults have been shrunk and examined
+     * @param failed a run whose faults have been shrunk
+     * @param causes the causes that its faults have
      * @param isFlaky whether other seeds pass although the run has no faults
      */
-    public static Optional<PlanShrinker.Shrunk> shrink(
-            Runner runner, TracedRun traced, Duration limit, boolean isFlaky) {
-        RunResult failed = traced.result();
+    public static Optional<Shrunk> shrink(
+            Runner runner, RunResult failed, List<Cause> causes, Duration limit, boolean isFlaky) {
+
         Sim sim = failed.sim();
-        if (sim == null || failed.failure() == null || !mayBeRace(sim, traced.causes())) {
+        if (sim == null || failed.failure() == null || !mayBeRace(sim, causes)) {
             return Optional.empty();
         }
         List<Plan> expansions =
@@ -49,19 +49,18 @@ public final class ScheduleShrinker {
         RunResult undisturbed = runner.run(sim.seed(), Switches.withOnly(sim.plan(), List.of()));
         if (failsAlike(undisturbed, failed)) {
             return isFlaky
-                    ? LateThread.find(runner, undisturbed, limit)
-                            .map(run -> new PlanShrinker.Shrunk(run, true, Map.of()))
+                    ? LateThread.find(runner, undisturbed, limit).map(run -> new Shrunk(run, true, Map.of()))
                     : Optional.empty();
         }
         for (Plan plan : expansions) {
             RunResult planned = runner.run(sim.seed(), plan);
             if (failsAlike(planned, failed)) {
-                PlanShrinker.Shrunk shrunk = PlanShrinker.shrink(runner, planned, limit, 1);
+                Shrunk shrunk = PlanShrinker.shrink(runner, planned, limit, 1);
                 if (onlyMovesFaults(runner, shrunk.run())) {
                     return Optional.empty();
                 }
                 RunResult narrowed = HoldNarrowing.narrow(runner, shrunk.run(), limit);
-                return Optional.of(new PlanShrinker.Shrunk(narrowed, shrunk.isMinimal(), shrunk.otherFailures()));
+                return Optional.of(new Shrunk(narrowed, shrunk.isMinimal(), shrunk.otherFailures()));
             }
         }
         return Optional.empty();

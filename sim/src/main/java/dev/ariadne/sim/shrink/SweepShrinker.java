@@ -8,7 +8,6 @@ import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.Sweep;
 import dev.ariadne.sim.search.strategy.SweepingStrategy;
-import dev.ariadne.sim.shrink.PlanShrinker.Shrunk;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +48,8 @@ public final class SweepShrinker implements Strategy {
                 .run(1, () -> new Trace().withTimeouts(), planned -> {});
         return Optional.ofNullable(search.found)
                 .map(run -> PlanShrinker.shrink(runner, run, limit.dividedBy(2), 1))
-                .filter(shrunk -> shrunk.run().faultsBeforeFailure().size() < faults);
+                .filter(shrunk -> shrunk.run().faultsBeforeFailure().size() < faults)
+                .map(shrunk -> shrunk.from(Shrunk.Source.SWEEP));
     }
 
     @Override

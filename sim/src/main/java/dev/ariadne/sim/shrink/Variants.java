@@ -54,11 +54,14 @@ public final class Variants {
     }
 
     /** Returns a plan in which one fault is replaced with any number of others. */
-    static Plan replace(Plan plan, TimedFault fault, List<TimedFault> replacement) {
+    public static Plan replace(Plan plan, TimedFault fault, List<TimedFault> replacement) {
         List<TimedFault> faults = new ArrayList<>(plan.faults());
         int index = faults.indexOf(fault);
+        if (index < 0) {
+            return plan;
+        }
         faults.remove(index);
         faults.addAll(index, replacement);
-        return plan.withSortedFaults(faults);
+        return replacement.isEmpty() ? plan.withFaults(faults) : plan.withSortedFaults(faults);
     }
 }

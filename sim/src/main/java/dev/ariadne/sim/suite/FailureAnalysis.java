@@ -1,17 +1,19 @@
 package dev.ariadne.sim.suite;
 
 import com.google.common.collect.Streams;
-import dev.ariadne.sim.batch.Diagnosis;
+import dev.ariadne.sim.batch.Diagnoser;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.SimFailure;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.search.FailureRate;
 import dev.ariadne.sim.settings.Intensity;
+import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.summary.Outcome;
@@ -150,9 +152,7 @@ final class FailureAnalysis {
     private Verdict withoutExperiments(Setup setup) {
         String replay = new SimulatedTests(setup, test, settings).command(SimOption.SEED, first.seed());
         SimFailure report = new SimFailure(
-                new FailureReport(first.cause())
-                        .fields(List.of(FailureReport.field("Replay", replay)))
-                        .lines(),
+                new FailureReport(first.cause()).with("Replay", replay).lines(),
                 first.cause().where());
         String advice = first.type() == FailureType.HANG
                 ? " If the test only needs more time, raise " + SimOption.HANG_SECONDS + "."
@@ -169,27 +169,26 @@ final class FailureAnalysis {
         Attempt failed = Objects.requireNonNull(sample.failed);
         SimulatedTests simulation = new SimulatedTests(sample.setup, test, settings);
         FailureRate rate = new FailureRate(sample.failures, sample.runs);
-        Diagnosis diagnosis = new Diagnosis(simulation.runner, settings.options.shrinkTime(true), settings.options);
+        Diagnoser diagnoser = new Diagnoser(simulation.runner, settings.options.shrinkTime(true), settings.options);
         if (failed.execution().isConcurrent && !failed.endedRun()) {
-            diagnosis.ofFlakyTest();
+            diagnoser.ofFlakyTest();
         }
         RunResult run = simulation.runner.run(failed.seed(), null);
         if (run.failure() == null) {
             return Optional.empty();
         }
-        SimFailure report = diagnosis.ofBatch(
-                run,
-                List.of(
-                        FailureReport.field(
-                                "Seeds", sample.failures + " of " + sample.runs + " failed; " + rate.advice()),
-                        FailureReport.field("Verify", simulation.command(SimOption.SEEDS, rate.seedsToConfirmFix()))));
-        TracedRun shown = diagnosis.shownRun();
+        Diagnosis diagnosis = diagnoser
+                .ofBatch(run)
+                .withField("Seeds", sample.failures + " of " + sample.runs + " failed; " + rate.advice())
+                .withField("Verify", simulation.command(SimOption.SEEDS, rate.seedsToConfirmFix()));
+        SimFailure report = FailureReport.publish(diagnosis, simulation.runner);
+        TracedRun shown = diagnosis.shown();
         if (shown == null || shown.result().failure() == null || !passesAgain(Objects.requireNonNull(sample.passed))) {
             return Optional.empty();
         }
         boolean isRace = !Switches.of(shown.result().plan()).isEmpty();
         long delay = isRace ? NeededDelay.millis(simulation.runner, shown.result()) : 0;
-        Optional<String> race = shown.race().map(Cause::summary);
+        Optional<String> race = diagnosis.race().map(Cause::summary);
         String reason = failed.headline();
         Outcome outcome = isRace ? Outcome.RACE : Outcome.SEED;
         if (delay > Intensity.USUAL.holdMillis()) {
@@ -206,9 +205,10 @@ final class FailureAnalysis {
             report = report.withLine(0, cause);
         } else {
             reason += "."
-                    + (shown.causes().isEmpty()
-                            ? ""
-                            : " " + shown.causes().get(0).summary());
+                    + diagnosis.conclusion().causes().stream()
+                            .findFirst()
+                            .map(cause -> " " + cause.summary())
+                            .orElse("");
         }
         if (!sample.setup.conditions.equals(settings.conditions)) {
             String cause = "This seed fails only " + sample.setup.conditions.describeAgainst(settings.conditions) + ".";
@@ -286,8 +286,8 @@ final class FailureAnalysis {
         if (run.failure() == null) {
             return withoutExperiments();
         }
-        Diagnosis diagnosis = new Diagnosis(simulation.runner, Duration.ZERO, settings.options);
-        SimFailure report = diagnosis.ofBatch(run, List.of()).withLine(0, cause);
+        Diagnosis diagnosis = new Diagnoser(simulation.runner, Duration.ZERO, settings.options).ofBatch(run);
+        SimFailure report = FailureReport.publish(diagnosis, simulation.runner).withLine(0, cause);
         return verdict(outcome, cause + " " + first.headline() + ".", first, simulation, diagnosis, report);
     }
 
@@ -298,9 +298,11 @@ final class FailureAnalysis {
             SimulatedTests simulation,
             Diagnosis diagnosis,
             SimFailure report) {
-        String replay = diagnosis.shownCommand().orElseGet(() -> simulation.command(SimOption.SEED, failed.seed()));
+        String replay = Optional.ofNullable(diagnosis.replay())
+                .map(ReplayLine::text)
+                .orElseGet(() -> simulation.command(SimOption.SEED, failed.seed()));
         Path page =
-                diagnosis.shownRun() == null ? null : simulation.folder.folder().resolve(failed.seed() + ".html");
+                diagnosis.shown() == null ? null : simulation.folder.folder().resolve(diagnosis.stem() + ".html");
         return new Verdict(
                 outcome, true, reason, failed.execution(), new Verdict.Failure(report, failed.message(), replay, page));
     }

@@ -12,10 +12,13 @@ import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.SeedRunner;
+import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.settings.ReplayLine;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import programs.Ticker;
 
@@ -30,7 +33,17 @@ class DiagnosisTest {
         SeedFailure failure =
                 new SeedFailure(1, "", run.result().violation(), new FailureKind.NoStack("three starts", null));
         assertThat(run.chronicle().activities()).isNotEmpty();
-        assertThat(new FailureReport(failure).cause(run).lines()).anyMatch(line -> line.contains("BROKEN few starts"));
+        RunResult failed = new RunResult(
+                1,
+                null,
+                run.result().trace(),
+                run.result().sim(),
+                failure,
+                run.result().counts());
+        TracedRun ofOracle = new TracedRun(failed, run.chronicle(), run.page(), run.files());
+        Diagnoser diagnoser = new Diagnoser(runner, Duration.ZERO, new Options(name -> Optional.empty()));
+        assertThat(FailureReport.of(diagnoser.describe(ofOracle)).lines())
+                .anyMatch(line -> line.contains("BROKEN few starts"));
     }
 
     private static void failAfterTwoCrashes(Sim sim) {

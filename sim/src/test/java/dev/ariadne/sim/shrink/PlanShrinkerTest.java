@@ -2,7 +2,7 @@ package dev.ariadne.sim.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.batch.Diagnosis;
+import dev.ariadne.sim.batch.Diagnoser;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
@@ -10,6 +10,7 @@ import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
+import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
@@ -17,7 +18,6 @@ import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.settings.ReplayLine;
-import dev.ariadne.sim.shrink.PlanShrinker.Shrunk;
 import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
@@ -112,8 +112,9 @@ class PlanShrinkerTest {
     @ValueSource(booleans = {false, true})
     void report_names_the_other_failure_that_occurs_without_a_fault(boolean isComplete) {
         Toy toy = new Toy(isComplete, plan -> !wipes(plan, 3) ? "" : wipes(plan, 6) ? "both" : "third");
-        Diagnosis diagnosis = new Diagnosis(toy, Duration.ofMinutes(10), new Options(name -> Optional.empty()));
-        assertThat(diagnosis.diagnose(toy.run(1, WHOLE), List.of()).getMessage())
+        Diagnoser diagnoser = new Diagnoser(toy, Duration.ofMinutes(10), new Options(name -> Optional.empty()));
+        assertThat(FailureReport.publish(diagnoser.ofRun(toy.run(1, WHOLE)), toy)
+                        .getMessage())
                 .containsPattern(
                         "Minimal faults \\(2 of 8\\):\n.*node 3.*\n.*node 6.*\n +without it: Check \"third\" failed")
                 .containsOnlyOnce("without it");

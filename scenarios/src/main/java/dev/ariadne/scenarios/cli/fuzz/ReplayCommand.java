@@ -11,11 +11,13 @@ import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.ScenarioRunner;
 import dev.ariadne.scenarios.run.ScenarioStatistics;
-import dev.ariadne.sim.batch.Diagnosis;
+import dev.ariadne.sim.batch.Diagnoser;
+import dev.ariadne.sim.batch.SecondRun;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.DebuggedJvm;
 import dev.ariadne.sim.run.RunResult;
@@ -193,13 +195,15 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
                     history,
                     Objects.requireNonNull(attached.get(ScenarioRunner.HISTORY)).get());
         }
-        Diagnosis diagnosis = new Diagnosis(runner, Duration.ZERO, options);
+
         out.println();
         if (run.failure() == null) {
             Arguments.require(inevitableRuns == null, "--inevitable needs a run that fails, but this run passes");
             printPassed(out, run);
         } else {
-            diagnosis.explain(traced).forEach(out::println);
+            FailureReport.of(new Diagnoser(runner, Duration.ZERO, options).describe(traced))
+                    .lines()
+                    .forEach(out::println);
             Path kept = savePlan == null && chosen.equals(whole) ? plan : savePlan;
             out.println("FAILED " + run.violation());
             String again = kept == null
@@ -212,7 +216,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
             out.println(Reproduction.draw(run));
         }
         if (html != null) {
-            diagnosis.compare(traced);
+            SecondRun.addTo(traced, runner, options);
             Files.writeString(html, traced.page().html());
         }
         out.println("trace hash: " + run.trace().hashText());

@@ -1,0 +1,296 @@
+package dev.ariadne.sim.batch;
+
+import dev.ariadne.sim.agent.Jdwp;
+import dev.ariadne.sim.cause.Conclusion;
+import dev.ariadne.sim.cause.Experiment;
+import dev.ariadne.sim.cause.Races;
+import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.FaultHistory;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.report.Diagnosis;
+import dev.ariadne.sim.report.Nondeterminism;
+import dev.ariadne.sim.report.ProjectSources;
+import dev.ariadne.sim.report.TracedRun;
+import dev.ariadne.sim.run.FailureKind;
+import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.run.Search;
+import dev.ariadne.sim.run.Strategy;
+import dev.ariadne.sim.search.Inevitability;
+import dev.ariadne.sim.settings.FaultSelection;
+import dev.ariadne.sim.settings.Options;
+import dev.ariadne.sim.settings.ReplayLine;
+import dev.ariadne.sim.shrink.Experiments;
+import dev.ariadne.sim.shrink.FaultShrinking;
+import dev.ariadne.sim.shrink.RaceReversal;
+import dev.ariadne.sim.shrink.ScheduleShrinker;
+import dev.ariadne.sim.shrink.Shrunk;
+import dev.ariadne.sim.shrink.Variants;
+import dev.ariadne.sim.story.Cause;
+import dev.ariadne.sim.story.Explanation;
+import dev.ariadne.sim.story.FaultDescription;
+import dev.ariadne.sim.story.InevitabilityPlot;
+import dev.ariadne.sim.story.Section;
+import dev.ariadne.sim.story.Sentences;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Turns a failing run into a {@link Diagnosis}: it shrinks the run, repeats it with a trace, and examines it. The package's documentation has the order of the stages. */
+public final class Diagnoser {
+    private final Runner runner;
+    private final Options options;
+    private final Duration shrinkTime;
+    private final int inevitabilityRuns;
+    private final int threads;
+    private boolean isFlaky;
+
+    /** A failing run that has been shrunk, traced and examined. */
+    private record Examined(Shrunk shrunk, ReplayLine replay, TracedRun traced, Conclusion conclusion) {}
+
+    /** @param shrinkTime zero if failures are not shrunk */
+    public Diagnoser(Runner runner, Duration shrinkTime, Options options) {
+        this.runner = runner;
+        this.options = options;
+        this.shrinkTime = shrinkTime;
+        inevitabilityRuns = options.inevitabilityRuns();
+        threads = options.threads();
+    }
+
+    /** Declares that the test has threads and no faults, and passes on other seeds. A failure without thread switches can then be a race too. */
+    public Diagnoser ofFlakyTest() {
+        isFlaky = true;
+        return this;
+    }
+
+    /** Diagnoses a failure of a batch. */
+    public Diagnosis ofBatch(RunResult inBatch) {
+        return ofBatch(inBatch, new SimilarFailures());
+    }
+
+    /** Like {@link #ofBatch(RunResult)}, and lists the runs that fail in the same place but may show another bug. */
+    Diagnosis ofBatch(RunResult inBatch, SimilarFailures similar) {
+        // Other seeds ran beside this one and before it. The report must show the run that its replay command gives.
+        RunResult alone = inBatch.sim() == null ? inBatch : runner.run(inBatch.seed(), inBatch.given());
+        if (alone.isSameRun(inBatch)
+                || alone.sim() == null
+                || !alone.isSameRun(runner.run(inBatch.seed(), inBatch.given()))) {
+            return ofRun(inBatch, similar); // also explains a run that differs every time
+        }
+        String hashes =
+                inBatch.trace().hashText() + " in the batch, " + alone.trace().hashText() + " alone";
+        if (alone.failure() != null) {
+            return ofRun(alone, similar).withField("Hashes", hashes + "; this report shows the run alone");
+        }
+        return Diagnosis.of(inBatch, Long.toString(inBatch.seed()), null)
+                .withRemark(Section.remark(List.of(
+                        "The run is not deterministic: it failed in the batch, but passed twice when it ran alone, so no command replays it.",
+                        "Seeds may share state, such as a static field of the test. With "
+                                + options.name(SimOption.THREADS) + "=1, they run one at a time.")))
+                .withField("Hashes", hashes);
+    }
+
+    /** Diagnoses a run that ran alone. */
+    public Diagnosis ofRun(RunResult failed) {
+        return ofRun(failed, new SimilarFailures());
+    }
+
+    private Diagnosis ofRun(RunResult failed, SimilarFailures similar) {
+        // No seed reproduces a run that a strategy has derived from another, so its replay command names a plan file.
+        String plan = failed.given() == null ? null : PlanText.write(failed.given());
+        String stem = failed.seed() + (plan == null ? "" : "-" + HexFormat.of().toHexDigits((short) plan.hashCode()));
+        if (plan != null) {
+            runner.folder.write(stem + ".plan", plan);
+        }
+        ReplayLine command = plan == null ? runner.replay.with(SimOption.SEED, stem) : withPlan(stem);
+        Diagnosis diagnosis = diagnose(failed, null, stem, command);
+        List<String> others = diagnosis
+                .reproduced()
+                .filter(shown -> !runner.hasCompletePlans())
+                .map(shown -> similar.describe(runner, failed, shown.result(), shown.chronicle(), shrinkTime))
+                .orElse(List.of());
+        String heading = "Other runs fail at the same place, possibly because of another bug:";
+        return others.isEmpty() ? diagnosis : diagnosis.withRemark(new Section(Section.Kind.REMARK, heading, others));
+    }
+
+    /**
+     * Diagnoses a run that was replayed with a trace.
+     *
+     * @param command the command that replays the run
+     */
+    Diagnosis ofReplay(TracedRun replayed, String stem, ReplayLine command) {
+        return diagnose(replayed.result(), replayed, stem, command);
+    }
+
+    /** Describes a failed run as it is, without further runs or files. */
+    public Diagnosis describe(TracedRun failed) {
+        RunResult run = failed.result();
+        return describe(run, new Examined(Shrunk.not(run), runner.replay, failed, Conclusion.NONE), "");
+    }
+
+    /** @param replayed the failed run with its trace, or null if it had none */
+    private Diagnosis diagnose(RunResult whole, @Nullable TracedRun replayed, String stem, ReplayLine command) {
+        if (whole.sim() == null) {
+            return Diagnosis.of(whole, stem, command)
+                    .showing(replayed)
+                    .withRemark(Section.remark("If the run only needs more time, raise -Dsim.hangSeconds,"
+                            + " or hangSeconds in the test's annotation."));
+        }
+        Shrunk shrunk = FaultShrinking.shrink(runner, whole, shrinkTime, threads);
+        TracedRun traced = replayed == null || !shrunk.run().equals(whole) ? trace(shrunk, stem) : replayed;
+        Examined ofFaults = examine(shrunk, commandOf(shrunk, whole, stem, command), traced);
+        return describe(whole, withFewerSwitches(ofFaults, stem), stem);
+    }
+
+    private ReplayLine commandOf(Shrunk shrunk, RunResult whole, String stem, ReplayLine ofWhole) {
+        boolean isSmaller = !shrunk.run().equals(whole);
+        if (runner.hasCompletePlans()
+                || shrunk.source() == Shrunk.Source.SWEEP
+                || (isSmaller && whole.given() != null)) {
+            return withPlan(stem);
+        }
+        return isSmaller
+                ? ofWhole.with(
+                        SimOption.FAULTS,
+                        FaultSelection.of(Objects.requireNonNull(shrunk.run().given()), whole.plan()))
+                : ofWhole;
+    }
+
+    private ReplayLine withPlan(String stem) {
+        return runner.replay.with(SimOption.PLAN, runner.folder.pathOf(stem + ".plan"));
+    }
+
+    /** Returns the run with only the thread switches that it needs, if the failure is a race. Otherwise returns the given run. */
+    private Examined withFewerSwitches(Examined ofFaults, String stem) {
+        boolean mayBeRace = !shrinkTime.isZero()
+                && !runner.hasCompletePlans()
+                && ofFaults.traced.result().isSameRun(ofFaults.shrunk.run());
+        List<Cause> causes = ofFaults.conclusion.causes();
+        Shrunk race = mayBeRace
+                ? ScheduleShrinker.shrink(runner, ofFaults.traced.result(), causes, shrinkTime, isFlaky)
+                        .orElse(null)
+                : null;
+        // Together with faults, a hold can matter only because it shifts their timing, so a partly shrunk schedule
+        // shows no race.
+        if (race == null || (!race.isMinimal() && hasFaults(race))) {
+            return ofFaults;
+        }
+        // Only a plan file can hold a schedule.
+        Examined planned = examine(race, withPlan(stem), trace(race, stem));
+        if (!hasFaults(ofFaults.shrunk)
+                || causes.isEmpty()
+                || planned.conclusion.causes().stream().anyMatch(Diagnoser::isOfThreads)) {
+            return planned;
+        }
+        trace(ofFaults.shrunk, stem); // restores the files
+        return ofFaults;
+    }
+
+    private static boolean hasFaults(Shrunk shrunk) {
+        return !Switches.otherFaults(shrunk.run().plan()).isEmpty();
+    }
+
+    private static boolean isOfThreads(Cause cause) {
+        return cause.kind() == Cause.Kind.DEADLOCK || (cause.kind() == Cause.Kind.RACE && cause.concernsFailure());
+    }
+
+    private TracedRun trace(Shrunk shrunk, String stem) {
+        TracedRun traced =
+                TracedRun.saved(runner, shrunk.run().seed(), shrunk.run().given(), stem);
+        SecondRun.addTo(traced, runner, options);
+        return traced;
+    }
+
+    /** Experiments with the faults and thread switches of a run. A replay gets the usual limit, so that it reports the same cause as its batch. */
+    private Examined examine(Shrunk shrunk, ReplayLine replay, TracedRun traced) {
+        SeedFailure failure = traced.result().failure();
+        if (failure == null
+                || traced.result().sim() == null
+                || traced.chronicle().activities().isEmpty()
+                || FailureKind.isMisuse(failure)) {
+            return new Examined(shrunk, replay, traced, Conclusion.NONE);
+        }
+        // In a debugger, each further run would stop at the user's breakpoints again.
+        boolean isOptional = Jdwp.isLoaded() || runner.hasCompletePlans();
+        Duration limit = isOptional || !shrinkTime.isZero() ? shrinkTime : options.shrinkTime(true);
+        Variants variants = new Variants(runner, limit, Duration.ZERO);
+        Conclusion conclusion = Conclusion.of(
+                traced.chronicle(),
+                Races.find(traced.chronicle(), new RaceReversal(variants, traced.result())),
+                Experiments.perform(variants, traced),
+                ProjectSources.ofCurrentModule());
+        Experiment.PassingRun passing = conclusion.passing();
+        if (passing != null && !SecondRun.isRequested(options)) {
+            traced.page().beside("The failing run", passing.title() + ": passed", passing.chronicle());
+        }
+        return new Examined(shrunk, replay, traced, conclusion);
+    }
+
+    private Diagnosis describe(RunResult whole, Examined examined, String stem) {
+        TracedRun traced = examined.traced;
+        Shrunk shrunk = examined.shrunk;
+        boolean failsAgain = traced.result().failsLike(whole);
+        RunResult shown = failsAgain ? traced.result() : shrunk.run();
+        List<Section> evidence = new ArrayList<>();
+        String invariant = runner.invariant(shown.violation().check());
+        if (!invariant.isEmpty()) {
+            evidence.add(new Section(
+                    Section.Kind.INVARIANT, "", Sentences.wrap("Invariant: " + invariant, Explanation.WIDTH)));
+        }
+        String limit = shrinkTime.isZero()
+                ? null
+                : "shrinking reached its limit, which " + options.name(SimOption.SHRINK) + "="
+                        + 10 * shrinkTime.toSeconds() + " raises";
+        evidence.addAll(new PlanSections(whole, shrunk, shown, limit).list(runner, traced.chronicle()));
+        List<Section> remarks = new ArrayList<>();
+        if (failsAgain) {
+            adviceOnOutages(Objects.requireNonNull(shown.sim())).ifPresent(remarks::add);
+            if (inevitabilityRuns > 0) {
+                remarks.add(Section.remark(plotInevitability(traced).lines()));
+            }
+        }
+        if (!traced.result().isSameRun(shrunk.run())) {
+            String effect = failsAgain ? "failed again, but with other events" : "did not fail in the same way";
+            remarks.add(Section.remark(new Nondeterminism(runner, shrunk.run())
+                    .explain("The run is not deterministic: its replay " + effect + ".", 1)));
+        }
+        Conclusion conclusion = failsAgain ? examined.conclusion : Conclusion.NONE;
+        return new Diagnosis(shown, stem, examined.replay, traced, evidence, conclusion, remarks, Map.of());
+    }
+
+    /** A system may assume that outages are short, and only its test can say so. */
+    private static Optional<Section> adviceOnOutages(Sim sim) {
+        FaultHistory history = sim.nemesis().history();
+        long usual = history.windows().stream()
+                .mapToLong(window -> window.space().timing().outage())
+                .max()
+                .orElse(Long.MAX_VALUE);
+        return history.longestOutage(sim.world().now()) > usual
+                ? Optional.of(Section.remark("This run has an outage of more than " + Sentences.duration(usual)
+                        + ". If your system may assume a limit, declare it with Faults.lasting."))
+                : Optional.empty();
+    }
+
+    private InevitabilityPlot plotInevitability(TracedRun traced) {
+        RunResult failed = traced.result();
+        Inevitability inevitability =
+                Inevitability.of(failed.plan(), failed.violation().at(), inevitabilityRuns, branches -> {
+                    List<Boolean> alike = new ArrayList<>();
+                    Search.of(runner, Strategy.of(branches), threads, run -> alike.add(run.failsLike(failed)));
+                    return Collections.frequency(alike, true);
+                });
+        InevitabilityPlot plot = new InevitabilityPlot(
+                inevitability, failed.faultsBeforeFailure(), fault -> FaultDescription.of(fault, traced.chronicle()));
+        traced.page().withInevitability(plot);
+        return plot;
+    }
+}
