@@ -131,7 +131,7 @@ final class Members {
         return all;
     }
 
-    private static Optional<Field> find(Class<?> type, String name) {
+    static Optional<Field> find(Class<?> type, String name) {
         return supertypes(type).stream()
                 .flatMap(declaring -> Stream.of(declaring.getDeclaredFields()))
                 .filter(field -> field.getName().equals(name))

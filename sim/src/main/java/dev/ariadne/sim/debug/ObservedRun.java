@@ -28,7 +28,7 @@ public abstract class ObservedRun implements ProbeHooks.Listener {
      */
     public final <T> T perform(Function<Supplier<Trace>, T> run) {
         synchronized (ObservedRun.class) {
-            probes().activate();
+            trace.withProbes(probes());
             ProbeHooks.listen(this);
             try {
                 return run.apply(() -> {
@@ -37,7 +37,6 @@ public abstract class ObservedRun implements ProbeHooks.Listener {
                 });
             } finally {
                 ProbeHooks.listen(null);
-                Probes.NONE.activate();
             }
         }
     }

@@ -28,17 +28,19 @@ public final class ClassSource {
     /**
      * @param own reads the classes that the loader defines
      * @param inherited reads the classes that the loader gets from its parent
-     * @param interleavesFields whether every field access is a scheduling point
      */
     ClassSource(
             Function<String, Optional<ClassFile>> own,
             Function<String, Optional<ClassFile>> inherited,
-            boolean interleavesFields) {
+            RewriteOptions options) {
         this.own = own;
         this.inherited = inherited;
         files = new ConcurrentHashMap<>();
-        classes = ProgramClasses.cached(
-                type -> visible(type).map(ClassFile::bytes).orElse(null), interleavesFields);
+        ProgramClasses plain = ProgramClasses.cached(
+                type -> visible(type).map(ClassFile::bytes).orElse(null),
+                options.interleavesFields(),
+                options.probes());
+        classes = options.observesAccesses() ? plain.observingAccesses() : plain;
     }
 
     private ClassSource(ClassSource plain, ProgramClasses classes) {
@@ -51,11 +53,6 @@ public final class ClassSource {
     /** Returns the same classes, rewritten for several processes at once. */
     ClassSource forSeveralProcesses() {
         return new ClassSource(this, classes.forSeveralProcesses());
-    }
-
-    /** Returns the same classes, rewritten to report their accesses. */
-    ClassSource observingAccesses() {
-        return new ClassSource(this, classes.observingAccesses());
     }
 
     ProgramClasses classes() {

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.loading;
 
 import dev.ariadne.sim.agent.SharedClasses;
-import dev.ariadne.sim.agent.probe.Probes;
 import dev.ariadne.sim.agent.rewrite.RewrittenClass;
 import dev.ariadne.sim.hook.classes.ClassFileFinder;
 import dev.ariadne.sim.hook.classes.ProgramLoaders;
@@ -37,8 +36,7 @@ public final class ProgramSource {
     private final ClassLoader parent;
     private final String classPath;
     private final List<Path> classPathEntries;
-    private final boolean interleavesFields;
-    private final boolean observesAccesses;
+    private final RewriteOptions options;
     private final ClassSource classes;
     private final Map<Launched, ClassSource> launched = new ConcurrentHashMap<>();
     private final Map<String, CodeLocation> locations = new ConcurrentHashMap<>();
@@ -52,19 +50,13 @@ public final class ProgramSource {
      * Returns the program whose classes come from the given loader. All runs share the result, which is garbage-collected together with the loader.
      *
      * @param parent finds the class files and resources
-     * @param interleavesFields whether every field access is a scheduling point
-     * @param observesAccesses whether the classes report the objects that they access
      */
-    public static synchronized ProgramSource of(
-            ClassLoader parent, boolean interleavesFields, boolean observesAccesses) {
+    public static synchronized ProgramSource of(ClassLoader parent, RewriteOptions options) {
         Map<Object, Object> attachments = ProgramLoaders.attachments(parent);
-        String key = ProgramSource.class.getName()
-                + (interleavesFields ? ".interleaved" : "")
-                + (observesAccesses ? ".observed" : "")
-                + (Probes.current().equals(Probes.NONE) ? "" : Probes.current());
+        String key = ProgramSource.class.getName() + options;
         ProgramSource source = (ProgramSource) attachments.get(key);
         if (source == null) {
-            source = new ProgramSource(parent, interleavesFields, observesAccesses);
+            source = new ProgramSource(parent, options);
             attachments.put(key, source);
         }
         return source;
@@ -72,34 +64,26 @@ public final class ProgramSource {
 
     /** Returns the program of another loader, rewritten in the same way as this program. */
     public ProgramSource withParent(ClassLoader other) {
-        return of(other, interleavesFields, observesAccesses);
+        return of(other, options);
     }
 
-    private ProgramSource(ClassLoader parent, boolean interleavesFields, boolean observesAccesses) {
+    private ProgramSource(ClassLoader parent, RewriteOptions options) {
         this.parent = parent;
-        this.interleavesFields = interleavesFields;
-        this.observesAccesses = observesAccesses;
+        this.options = options;
         ClassPath.addEntriesOf(parent);
         classPath = ClassPath.property(parent);
         classPathEntries = ClassPath.visibleEntries(parent);
-        classes = newClassSource(this::read, type -> Optional.empty());
+        classes = new ClassSource(this::read, type -> Optional.empty(), options);
         forTests = new ProgramSource(this);
     }
 
     private ProgramSource(ProgramSource plain) {
         parent = plain.parent;
-        interleavesFields = plain.interleavesFields;
-        observesAccesses = plain.observesAccesses;
+        options = plain.options;
         classPathEntries = plain.classPathEntries;
         classPath = plain.classPath;
         classes = plain.classes.forSeveralProcesses();
         forTests = this;
-    }
-
-    private ClassSource newClassSource(
-            Function<String, Optional<ClassFile>> own, Function<String, Optional<ClassFile>> inherited) {
-        ClassSource source = new ClassSource(own, inherited, interleavesFields);
-        return observesAccesses ? source.observingAccesses() : source;
     }
 
     /** Whether machines use the test's own copy of a class, as they do for the JDK. */
@@ -150,11 +134,12 @@ public final class ProgramSource {
             Function<String, Optional<ClassFile>> inherited = above != null
                     ? above::visible
                     : type -> SharedClasses.contains(type) ? classes.file(type) : Optional.empty();
-            return newClassSource(
+            return new ClassSource(
                     type -> path.isParentFirst(type) && inherited.apply(type).isPresent()
                             ? Optional.empty()
                             : files.read(type),
-                    inherited);
+                    inherited,
+                    options);
         });
     }
 

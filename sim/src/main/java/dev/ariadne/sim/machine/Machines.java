@@ -7,6 +7,7 @@ import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.loading.ProgramSource;
+import dev.ariadne.sim.loading.RewriteOptions;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.process.Supervisor;
@@ -134,7 +135,7 @@ public final class Machines {
         Machine machine = new Machine(this, id, name);
         MachineProgram program = new MachineProgram(
                 machine,
-                ProgramSource.of(classes, interleavesFields, relay.schedule().observesAccesses()));
+                ProgramSource.of(classes, RewriteOptions.of(relay.schedule(), world.trace(), interleavesFields)));
         programs.put(id, program);
         supervisor.add(id, program, DiskTiming.SSD);
         network.onRequest(sender -> {

@@ -6,6 +6,7 @@ import dev.ariadne.sim.hook.thread.TestThreads;
 import dev.ariadne.sim.loading.ProgramParent;
 import dev.ariadne.sim.loading.ProgramSource;
 import dev.ariadne.sim.loading.ProgramSpace;
+import dev.ariadne.sim.loading.RewriteOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -67,18 +68,13 @@ public final class TestClasses implements AutoCloseable {
      * @param interleavesFields whether every field access is a scheduling point
      */
     public static TestClasses of(Class<?> test, boolean interleavesFields) {
-        return of(test, interleavesFields, false);
+        return of(test, RewriteOptions.plain(interleavesFields));
     }
 
-    /**
-     * Like {@link #of(Class, boolean)}.
-     *
-     * @param observesAccesses whether the classes report the objects that they access
-     */
-    public static TestClasses of(Class<?> test, boolean interleavesFields, boolean observesAccesses) {
+    /** Loads classes for one run. */
+    public static TestClasses of(Class<?> test, RewriteOptions options) {
         Agent.install(); // before ProgramSource is loaded
-        return new TestClasses(ProgramSource.of(test.getClassLoader(), interleavesFields, observesAccesses)
-                .takeForTest());
+        return new TestClasses(ProgramSource.of(test.getClassLoader(), options).takeForTest());
     }
 
     /** Returns the loader of these classes. */

@@ -13,7 +13,7 @@ class ProgramSourceTest {
     void process_gets_the_classes_that_last_ran_its_main_class_or_else_any_idle_ones() throws IOException {
         Agent.install();
         try (URLClassLoader parent = new URLClassLoader(new URL[0], getClass().getClassLoader())) {
-            ProgramSource source = ProgramSource.of(parent, false, false);
+            ProgramSource source = ProgramSource.of(parent, RewriteOptions.plain(false));
             ProgramSpace broker = source.take("Broker");
             ProgramSpace service = source.take("Service");
             source.giveBack(broker);

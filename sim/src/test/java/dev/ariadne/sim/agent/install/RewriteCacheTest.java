@@ -3,6 +3,7 @@ package dev.ariadne.sim.agent.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.agent.CodeSite;
+import dev.ariadne.sim.agent.probe.Probes;
 import dev.ariadne.sim.agent.rewrite.Hierarchy;
 import dev.ariadne.sim.agent.rewrite.ProgramClass;
 import dev.ariadne.sim.agent.rewrite.RewrittenClass;
@@ -54,7 +55,7 @@ class RewriteCacheTest {
 
     private ProgramClasses rewriter(RewriteCache cache, boolean swapsStatics) {
         Hierarchy hierarchy = new Hierarchy(files::get, type -> type.startsWith("library/"));
-        return new ProgramClasses(hierarchy, cache, false, swapsStatics, false);
+        return new ProgramClasses(hierarchy, cache, false, swapsStatics, false, Probes.NONE);
     }
 
     private long entries() throws IOException {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -19,6 +20,7 @@ public final class Insertions extends InstructionVisitor {
     public final MethodCode code;
 
     private final Map<Integer, List<Consumer<MethodVisitor>>> planned = new HashMap<>();
+    private final Map<Integer, Consumer<MethodVisitor>> following = new HashMap<>();
     private int position;
 
     public Insertions(MethodVisitor next, MethodCode code) {
@@ -34,8 +36,27 @@ public final class Insertions extends InstructionVisitor {
         planned.computeIfAbsent(isNew ? at + 1 : at, any -> new ArrayList<>()).add(emitter);
     }
 
+    /** Plans code that runs after the instruction at a position, but not after a jump to the next instruction. */
+    public void addAfter(int at, Consumer<MethodVisitor> emitter) {
+        following.merge(at, emitter, Consumer::andThen);
+    }
+
+    private void completePrevious() {
+        Consumer<MethodVisitor> emitter = following.remove(position - 1);
+        if (emitter != null) {
+            emitter.accept(mv);
+        }
+    }
+
+    @Override
+    public void visitLabel(Label label) {
+        completePrevious();
+        super.visitLabel(label);
+    }
+
     @Override
     void before(int opcode) {
+        completePrevious();
         planned.getOrDefault(position++, List.of()).forEach(emitter -> emitter.accept(mv));
     }
 
@@ -54,11 +75,16 @@ public final class Insertions extends InstructionVisitor {
             out.visitInsn(Opcodes.DUP);
             out.visitLdcInsn(i);
             out.visitVarInsn(type.getOpcode(Opcodes.ILOAD), variables.get(i).slot());
-            if (type.getSort() < Type.ARRAY) {
-                String box = "java/lang/" + BOXES.get(type.getSort());
-                out.visitMethodInsn(Opcodes.INVOKESTATIC, box, "valueOf", "(" + type + ")L" + box + ";", false);
-            }
+            box(out, type);
             out.visitInsn(Opcodes.AASTORE);
+        }
+    }
+
+    /** Emits code that boxes the value on top of the stack, if it is primitive. */
+    public static void box(MethodVisitor out, Type type) {
+        if (type.getSort() < Type.ARRAY) {
+            String box = "java/lang/" + BOXES.get(type.getSort());
+            out.visitMethodInsn(Opcodes.INVOKESTATIC, box, "valueOf", "(" + type + ")L" + box + ";", false);
         }
     }
 }

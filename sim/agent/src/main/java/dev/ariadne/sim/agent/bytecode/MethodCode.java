@@ -42,7 +42,13 @@ public final class MethodCode {
 
         public String name = "";
         public String descriptor = "";
+
+        /** The accessed field, or null if the instruction accesses none. */
+        public @Nullable Field field;
     }
+
+    /** @param owner the class through which an instruction refers to the field */
+    public record Field(String owner, String name, Type type, boolean isStatic) {}
 
     /** A local variable that is in scope from one position up to, but excluding, another. */
     public record Variable(String name, Type type, int slot, int from, int to) {}
@@ -64,6 +70,19 @@ public final class MethodCode {
 
     public int positionOf(Label label) {
         return Objects.requireNonNull(positions.get(label));
+    }
+
+    /** Returns the position of a constructor's call of {@code super} or {@code this}, or −1 if the method has none. */
+    public int superCall() {
+        int underConstruction = 0;
+        for (int at = 0; name.equals("<init>") && at < instructions.size(); at++) {
+            if (instructions.get(at).opcode == Opcodes.NEW) {
+                underConstruction++;
+            } else if (instructions.get(at).name.equals("<init>") && underConstruction-- == 0) {
+                return at;
+            }
+        }
+        return -1;
     }
 
     /** Returns the methods of a class by their names and descriptors. */
@@ -161,6 +180,13 @@ public final class MethodCode {
             next.owner = type;
             next.name = method;
             next.descriptor = descriptor;
+            before(opcode);
+        }
+
+        @Override
+        public void visitFieldInsn(int opcode, String type, String field, String descriptor) {
+            boolean isStatic = opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
+            next.field = new Field(type, field, Type.getType(descriptor), isStatic);
             before(opcode);
         }
 

@@ -23,7 +23,7 @@ import org.objectweb.asm.Opcodes;
 /** Rewrites the classes of one program, so that machines can run them. */
 public class ProgramClasses {
     private final Rules rules = Agent.rules();
-    private final Probes probes = Probes.current();
+    private final Probes probes;
     private final Hierarchy hierarchy;
     private final RewriteCache cache;
     private final boolean interleavesFields;
@@ -38,13 +38,14 @@ public class ProgramClasses {
      */
     public ProgramClasses(
             Function<String, byte @Nullable []> files, Predicate<String> isOfProgram, boolean interleavesFields) {
-        this(new Hierarchy(files, isOfProgram), RewriteCache.OFF, interleavesFields, false, false);
+        this(new Hierarchy(files, isOfProgram), RewriteCache.OFF, interleavesFields, false, false, Probes.NONE);
     }
 
     /** Returns a rewriter for all classes that are not {@linkplain SharedClasses shared}. It keeps the classes of libraries in the disk cache. */
-    public static ProgramClasses cached(Function<String, byte @Nullable []> files, boolean interleavesFields) {
+    public static ProgramClasses cached(
+            Function<String, byte @Nullable []> files, boolean interleavesFields, Probes probes) {
         Hierarchy hierarchy = new Hierarchy(files, type -> !SharedClasses.contains(type));
-        return new ProgramClasses(hierarchy, Agent.cache(), interleavesFields, false, false);
+        return new ProgramClasses(hierarchy, Agent.cache(), interleavesFields, false, false, probes);
     }
 
     ProgramClasses(
@@ -52,7 +53,9 @@ public class ProgramClasses {
             RewriteCache cache,
             boolean interleavesFields,
             boolean swapsStatics,
-            boolean observesAccesses) {
+            boolean observesAccesses,
+            Probes probes) {
+        this.probes = probes;
         this.observesAccesses = observesAccesses;
         this.hierarchy = hierarchy;
         this.cache = cache;
@@ -65,12 +68,12 @@ public class ProgramClasses {
 
     /** Returns a rewriter for classes that several processes use at once. Its code is slower, because it checks before every static access. */
     public ProgramClasses forSeveralProcesses() {
-        return new ProgramClasses(hierarchy, cache, interleavesFields, true, observesAccesses);
+        return new ProgramClasses(hierarchy, cache, interleavesFields, true, observesAccesses, probes);
     }
 
     /** Returns a rewriter whose code reports the objects that it accesses. The code is slower, but it gives the same runs. */
     public ProgramClasses observingAccesses() {
-        return new ProgramClasses(hierarchy, cache, interleavesFields, swapsStatics, true);
+        return new ProgramClasses(hierarchy, cache, interleavesFields, swapsStatics, true, probes);
     }
 
     /** Adds the switch points of {@link JdkSteps} to this JVM, unless it has them. */
@@ -106,7 +109,7 @@ public class ProgramClasses {
 
     /** @param isUserCode whether the class reports its lines and exceptions to traced runs */
     public RewrittenClass rewriteReusable(byte[] file, boolean isUserCode) {
-        RewrittenClass rewritten = rewrite(file, readable -> {
+        RewrittenClass rewritten = rewrite(file, isUserCode, readable -> {
             hierarchy.addIfUnknown(readable);
             // The user's code changes often, and its source lines are not part of a journal.
             return (isUserCode ? RewriteCache.OFF : cache)
@@ -135,6 +138,7 @@ public class ProgramClasses {
     public RewrittenClass rewriteDynamic(byte[] file) {
         return rewrite(
                 file,
+                false,
                 readable -> ProgramClass.rewrite(
                         new ClassReader(readable),
                         rules,
@@ -146,10 +150,10 @@ public class ProgramClasses {
                         false));
     }
 
-    private RewrittenClass rewrite(byte[] file, Function<byte[], RewrittenClass> rewriter) {
+    private RewrittenClass rewrite(byte[] file, boolean isUserCode, Function<byte[], RewrittenClass> rewriter) {
         return UnreadableAttributes.tolerate(file, readable -> {
             RewrittenClass result = rewriter.apply(readable);
-            byte[] probed = probes.addTo(result.file());
+            byte[] probed = probes.addTo(result.file(), isUserCode);
             return new RewrittenClass(
                     readable == file ? probed : UnreadableAttributes.reveal(probed),
                     result.shape(),

@@ -7,7 +7,6 @@ import dev.ariadne.sim.agent.bytecode.MethodCode.Variable;
 import dev.ariadne.sim.agent.rules.Rules;
 import java.util.ArrayList;
 import java.util.List;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /** Makes a method report its local variables before it executes a source line. */
@@ -17,21 +16,15 @@ final class LineProbes {
     /** @param probe the number by which the hook identifies the line */
     static void plan(Insertions insertions, String owner, int line, int probe) {
         MethodCode code = insertions.code;
-        boolean hasThis = !code.name.equals("<init>");
-        int underConstruction = 0;
+        int superCall = code.superCall();
         // A statement that spans several lines returns to its first line, which must not count as another execution.
         boolean isSameStatement = false;
         for (int at = 0; at < code.instructions.size(); at++) {
             Instruction instruction = code.instructions.get(at);
             isSameStatement &= instruction.frame == null;
             if (instruction.beginsLine && instruction.line == line && !isSameStatement) {
-                add(insertions, at, owner, probe, hasThis);
+                add(insertions, at, owner, probe, at > superCall);
                 isSameStatement = true;
-            }
-            if (instruction.opcode == Opcodes.NEW) {
-                underConstruction++;
-            } else if (instruction.name.equals("<init>") && underConstruction-- == 0) {
-                hasThis = true;
             }
             isSameStatement &= instruction.target == null;
         }

@@ -3,27 +3,28 @@ package dev.ariadne.sim.agent.probe;
 import dev.ariadne.sim.agent.bytecode.Insertions;
 import dev.ariadne.sim.agent.bytecode.MethodCode;
 import dev.ariadne.sim.agent.rewrite.SwitchPoints;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * The calls of {@link dev.ariadne.sim.hook.ProbeHooks} that a debugged replay adds to programs. They are added after all other rewriting, so they
- * change no code site.
+ * The calls of {@link dev.ariadne.sim.hook.ProbeHooks} and {@link dev.ariadne.sim.hook.VariableHooks} that an observed run adds to programs. They
+ * are added after all other rewriting, so they change no code site.
  *
  * @param lines the source lines that report their local variables
  * @param logged the name prefixes of the classes that report their log statements
  */
-public record Probes(List<Line> lines, List<String> logged) {
+public record Probes(List<Line> lines, List<String> logged, Watched watched) {
     public static final Probes NONE = new Probes(List.of(), List.of());
-
-    private static volatile Probes current = NONE;
 
     /** @param file the name of a source file, optionally after the folders of its package */
     public record Line(String file, int number) {
@@ -49,14 +50,12 @@ public record Probes(List<Line> lines, List<String> logged) {
         logged = List.copyOf(logged);
     }
 
-    /** Returns the probes of the runs that begin now. */
-    public static Probes current() {
-        return current;
+    public Probes(List<Line> lines, List<String> logged) {
+        this(lines, logged, new Watched.Nothing());
     }
 
-    /** Makes later runs use classes with these probes. */
-    public void activate() {
-        current = this;
+    public static Probes of(Watched watched) {
+        return new Probes(List.of(), List.of(), watched);
     }
 
     private static String pathOf(String className, String source) {
@@ -65,16 +64,30 @@ public record Probes(List<Line> lines, List<String> logged) {
     }
 
     /** Returns a rewritten class file with the probes that concern it. */
-    public byte[] addTo(byte[] file) {
-        if (lines.isEmpty() && logged.isEmpty()) {
+    public byte[] addTo(byte[] file, boolean isUserCode) {
+        if (equals(NONE)) {
             return file;
         }
+        Set<String> withoutVariables = new HashSet<>();
+        while (true) {
+            try {
+                return addTo(file, isUserCode, withoutVariables);
+            } catch (MethodTooLargeException e) {
+                if (!withoutVariables.add(e.getMethodName() + e.getDescriptor())) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private byte[] addTo(byte[] file, boolean isUserCode, Set<String> withoutVariables) {
         ClassReader reader = new ClassReader(file);
         String type = reader.getClassName();
         String source = sourceOf(reader);
         String path = pathOf(type, source);
         boolean isLogged = logged.stream().anyMatch(type.replace('/', '.')::startsWith) && !LogProbes.isOfLogging(type);
-        if (!isLogged && lines.stream().noneMatch(line -> line.isIn(path))) {
+        boolean isWatched = watched instanceof Watched.Fields || (isUserCode && watched instanceof Watched.UserState);
+        if (!isLogged && !isWatched && lines.stream().noneMatch(line -> line.isIn(path))) {
             return file;
         }
         Map<String, MethodCode> methods = MethodCode.of(file);
@@ -98,6 +111,9 @@ public record Probes(List<Line> lines, List<String> logged) {
                             if (lines.get(probe).isIn(path)) {
                                 LineProbes.plan(insertions, type, lines.get(probe).number, probe);
                             }
+                        }
+                        if (isWatched && !withoutVariables.contains(method + descriptor)) {
+                            new VariableProbes(insertions, type, source).plan(watched);
                         }
                         return insertions;
                     }
