@@ -3,6 +3,7 @@ package dev.ariadne.sim.report;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.story.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,10 +51,10 @@ public final class FirstRun {
         SeedFailure failure = first.failure();
         if (failure != null && repetition.failure() == null) {
             details.add(0, "The test is not deterministic: only the first run of seed " + first.seed() + " failed.");
-            throw new FailureReport(failure)
-                    .section(details)
-                    .fields(List.of(FailureReport.field("Hashes", hashes)))
-                    .save(runner.folder, first.seed() + "-first");
+            Diagnosis diagnosis = Diagnosis.of(first, first.seed() + "-first", null)
+                    .withRemark(Section.remark(details))
+                    .withField("Hashes", hashes);
+            throw FailureReport.publish(diagnosis, runner);
         }
         List<String> lines =
                 new ArrayList<>(List.of(subject + " differs from its repetition (hashes " + hashes + ")."));
