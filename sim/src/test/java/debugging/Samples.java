@@ -53,6 +53,12 @@ class Samples {
         });
     }
 
+    @SimTest(seeds = 1)
+    void keeps_stock(Sim sim) {
+        sim.server("shop", Stock.class);
+        sim.runFor(Duration.ofSeconds(1));
+    }
+
     private static void divide(int divisor) throws InterruptedException {
         for (int dividend = 0; dividend < 3; dividend++) {
             Thread.sleep(1);

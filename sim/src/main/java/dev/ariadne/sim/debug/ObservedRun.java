@@ -8,6 +8,7 @@ import dev.ariadne.sim.thread.RunningThread;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,23 @@ public abstract class ObservedRun implements ProbeHooks.Listener {
     /** Returns the simulated thread that has reached a probe, or null if the test's own code has. */
     static @Nullable RunningThread reporter() {
         return Inspection.inspected() == null ? null : RunningThread.current();
+    }
+
+    /** Returns the simulated time, the machine and the name of the thread that has reached a probe. */
+    final String actor() {
+        RunningThread thread = reporter();
+        return thread == null
+                ? "test"
+                : String.format(
+                        Locale.ROOT,
+                        "%.6f s  %s \"%s\"",
+                        thread.time() / 1e9,
+                        chronicle.nameOf(thread.machine()),
+                        thread.name());
+    }
+
+    static String oneLine(String text) {
+        return text.replace("\r", "\\r").replace("\n", "\\n");
     }
 
     static boolean isCurrentThread(Activity activity) {

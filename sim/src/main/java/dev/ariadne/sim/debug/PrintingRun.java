@@ -2,13 +2,11 @@ package dev.ariadne.sim.debug;
 
 import dev.ariadne.sim.agent.probe.Probes;
 import dev.ariadne.sim.debug.Expression.Scope;
-import dev.ariadne.sim.thread.RunningThread;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -89,15 +87,6 @@ public final class PrintingRun extends ObservedRun {
     }
 
     private void print(String place, String text) {
-        RunningThread thread = reporter();
-        String actor = thread == null
-                ? "test"
-                : String.format(
-                        Locale.ROOT,
-                        "%.6f s  %s \"%s\"",
-                        thread.time() / 1e9,
-                        chronicle.nameOf(thread.machine()),
-                        thread.name());
-        output.accept(actor + "  " + place + "  " + text.replace("\r", "\\r").replace("\n", "\\n"));
+        output.accept(actor() + "  " + place + "  " + oneLine(text));
     }
 }

@@ -131,8 +131,13 @@ public final class OptionCheck {
                         + " of a seed; use it only together with -Dsim.seed");
             }
         }
-        for (SimOption option :
-                List.of(SimOption.STOP_AT, SimOption.PRINT, SimOption.LOG, SimOption.WITHOUT, SimOption.BESIDE)) {
+        for (SimOption option : List.of(
+                SimOption.STOP_AT,
+                SimOption.PRINT,
+                SimOption.WRITES,
+                SimOption.LOG,
+                SimOption.WITHOUT,
+                SimOption.BESIDE)) {
             if (options.get(option).isPresent() && !replaysPlan && !replaysSeed) {
                 throw new BadSettingException(
                         option + " applies to a replay; use it only together with -Dsim.seed or -Dsim.plan");

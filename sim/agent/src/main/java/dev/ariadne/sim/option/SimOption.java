@@ -94,6 +94,12 @@ public enum SimOption {
             DEBUGGING,
             "'Ledger.java:21'",
             "[Prints expressions](debugging.md) during a replay, without changing the run."),
+    WRITES(
+            "sim.writes",
+            TEXT,
+            DEBUGGING,
+            "com.acme.Pool.active",
+            "[Lists the writes](debugging.md#list-the-writes-of-a-field) of a field or a map entry during a replay."),
     LOG(
             "sim.log",
             TEXT,

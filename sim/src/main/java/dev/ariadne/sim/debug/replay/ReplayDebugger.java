@@ -17,6 +17,7 @@ public final class ReplayDebugger {
 
     private final Runner runner;
     private final ReplayPrints prints;
+    private final @Nullable ReplayWrites writes;
 
     /** Null unless a stop is requested and a debugger can attach to this JVM. Otherwise a {@link DebuggedJvm} performs the stop. */
     private final @Nullable ReplayStop stop;
@@ -25,6 +26,9 @@ public final class ReplayDebugger {
     public ReplayDebugger(Runner runner, Options options) {
         this.runner = runner;
         prints = new ReplayPrints(runner, options);
+        writes = options.get(SimOption.WRITES)
+                .map(field -> new ReplayWrites(runner, field))
+                .orElse(null);
         stop = options.get(SimOption.STOP_AT)
                 .filter(where -> Jdwp.isLoaded())
                 .map(where -> new ReplayStop(runner, where))
@@ -33,7 +37,7 @@ public final class ReplayDebugger {
 
     /** Replays a run that this JVM has performed before, if an option requests that. */
     public void replay(long seed, @Nullable Plan plan) {
-        if (stop != null || prints.isRequested()) {
+        if (stop != null || writes != null || prints.isRequested()) {
             complete(watch(() -> TracedRun.of(runner, seed, plan, line -> {})), Long.toString(seed));
         }
     }
@@ -52,6 +56,13 @@ public final class ReplayDebugger {
                     prints.perform(original, stem),
                     "-Dsim.print or -Dsim.log",
                     "An expression, a toString method or the argument of a log statement has a side effect. Print less to find it.");
+        }
+        if (writes != null && !DebuggedJvm.isThisOne()) {
+            compare(
+                    original,
+                    writes.perform(original, stem),
+                    "-Dsim.writes",
+                    "The toString method of a written value or of a key has a side effect.");
         }
         RunResult stopped = stop == null ? original : stop.complete(replay);
         if (!stopped.equals(original)) {

@@ -82,6 +82,9 @@ public record Probes(List<Line> lines, List<String> logged, Watched watched) {
 
     private byte[] addTo(byte[] file, boolean isUserCode, Set<String> withoutVariables) {
         ClassReader reader = new ClassReader(file);
+        if (watched instanceof Watched.Fields) {
+            DeclaredFields.add(reader);
+        }
         String type = reader.getClassName();
         String source = sourceOf(reader);
         String path = pathOf(type, source);
