@@ -4,6 +4,7 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.UnfinishedWork;
+import dev.ariadne.sim.loading.OwnPackages;
 import dev.ariadne.sim.loading.RewriteOptions;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Plan;
@@ -43,7 +44,9 @@ public record Runs(Class<?> owner) {
     private Simulation simulation(String name) {
         return sim -> {
             TestClasses classes = TestClasses.of(
-                    owner, new RewriteOptions(false, false, sim.world().trace().probes()));
+                    owner,
+                    new RewriteOptions(
+                            false, false, OwnPackages.NONE, sim.world().trace().probes()));
             sim.atEnd(classes::close);
             Method method = classes.find(owner).getDeclaredMethod(name, Sim.class);
             Constructor<?> constructor = method.getDeclaringClass().getDeclaredConstructor();

@@ -9,6 +9,7 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.launch.Execution;
+import dev.ariadne.sim.loading.OwnPackages;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.SimFailure;
@@ -67,7 +68,7 @@ final class OnMachineRunner {
         ReplayLine replay = new ReplayLine(
                 given -> whole.format().apply(Maps.filterKeys(given, name -> !omitted.contains(name))),
                 whole.options());
-        runs = new TestRuns(test, test.id(), false, atMost);
+        runs = new TestRuns(test, test.id(), false, OwnPackages.NONE, atMost);
         runner = new SeedRunner(runs::run, budget, hang, folder, replay);
     }
 

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@code -Dsim.stopAt=a42}, {@code failure}, {@code 117} or {@code TEXT} halts a replay at that event, for the attached debugger or for one
  *       on port 5005 or {@code -Dsim.debugPort}.
  *   <li>{@code -Dsim.print='Ledger.java:21 request'} prints a value during a replay, and {@code -Dsim.log=com.acme} prints debug logs.
+ *   <li>{@code -Dsim.writes=com.acme.Pool.active} or {@code 'Cache.entries[key-17]'} lists the writes of a field or a map entry during a replay.
  *   <li>{@code -Dsim.without=2} or {@code -Dsim.beside=18} adds a second run to a replay's page: one without that fault, or another seed or plan.
  *   <li>{@code -Dsim.stats} prints statistics, {@code -Dsim.hashes=DIR} saves the hash of each run, and {@code -Dsim.results=DIR} saves the result of a shard.
  *   <li>{@code -Dsim.sweep}, {@code -Dsim.guided} and {@code -Dsim.crashAtEveryDiskCall}, optionally with {@code =false}, replace the attributes with those names.
@@ -85,6 +86,12 @@ public @interface SimTest {
 
     /** Whether {@link dev.ariadne.sim.harness.Sim#interleaveFields} applies, including to the test's own code. */
     boolean interleaveFields() default false;
+
+    /**
+     * Packages that count as the test's own code even if they come from a jar, such as a library under test. Their subpackages are included. The
+     * search concentrates its holds on these classes, and steps, reports and causes name their lines. A package without classes fails the test.
+     */
+    String[] ownCode() default {};
 
     /**
      * Whether most runs of a test with machines try each requested fault at each send and file change, instead of injecting random faults. Some of

@@ -5,9 +5,11 @@ import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.batch.TestParts;
 import dev.ariadne.sim.batch.TestParts.Part;
 import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.loading.OwnPackages;
 import dev.ariadne.sim.report.SimFailure;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.SeedRunner;
+import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.settings.OptionCheck;
 import dev.ariadne.sim.settings.Options;
 import java.time.Duration;
@@ -56,13 +58,25 @@ final class SimTestParts {
         return of(test, test.id() + "/[test-template-invocation:#1]");
     }
 
+    private static OwnPackages ownCode(SimTest declared) {
+        try {
+            return new OwnPackages(List.of(declared.ownCode()));
+        } catch (IllegalArgumentException e) {
+            throw new BadSettingException(String.valueOf(e.getMessage()));
+        }
+    }
+
     private static Stream<Part> of(AnnotatedTest test, String invocation) {
         SimTest declared =
                 AnnotationSupport.findAnnotation(test.method(), SimTest.class).orElseThrow();
         Options options = test.options();
         AnnotatedTestCount.begin(options, OptionCheck.TestKind.SIM_TEST);
         TestRuns runs = new TestRuns(
-                test, invocation, declared.interleaveFields(), SpringTests.contain(test.shape()) ? NO_LIMIT : null);
+                test,
+                invocation,
+                declared.interleaveFields(),
+                ownCode(declared),
+                SpringTests.contain(test.shape()) ? NO_LIMIT : null);
         if (runs.isIsolated()) {
             JvmOptionsHint.printOnce();
         }

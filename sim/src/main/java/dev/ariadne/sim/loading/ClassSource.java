@@ -24,6 +24,7 @@ public final class ClassSource {
     private final Map<String, Optional<ClassFile>> files;
     private final Map<String, Rewriting> rewritings = new ConcurrentHashMap<>();
     private final ProgramClasses classes;
+    private final OwnPackages ownPackages;
 
     /**
      * @param own reads the classes that the loader defines
@@ -34,6 +35,7 @@ public final class ClassSource {
             Function<String, Optional<ClassFile>> inherited,
             RewriteOptions options) {
         this.own = own;
+        ownPackages = options.own();
         this.inherited = inherited;
         files = new ConcurrentHashMap<>();
         ProgramClasses plain = ProgramClasses.cached(
@@ -45,6 +47,7 @@ public final class ClassSource {
 
     private ClassSource(ClassSource plain, ProgramClasses classes) {
         own = plain.own;
+        ownPackages = plain.ownPackages;
         inherited = plain.inherited;
         files = plain.files;
         this.classes = classes;
@@ -91,16 +94,21 @@ public final class ClassSource {
         }
     }
 
+    /** Returns whether the loader defines a class that is part of the project or of a package that the test has declared as its own. */
+    boolean isUserCode(String type) {
+        return file(type)
+                .filter(file -> ownPackages.contain(type.replace('/', '.')) || file.location.isOfProject())
+                .isPresent();
+    }
+
     /** Rewrites a reusable class. The input differs from the class's file if another agent has changed it. */
     RewrittenClass rewrite(String type, byte[] input) {
         Rewriting known = rewritings.get(type);
         if (known == null || !Arrays.equals(known.input, input)) {
             byte @Nullable [] original = file(type).map(ClassFile::bytes).orElse(null);
-            boolean isUserCode =
-                    file(type).filter(file -> file.location.isOfProject()).isPresent();
             known = new Rewriting(
                     original != null && Arrays.equals(original, input) ? original : input,
-                    classes.rewriteReusable(input, isUserCode));
+                    classes.rewriteReusable(input, isUserCode(type)));
             rewritings.put(type, known);
         }
         return known.output;

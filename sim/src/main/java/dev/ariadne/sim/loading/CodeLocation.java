@@ -93,7 +93,7 @@ public final class CodeLocation {
     }
 
     /** Whether this is the user's own code: a directory, which may be inside a jar, or the jar that Maven has made of a project. */
-    public boolean isOfProject() {
+    boolean isOfProject() {
         return isOfProject;
     }
 
