@@ -48,7 +48,7 @@ public record MachineRun(Sim sim, Counts counts, History history) {
                     prepared.add(setup.prepare(sim, counts));
                     prepared.get(0).body.run();
                 },
-                new Branch(Branch.ofSeed(plan.seed()).given().withReseeds(plan.reseeds()), 0),
+                Branch.ofRandomness(plan),
                 new Budget(BUDGET.events(), Math.min(until, BUDGET.nanos())),
                 trace);
         if (prepared.isEmpty()) {

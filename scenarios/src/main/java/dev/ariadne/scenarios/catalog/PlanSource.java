@@ -24,7 +24,7 @@ public interface PlanSource {
      * run keeps that run's faults and gets no new ones.
      */
     default Plan plan(Branch branch) {
-        return branch.isFresh() ? plan(branch.given().seed()) : branch.given();
+        return branch instanceof Branch.Fresh ? plan(branch.given().seed()) : branch.given();
     }
 
     /** Returns the part of a plan whose faults the sweep may replace, or nothing if the scenario has no machines whose steps the sweep can see. */

@@ -168,7 +168,7 @@ public enum Scenario implements PlanSource {
     @Override
     public Plan plan(Branch branch) {
         Plan given = branch.given();
-        return branch.isFresh()
+        return branch instanceof Branch.Fresh
                 ? plan(given.seed())
                 : branch.completedWith(plan(given.seed(), Knobs.fromText(given.knobs()), branch.faultSeed())
                         .faults());

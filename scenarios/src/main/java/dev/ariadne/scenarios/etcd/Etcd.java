@@ -84,7 +84,7 @@ public record Etcd(boolean serializableReads) implements PlanSource {
     @Override
     public Plan plan(Branch branch) {
         Plan given = branch.given();
-        return branch.isFresh()
+        return branch instanceof Branch.Fresh
                 ? plan(given.seed())
                 : branch.completedWith(faults(branch.faultSeed(), EtcdSettings.fromText(given.knobs())));
     }

@@ -127,7 +127,7 @@ public record ZooKeeper(String version, List<String> known) implements PlanSourc
     @Override
     public Plan plan(Branch branch) {
         long seed = branch.given().seed();
-        if (branch.isFresh()) {
+        if (branch instanceof Branch.Fresh) {
             EnsembleSettings settings = ShortPlans.settings(seed, version, CALM_MILLIS, known);
             List<TimedOperation> calls = calls(seed, settings, ShortPlans.PAUSE_NANOS, ShortPlans.PAUSE_OCTAVES);
             return new Plan(NAME, seed, knobs(settings), ShortPlans.faults(seed, settings, KINDS), calls);

@@ -131,7 +131,7 @@ public final class ZooKeeperRun {
         Release release = release(settings.version());
         List<List<Due>> calls = calls();
         // The run schedules the plan's faults itself.
-        Branch branch = new Branch(Branch.ofSeed(plan.seed()).given().withReseeds(plan.reseeds()), 0);
+        Branch branch = Branch.ofRandomness(plan);
         sim = Simulator.play(playing -> play(playing, release, calls), branch, budget, trace);
         count(sim);
     }

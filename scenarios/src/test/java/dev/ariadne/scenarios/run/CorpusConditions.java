@@ -57,7 +57,7 @@ final class CorpusConditions {
 
         @Override
         protected RunResult play(Branch branch, Trace trace) {
-            if (!branch.isFresh()) {
+            if (!(branch instanceof Branch.Fresh)) {
                 return runner.play(branch, trace);
             }
             FeatureCounts features = new FeatureCounts();

@@ -120,25 +120,24 @@ public final class BatchResults {
         if (sim == null) {
             return group;
         }
-        repeated =
-                repeated == null && run.seed() == firstSeed && branch.script().isEmpty() ? run : repeated;
+        repeated = repeated == null && run.seed() == firstSeed && !(branch instanceof Branch.Swept) ? run : repeated;
         hasConcurrentOwnCode |= Simulator.of(sim).schedule().hasConcurrentOwnCode();
         RuntimeException assumption = run.assumption();
         if (assumption != null) {
             skipped.put(run.seed(), assumption);
             skippedRuns++;
         } else {
-            coverage.add(sim, branch.generatesFaults() || branch.script().isPresent());
+            coverage.add(sim, branch.generatesFaults() || branch instanceof Branch.Swept);
             if (!sim.warnings().isEmpty()) {
                 warnings.put(run.seed(), sim.warnings());
             }
         }
         boolean hidesOthers =
                 group != null && group.size() > 1 && !Simulator.of(sim).alarms().hasOnlyKnownFindings();
-        hasContinuedSeeds |= branch.isFresh() && !branch.isOrdinary() && !branch.searchesDataRaces();
+        hasContinuedSeeds |= branch instanceof Branch.Fresh && !branch.isOrdinary() && !branch.searchesDataRaces();
         streak = hidesOthers ? streak + 1 : 0;
         if (group != null && sim.hasMachines()) {
-            similarTo(group).add(run, branch.script().isPresent());
+            similarTo(group).add(run, branch instanceof Branch.Swept);
         }
         seedsSinceNew++;
         repeatsSinceNew += group == null ? 0 : 1;

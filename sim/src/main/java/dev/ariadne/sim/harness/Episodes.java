@@ -61,7 +61,7 @@ final class Episodes {
                 lastNumber(episodes),
                 count);
         episodes.removeIf(episode -> episode.startNanos() > branch.generatesFrom());
-        if (episodes.isEmpty() || !branch.isReplay()) {
+        if (episodes.isEmpty() || !(branch instanceof Branch.Replay)) {
             for (int number = lastNumber(episodes); number < count; number++) {
                 episodes.add(new Episode(number + 1, 0));
             }

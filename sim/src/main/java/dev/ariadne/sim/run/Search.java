@@ -55,7 +55,7 @@ public final class Search implements ParallelRuns.Listener<RunResult> {
     }
 
     private RunResult play(Branch branch, Trace trace) {
-        return runner.play(branch, branch.script().isPresent() ? trace.withSteps() : trace);
+        return runner.play(branch, branch instanceof Branch.Swept ? trace.withSteps() : trace);
     }
 
     @Override

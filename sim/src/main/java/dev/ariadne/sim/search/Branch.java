@@ -19,54 +19,143 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A run that follows a plan up to some time, and generates its faults from then on. The plan of the finished run lists all its faults, and
- * replays it.
- *
- * @param given the part of the run that is already decided
- * @param generatesFrom nanoseconds of simulated time; {@link Long#MAX_VALUE} if the run only replays the plan
- * @param script the faults that the sweep has chosen, if this is one of its runs
+ * A run that is about to start. Its type says where its faults come from. The plan of the finished run lists all its faults, and replays it.
  */
-public record Branch(Plan given, long generatesFrom, Optional<Script> script) {
-    private static final String KNOB = "generate-faults-from";
+public sealed interface Branch {
+    /** A plan with this knob generates faults from the given time on. */
+    String FROM_KNOB = "generate-faults-from";
+
+    /** The value of {@link #FROM_KNOB} in the saved plan of a {@link Calm} run. */
+    long CALM_KNOB_VALUE = Long.MAX_VALUE - 1;
 
     /** The times of a plan with this knob count from the start of the fault window with that number. */
-    private static final String WINDOW_KNOB = "faults-in-window";
+    String WINDOW_KNOB = "faults-in-window";
 
-    /** A time that is later than any fault, but differs from the value that marks a replay. */
-    private static final long NO_FAULTS = Long.MAX_VALUE - 1;
+    /** Returns the part of the run that is already decided, which includes at least its seed. */
+    Plan given();
 
-    public Branch(Plan given, long generatesFrom) {
-        this(given, generatesFrom, Optional.empty());
+    /** Returns the same kind of run for another plan. */
+    Branch withGiven(Plan other);
+
+    /** Returns a plan for this run. It is used when the run hangs and therefore cannot supply its own plan. */
+    Plan asPlan();
+
+    /** A run whose seed chooses the settings and all faults. */
+    record Fresh(Plan given) implements Branch {
+        @Override
+        public Branch withGiven(Plan other) {
+            return new Fresh(other);
+        }
+
+        @Override
+        public Plan asPlan() {
+            return given.withKnob(FROM_KNOB, "0");
+        }
     }
 
-    static Branch ofScript(long seed, Script script) {
-        return new Branch(ofSeed(seed).given(), NO_FAULTS, Optional.of(script));
+    /** A run whose seed chooses the settings, but no faults. */
+    record Calm(Plan given) implements Branch {
+        @Override
+        public Branch withGiven(Plan other) {
+            return new Calm(other);
+        }
+
+        @Override
+        public Plan asPlan() {
+            return given.withKnob(FROM_KNOB, Long.toString(CALM_KNOB_VALUE));
+        }
+    }
+
+    /** A run whose seed chooses the settings, and whose faults the {@link Sweep} has chosen. */
+    record Swept(Plan given, Script script) implements Branch {
+        Swept(long seed, Script script) {
+            this(emptyPlan(seed), script);
+        }
+
+        @Override
+        public Branch withGiven(Plan other) {
+            return new Swept(other, script);
+        }
+
+        @Override
+        public Plan asPlan() {
+            return given.withKnob(WINDOW_KNOB, Integer.toString(script.window() + 1))
+                    .withSortedFaults(
+                            Lists.transform(script.lines(), line -> new TimedFault(line.offset(), line.fault())));
+        }
+    }
+
+    /** A run that follows a plan up to a simulated time, and generates its faults from then on. */
+    record Continued(Plan given, long generatesFrom) implements Branch {
+        public Continued {
+            checkArgument(generatesFrom > 0, "a branch must begin after time zero");
+        }
+
+        @Override
+        public Branch withGiven(Plan other) {
+            return new Continued(other, generatesFrom);
+        }
+
+        @Override
+        public Plan asPlan() {
+            return given.withKnob(FROM_KNOB, Long.toString(generatesFrom));
+        }
+    }
+
+    /** A run that takes its settings and all faults from a plan. */
+    record Replay(Plan given) implements Branch {
+        @Override
+        public Branch withGiven(Plan other) {
+            return new Replay(other);
+        }
+
+        @Override
+        public Plan asPlan() {
+            return given;
+        }
+    }
+
+    private static Plan emptyPlan(long seed) {
+        return new Plan("sim", seed, new TreeMap<>(), List.of(), List.of());
     }
 
     /** Returns the ordinary run of a seed. */
-    public static Branch ofSeed(long seed) {
-        return new Branch(new Plan("sim", seed, new TreeMap<>(), List.of(), List.of()), 0);
+    static Branch ofSeed(long seed) {
+        return new Fresh(emptyPlan(seed));
+    }
+
+    /** Returns the run that has only the seed and the reseeds of a plan, for a scenario that injects the plan's faults itself. */
+    static Branch ofRandomness(Plan plan) {
+        return new Fresh(emptyPlan(plan.seed()).withReseeds(plan.reseeds()));
     }
 
     /** Returns the run of a seed that also searches for data races. */
-    public static Branch ofDataRaces(long seed) {
-        return new Branch(ofSeed(seed).given().withKnob(Schedule.DATA_RACES_KNOB, "true"), 0);
+    static Branch ofDataRaces(long seed) {
+        return new Fresh(emptyPlan(seed).withKnob(Schedule.DATA_RACES_KNOB, "true"));
     }
 
     /** Returns the run of a seed without its faults. */
-    public static Branch withoutFaults(long seed) {
-        return new Branch(ofSeed(seed).given(), NO_FAULTS);
+    static Branch withoutFaults(long seed) {
+        return new Calm(emptyPlan(seed));
     }
 
-    /** Returns the run that replays a plan. It generates no faults, unless the plan has a knob that {@link #asPlan} adds. */
-    public static Branch replaying(Plan plan) {
-        String from = plan.knobs().getOrDefault(KNOB, Long.toString(Long.MAX_VALUE));
+    /** Returns the run that a plan describes. It is a {@link Replay}, unless the plan has a knob that {@link #asPlan} adds. */
+    static Branch replaying(Plan plan) {
+        String from = plan.knobs().getOrDefault(FROM_KNOB, Long.toString(Long.MAX_VALUE));
         Long time = Longs.tryParse(from);
-        checkArgument(time != null && time >= 0, "knob %s must be a time in nanoseconds, but is '%s'", KNOB, from);
+        checkArgument(time != null && time >= 0, "knob %s must be a time in nanoseconds, but is '%s'", FROM_KNOB, from);
         String window = plan.knobs().get(WINDOW_KNOB);
-        if (window == null) {
-            return new Branch(plan, time);
+        if (window != null) {
+            return swept(plan, window);
+        } else if (time == Long.MAX_VALUE) {
+            return new Replay(plan);
+        } else if (time == CALM_KNOB_VALUE) {
+            return new Calm(plan);
         }
+        return time == 0 ? new Fresh(plan) : new Continued(plan, time);
+    }
+
+    private static Branch swept(Plan plan, String window) {
         Integer position = Ints.tryParse(window);
         checkArgument(
                 position != null && position >= 1,
@@ -76,23 +165,12 @@ public record Branch(Plan given, long generatesFrom, Optional<Script> script) {
         List<Script.Line> lines = plan.faults().stream()
                 .map(line -> new Script.Line(line.at(), "planned", line.fault()))
                 .toList();
-        return ofScript(plan.seed(), new Script(position - 1, null, lines))
+        return new Swept(plan.seed(), new Script(position - 1, Optional.empty(), lines))
                 .withKnobs(Maps.filterKeys(plan.knobs(), knob -> knob.startsWith(Alarms.KNOWN_KNOB)));
     }
 
-    /** Returns a plan for this run. It is used when the run hangs and therefore cannot supply its own plan. */
-    public Plan asPlan() {
-        if (script.isPresent()) {
-            return given.withKnob(WINDOW_KNOB, Integer.toString(script.get().window() + 1))
-                    .withSortedFaults(
-                            Lists.transform(script.get().lines(), line -> new TimedFault(line.offset(), line.fault())));
-        }
-        return isReplay() ? given : given.withKnob(KNOB, Long.toString(generatesFrom));
-    }
-
     /** Returns a run that follows the parent plan up to the reseed, and has different random choices and faults afterwards. */
-    public static Branch of(Plan parent, Reseed reseed) {
-        checkArgument(reseed.at() > 0, "a branch must begin after time zero");
+    static Branch of(Plan parent, Reseed reseed) {
         List<Reseed> reseeds = new ArrayList<>(parent.reseeds());
         reseeds.removeIf(later -> later.at() >= reseed.at());
         reseeds.add(reseed);
@@ -100,61 +178,56 @@ public record Branch(Plan given, long generatesFrom, Optional<Script> script) {
         List<TimedFault> faults = parent.faults().stream()
                 .filter(timed -> timed.at() < reseed.at() || timed.fault() instanceof Fault.Restart)
                 .toList();
-        return new Branch(parent.withFaults(faults).withReseeds(reseeds), reseed.at());
+        return new Continued(parent.withFaults(faults).withReseeds(reseeds), reseed.at());
     }
 
     /** Returns this run with further knobs. */
-    public Branch withKnobs(Map<String, String> more) {
-        TreeMap<String, String> all = new TreeMap<>(given.knobs());
+    default Branch withKnobs(Map<String, String> more) {
+        TreeMap<String, String> all = new TreeMap<>(given().knobs());
         all.putAll(more);
-        return new Branch(given.withKnobs(all), generatesFrom, script);
+        return withGiven(given().withKnobs(all));
     }
 
     /** Returns whether the seed alone replays the run. */
-    public boolean isOrdinary() {
-        return isFresh()
+    default boolean isOrdinary() {
+        return this instanceof Fresh
                 && !searchesDataRaces()
-                && given.knobs().keySet().stream().noneMatch(knob -> knob.startsWith(Alarms.KNOWN_KNOB));
+                && given().knobs().keySet().stream().noneMatch(knob -> knob.startsWith(Alarms.KNOWN_KNOB));
     }
 
-    public boolean searchesDataRaces() {
-        return given.knobs().containsKey(Schedule.DATA_RACES_KNOB);
-    }
-
-    /** Returns whether the run generates its faults from the start. */
-    public boolean isFresh() {
-        return generatesFrom == 0;
+    default boolean searchesDataRaces() {
+        return given().knobs().containsKey(Schedule.DATA_RACES_KNOB);
     }
 
     /**
      * Returns whether the run uses the current default settings. If a saved plan lacks a setting, its run behaves as runs did before that setting was
      * introduced.
      */
-    public boolean picksSettings() {
-        return isFresh() || generatesFrom == NO_FAULTS;
+    default boolean picksSettings() {
+        return !(this instanceof Continued || this instanceof Replay);
     }
 
-    public boolean generatesFaults() {
-        return generatesFrom < NO_FAULTS;
+    default boolean generatesFaults() {
+        return this instanceof Fresh || this instanceof Continued;
     }
 
-    /** Returns whether the run generates nothing. */
-    public boolean isReplay() {
-        return generatesFrom == Long.MAX_VALUE;
+    /** Returns the simulated time of the first possible random fault. A run that generates no faults never reaches that time. */
+    default long generatesFrom() {
+        return this instanceof Fresh ? 0 : Long.MAX_VALUE;
     }
 
     /** Returns the seed from which the run generates its faults. */
-    public long faultSeed() {
-        List<Reseed> reseeds = given.reseeds();
-        return isFresh() || reseeds.isEmpty()
-                ? given.seed()
-                : given.seed() ^ reseeds.get(reseeds.size() - 1).mask();
+    default long faultSeed() {
+        List<Reseed> reseeds = given().reseeds();
+        return this instanceof Fresh || reseeds.isEmpty()
+                ? given().seed()
+                : given().seed() ^ reseeds.get(reseeds.size() - 1).mask();
     }
 
     /** Returns the complete plan of a scenario that generates all faults in advance, given the faults of {@link #faultSeed}. */
-    public Plan completedWith(List<TimedFault> generated) {
-        List<TimedFault> faults = new ArrayList<>(given.faults());
-        generated.stream().filter(timed -> timed.at() >= generatesFrom).forEach(faults::add);
-        return given.withSortedFaults(faults);
+    default Plan completedWith(List<TimedFault> generated) {
+        List<TimedFault> faults = new ArrayList<>(given().faults());
+        generated.stream().filter(timed -> timed.at() >= generatesFrom()).forEach(faults::add);
+        return given().withSortedFaults(faults);
     }
 }

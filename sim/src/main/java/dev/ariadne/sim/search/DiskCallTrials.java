@@ -7,7 +7,6 @@ import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.search.Script.Line;
 import dev.ariadne.sim.search.Trial.Exact;
 import dev.ariadne.sim.search.Trial.Group;
@@ -31,9 +30,6 @@ public final class DiskCallTrials {
 
     /** The number of crashes that one round of an ordinary sweep tries on a machine. */
     private static final int SAMPLE_SIZE = 12;
-
-    /** This many crashes of the sample share a rank. */
-    private static final int PER_RANK = 4;
 
     private DiskCallTrials() {}
 
@@ -82,9 +78,9 @@ public final class DiskCallTrials {
                     kind.get() == FaultKind.KILL ? List.of(Crash.PROCESS_KILL) : List.of(Crash.values()));
             Fault crash = crashes.get(draws.nextInt(crashes.size())).fault();
             List<Line> lines = List.of(new Line(0, kind.get().name(), crash));
-            Group group = new Group(stage, call.node(), "crash at a disk call", Step.NO_PEER, false, true);
-            trials.add(new Trial(
-                    group, 1 + trials.size() / PER_RANK, lines, List.of(), DOWN_NANOS, null, new Exact(seed, lines)));
+            Group group = Group.of(stage, call.node(), "crash at a disk call");
+            int rank = Ranks.EARLY + trials.size() / Ranks.DISK_CALLS_PER_RANK;
+            trials.add(Trial.inExactRun(group, rank, lines, DOWN_NANOS, new Exact(seed, lines)));
         }
         return trials;
     }

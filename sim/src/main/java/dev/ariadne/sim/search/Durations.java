@@ -18,6 +18,8 @@ import java.util.List;
  */
 record Durations(long usual, long veryLong, List<Long> above, List<Long> below) {
     private static final long VERY_LONG_NANOS = 400_000_000_000L;
+
+    /** Each timeout adds two durations to every outage at every step, so only the most frequent ones count. */
     private static final int TIMEOUTS_MAX = 4;
 
     static Durations of(FaultSpace.Timing timing, long usual, Collection<Timeout> observed) {
@@ -44,19 +46,19 @@ record Durations(long usual, long veryLong, List<Long> above, List<Long> below) 
     /**
      * Returns a fault with its usual duration, and with the others if they can make a difference.
      *
-     * @param longRank is added to the rank of the very long outage
+     * @param longDelay is added to the rank of the very long outage
      */
-    List<Choice> variantsOf(Choice choice, int longRank) {
+    List<Choice> variantsOf(Choice choice, int longDelay) {
         List<Choice> all = new ArrayList<>(List.of(choice));
         boolean isOutage = List.of(StepFaults.PAUSE, StepFaults.PARTITION).contains(choice.label());
         if (isOutage || choice.label().equals(StepFaults.LATE_DELIVERY)) {
-            above.forEach(nanos -> all.add(choice.lasting(nanos, choice.rank() + 2)));
+            above.forEach(nanos -> all.add(choice.lasting(nanos, choice.rank() + Ranks.ABOVE_TIMEOUT)));
         }
         if (isOutage) {
-            below.forEach(nanos -> all.add(choice.lasting(nanos, choice.rank() + 4)));
+            below.forEach(nanos -> all.add(choice.lasting(nanos, choice.rank() + Ranks.BELOW_TIMEOUT)));
         }
         if ((isOutage || choice.label().equals(StepFaults.RECEIVER_PAUSE)) && veryLong > 0) {
-            all.add(choice.lasting(veryLong, 2 * choice.rank() + 1 + longRank));
+            all.add(choice.lasting(veryLong, Ranks.ofVeryLong(choice.rank()) + longDelay));
         }
         return all;
     }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The trials of one run. They follow each other, with time for the system to recover between them. */
 final class Pack {
+    /** More trials in a run save runs, but a later fault can repair the damage of an earlier one. */
     private static final int TRIALS_MAX = 8;
 
     /** A trial, and its offset from the start of the window in the run without faults. */
@@ -124,7 +125,9 @@ final class Pack {
             Placed first = placed.get(0);
             long offset =
                     first.trial().effectAfter(first.offset()) + first.trial().span() + secondCrashNanos;
-            int machine = group.machine() == 0 ? stage.space().victims().get(0) : group.machine();
+            int machine = group.machine() == Trial.Group.ANY_MACHINE
+                    ? stage.space().victims().get(0)
+                    : group.machine();
             crash(machine, StepFaults.POWER_LOSS, Math.min(offset, last)).ifPresent(lines::add);
         }
         return lines;
@@ -138,6 +141,6 @@ final class Pack {
                 .stream()
                 .filter(choice -> !choice.label().equals(StepFaults.CLOCK_BACK))
                 .min(Comparator.comparing(choice -> !choice.label().equals(preferred)))
-                .map(choice -> new Line(offset, choice.kind(), choice.fault()));
+                .map(choice -> choice.at(offset));
     }
 }

@@ -2,7 +2,6 @@ package dev.ariadne.sim.search;
 
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultSpace;
-import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.schedule.StepVisits;
 import dev.ariadne.sim.search.Script.Line;
 import dev.ariadne.sim.search.StepFaults.Choice;
@@ -22,10 +21,8 @@ final class RareStepTrials {
     /** A step is rare if another step of its machine is at least this many times as frequent. */
     private static final int RARITY = 10;
 
-    /** Each pair needs a run of its own, so a round tries only this many steps, and after most single faults. */
+    /** Each pair needs a run of its own, so a round tries only this many steps. */
     private static final int STEPS_MAX = 6;
-
-    private static final int RANK = 4;
 
     private final Stage stage;
     private final FaultSpace space;
@@ -93,19 +90,19 @@ final class RareStepTrials {
     }
 
     private Line line(long offset, Choice choice) {
-        return new Line(Math.min(offset, space.timing().window() - 1), choice.kind(), choice.fault());
+        return choice.at(Math.min(offset, space.timing().window() - 1));
     }
 
     private static Line atStep(StepVisits visits, long offset, Choice choice) {
-        String site = visits.step().name(visits.peer(), false).toString();
+        String site = visits.step().name(visits.peer(), /* isOfRole= */ false).toString();
         return new Line(offset, choice.kind(), new Fault.AtSite(visits.machine(), site, 1, choice.fault()));
     }
 
     private void add(int machine, Line first, Line second) {
-        Group group = new Group(stage, machine, "pair at a rare step", Step.NO_PEER, false, true);
+        Group group = Group.of(stage, machine, "pair at a rare step");
         List<Line> placed = List.of(first, second);
         List<Line> lines =
                 placed.stream().map(line -> line.shiftedBy(-first.offset())).toList();
-        trials.add(new Trial(group, RANK, lines, List.of(), usual, null, new Exact(seed, placed)));
+        trials.add(Trial.inExactRun(group, Ranks.RARE_STEP, lines, usual, new Exact(seed, placed)));
     }
 }

@@ -5,17 +5,17 @@ import dev.ariadne.sim.nemesis.FaultHistory.Window;
 import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /**
  * The faults that the {@link Sweep} has chosen for a run. They replace the random faults of the run's seed.
  *
  * @param window the position of the window that gets the faults, from 0
- * @param space what that window permitted when the sweep chose the faults; null if that is unknown
+ * @param space what that window permitted when the sweep chose the faults; empty if the script comes from a saved plan
  */
-public record Script(int window, @Nullable FaultSpace space, List<Line> lines) {
+public record Script(int window, Optional<FaultSpace> space, List<Line> lines) {
     /** The script of a run that only records its steps. */
-    static final Script EMPTY = new Script(0, null, List.of());
+    static final Script EMPTY = new Script(0, Optional.empty(), List.of());
 
     /**
      * A fault of a script.
@@ -35,6 +35,6 @@ public record Script(int window, @Nullable FaultSpace space, List<Line> lines) {
 
     /** Returns the lines for a window. A seed can choose other machines or other faults than the seed that the sweep has seen, and then gets none. */
     public List<Line> linesFor(int position, Window opened) {
-        return position == window && (space == null || opened.space().equals(space)) ? lines : List.of();
+        return position == window && space.stream().allMatch(opened.space()::equals) ? lines : List.of();
     }
 }

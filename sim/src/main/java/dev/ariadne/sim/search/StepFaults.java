@@ -7,6 +7,7 @@ import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.schedule.StepVisits;
+import dev.ariadne.sim.search.Script.Line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ final class StepFaults {
     /** A silent connection lasts this many usual outages, so that it outlasts a client's timeouts more than once. */
     private static final int STALL_OUTAGES = 3;
 
+    /** A send with this many passes is an ordinary request, as opposed to a handshake. */
     private static final int REGULAR_PASSES = 10;
 
     static final String KILL = "kill";
@@ -42,11 +44,15 @@ final class StepFaults {
      *
      * @param kind the requested kind that permits it
      * @param label its name in the coverage report
-     * @param rank lower ranks are tried first
+     * @param rank see {@link Ranks}
      */
     record Choice(String kind, String label, Fault fault, int rank) {
         Choice lasting(long nanos, int otherRank) {
             return new Choice(kind, label, FaultVariants.withDuration(fault, nanos), otherRank);
+        }
+
+        Line at(long offset) {
+            return new Line(offset, kind, fault);
         }
 
         long nanos() {
@@ -64,13 +70,13 @@ final class StepFaults {
     static List<Choice> at(StepVisits visits, FaultSpace space, long outage) {
         StepFaults faults = new StepFaults(space, visits.machine(), outage);
         if (!visits.step().isDisk()) {
-            faults.addCrashes(2);
-            faults.addAtSend(visits.peer(), visits.times().size() >= REGULAR_PASSES);
+            faults.addCrashes(Ranks.LATE);
+            faults.addAtSend(visits);
         } else if (Stream.of(DiskCall.WRITE, DiskCall.SYNC, DiskCall.META).anyMatch(visits::makes)) {
-            faults.addCrashes(1); // a crash at a read has the same effect as a crash at the next change
+            faults.addCrashes(Ranks.EARLY); // a crash at a read has the same effect as a crash at the next change
             faults.addAtDiskCall(visits);
         } else if (visits.makes(DiskCall.READ) && space.canCrash(visits.machine())) {
-            faults.add("failed read", 1, faults.diskError(DiskCall.READ), FaultKind.READ_FAILURE);
+            faults.add("failed read", Ranks.EARLY, faults.diskError(DiskCall.READ), FaultKind.READ_FAILURE);
         }
         return faults.choices;
     }
@@ -78,13 +84,13 @@ final class StepFaults {
     /** Returns the outages of a victim that need no step. The first is the one that most programs notice. */
     static List<Choice> outagesOf(int machine, FaultSpace space, long outage) {
         StepFaults faults = new StepFaults(space, machine, outage);
-        faults.add(PAUSE, 0, new Fault.Pause(machine, outage), FaultKind.PAUSE);
+        faults.add(PAUSE, Ranks.FIRST, new Fault.Pause(machine, outage), FaultKind.PAUSE);
         faults.addPartitions();
         if (space.canCrash(machine)) {
             Fault crash = new Fault.Crash(machine, Crash.PROCESS_KILL, outage);
-            faults.add("downtime", 1, crash, FaultKind.KILL, FaultKind.CRASH, FaultKind.ROLLING_RESTART);
-            faults.add("stop", 2, new Fault.Stop(machine, outage), FaultKind.STOP);
-            faults.add(POWER_LOSS, 3, faults.powerLoss(outage), FaultKind.POWER_LOSS);
+            faults.add("downtime", Ranks.EARLY, crash, FaultKind.KILL, FaultKind.CRASH, FaultKind.ROLLING_RESTART);
+            faults.add("stop", Ranks.LATE, new Fault.Stop(machine, outage), FaultKind.STOP);
+            faults.add(POWER_LOSS, Ranks.LAST, faults.powerLoss(outage), FaultKind.POWER_LOSS);
         }
         return faults.choices;
     }
@@ -92,8 +98,8 @@ final class StepFaults {
     /** Returns the short crashes of a victim and the backward step of its wall clock. */
     static List<Choice> instantFaultsOf(int machine, FaultSpace space, long outage) {
         StepFaults faults = new StepFaults(space, machine, outage);
-        faults.addCrashes(2);
-        faults.add(CLOCK_BACK, 2, new Fault.SetClock(machine, -outage), FaultKind.WALL_CLOCK);
+        faults.addCrashes(Ranks.LATE);
+        faults.add(CLOCK_BACK, Ranks.LATE, new Fault.SetClock(machine, -outage), FaultKind.WALL_CLOCK);
         return faults.choices;
     }
 
@@ -101,7 +107,14 @@ final class StepFaults {
         if (space.canCrash(machine)) {
             long down = Math.min(SHORT_DOWN_NANOS, outage);
             Fault kill = new Fault.Crash(machine, Crash.PROCESS_KILL, down);
-            add(KILL, 0, kill, FaultKind.KILL, FaultKind.CRASH, FaultKind.CRASH_IN_RECOVERY, FaultKind.ROLLING_RESTART);
+            add(
+                    KILL,
+                    Ranks.FIRST,
+                    kill,
+                    FaultKind.KILL,
+                    FaultKind.CRASH,
+                    FaultKind.CRASH_IN_RECOVERY,
+                    FaultKind.ROLLING_RESTART);
             add(POWER_LOSS, powerLossRank, powerLoss(down), FaultKind.POWER_LOSS, FaultKind.CRASH);
         }
     }
@@ -112,39 +125,39 @@ final class StepFaults {
                 : new Fault.Crash(machine, Crash.POWER_FAILURE, down);
     }
 
-    /** @param isRegular whether the step is that of an ordinary request, as opposed to a handshake */
-    private void addAtSend(int peer, boolean isRegular) {
+    private void addAtSend(StepVisits visits) {
+        int peer = visits.peer();
         boolean isVictim = space.victims().contains(machine);
         if (isVictim) {
-            add(PAUSE, 0, new Fault.Pause(machine, outage), FaultKind.PAUSE);
+            add(PAUSE, Ranks.FIRST, new Fault.Pause(machine, outage), FaultKind.PAUSE);
             addPartitions();
-            add("clock jump", 2, new Fault.SkipClock(machine, outage), FaultKind.CLOCK_JUMP);
-            add("wall clock forward", 2, new Fault.SetClock(machine, outage), FaultKind.WALL_CLOCK);
-            add(CLOCK_BACK, 2, new Fault.SetClock(machine, -outage), FaultKind.WALL_CLOCK);
+            add("clock jump", Ranks.LATE, new Fault.SkipClock(machine, outage), FaultKind.CLOCK_JUMP);
+            add("wall clock forward", Ranks.LATE, new Fault.SetClock(machine, outage), FaultKind.WALL_CLOCK);
+            add(CLOCK_BACK, Ranks.LATE, new Fault.SetClock(machine, -outage), FaultKind.WALL_CLOCK);
         }
         if (peer != machine && space.victims().contains(peer)) {
             // The receiver then acts on a message that has become old, such as the grant of a lease.
-            add(RECEIVER_PAUSE, 2, new Fault.Pause(peer, outage), FaultKind.PAUSE);
+            add(RECEIVER_PAUSE, Ranks.LATE, new Fault.Pause(peer, outage), FaultKind.PAUSE);
         }
         if (space.canCrash(machine)) {
-            add("stop", 2, new Fault.Stop(machine, outage), FaultKind.STOP);
+            add("stop", Ranks.LATE, new Fault.Stop(machine, outage), FaultKind.STOP);
         }
         if (space.takesPart(peer) && (isVictim || space.victims().contains(peer))) {
             Fault late = new Fault.LateDelivery(machine, peer, outage);
-            add(LATE_DELIVERY, 1, late, FaultKind.LATE_DELIVERY, FaultKind.CLOG, FaultKind.HANG);
-            addLostConnection(peer, isRegular);
-            add("outgoing cut", 1, new Fault.CutLink(machine, peer, outage), FaultKind.CUT_LINK);
-            add("incoming cut", 2, new Fault.CutLink(peer, machine, outage), FaultKind.CUT_LINK);
-            add("reset", 2, new Fault.Reset(machine, peer), FaultKind.RESET);
+            add(LATE_DELIVERY, Ranks.EARLY, late, FaultKind.LATE_DELIVERY, FaultKind.CLOG, FaultKind.HANG);
+            addLostConnection(peer, visits.times().size());
+            add("outgoing cut", Ranks.EARLY, new Fault.CutLink(machine, peer, outage), FaultKind.CUT_LINK);
+            add("incoming cut", Ranks.LATE, new Fault.CutLink(peer, machine, outage), FaultKind.CUT_LINK);
+            add("reset", Ranks.LATE, new Fault.Reset(machine, peer), FaultKind.RESET);
             Fault clog = new Fault.Clog(List.of(new Fault.Direction(machine, peer)), outage);
-            add("clog", 3, clog, FaultKind.CLOG, FaultKind.HANG);
+            add("clog", Ranks.LAST, clog, FaultKind.CLOG, FaultKind.HANG);
         }
         for (String kind : space.customKinds()) {
             int target = space.customMachines().getOrDefault(kind, machine);
             boolean isTargeted =
                     space.customMachines().containsKey(kind) ? target == machine || target == peer : isVictim;
             if (isTargeted) {
-                choices.add(new Choice(kind, kind, new Fault.Custom(kind, target, outage), 2));
+                choices.add(new Choice(kind, kind, new Fault.Custom(kind, target, outage), Ranks.LATE));
             }
         }
     }
@@ -153,13 +166,15 @@ final class StepFaults {
      * A test that requests late messages has not agreed to lose a connection. If it has declared no limit on outages, it gets a stall instead, which
      * becomes permanent only for a client that keeps sending requests on the silent connection.
      */
-    private void addLostConnection(int peer, boolean isRegular) {
+    private void addLostConnection(int peer, int passes) {
         FaultSpace.Timing timing = space.timing();
         if (space.has(FaultKind.BLACK_HOLE)) {
-            add("lost connection", 1, new Fault.BlackHole(machine, peer), FaultKind.BLACK_HOLE);
-        } else if (isRegular && space.clients().contains(machine) && timing.outageLimit() > timing.outage()) {
+            add("lost connection", Ranks.EARLY, new Fault.BlackHole(machine, peer), FaultKind.BLACK_HOLE);
+        } else if (passes >= REGULAR_PASSES
+                && space.clients().contains(machine)
+                && timing.outageLimit() > timing.outage()) {
             Fault stall = new Fault.StallConnection(machine, peer, STALL_OUTAGES * timing.outage());
-            add("silent connection", 2, stall, FaultKind.LATE_DELIVERY);
+            add("silent connection", Ranks.LATE, stall, FaultKind.LATE_DELIVERY);
         }
     }
 
@@ -169,12 +184,12 @@ final class StepFaults {
         List<Integer> all = others(Stream.concat(space.servers().stream(), space.clients().stream()));
         boolean keepsClients = space.servers().contains(machine) && !servers.isEmpty();
         if (keepsClients) {
-            add(PARTITION, 1, partition(servers), FaultKind.PARTITION, FaultKind.PARTITION_SHAPE);
+            add(PARTITION, Ranks.EARLY, partition(servers), FaultKind.PARTITION, FaultKind.PARTITION_SHAPE);
         }
         if (!all.isEmpty() && !(keepsClients && all.equals(servers))) {
             add(
                     keepsClients ? "total partition" : PARTITION,
-                    keepsClients ? 2 : 1,
+                    keepsClients ? Ranks.LATE : Ranks.EARLY,
                     partition(all),
                     FaultKind.PARTITION);
         }
@@ -192,22 +207,22 @@ final class StepFaults {
         if (!space.victims().contains(machine)) {
             return;
         }
-        add(PAUSE, 3, new Fault.Pause(machine, outage), FaultKind.PAUSE);
-        add("disk stall", 2, new Fault.StallDisk(machine, outage), FaultKind.DISK_STALL);
+        add(PAUSE, Ranks.LAST, new Fault.Pause(machine, outage), FaultKind.PAUSE);
+        add("disk stall", Ranks.LATE, new Fault.StallDisk(machine, outage), FaultKind.DISK_STALL);
         if (visits.makes(DiskCall.WRITE)) {
-            add("failed write", 1, diskError(DiskCall.WRITE), FaultKind.WRITE_FAILURE);
-            add("full disk", 1, new Fault.FillDisk(machine, 0, outage), FaultKind.DISK_FULL);
+            add("failed write", Ranks.EARLY, diskError(DiskCall.WRITE), FaultKind.WRITE_FAILURE);
+            add("full disk", Ranks.EARLY, new Fault.FillDisk(machine, 0, outage), FaultKind.DISK_FULL);
             Fault partial = new Fault.ShortTransfers(machine, DiskCall.WRITE, 1, false, DISK_ERROR_NANOS);
-            add("short write", 2, partial, FaultKind.SHORT_TRANSFER);
+            add("short write", Ranks.LATE, partial, FaultKind.SHORT_TRANSFER);
         }
         if (visits.makes(DiskCall.SYNC)) {
-            add("failed sync", 1, diskError(DiskCall.SYNC), FaultKind.SYNC_FAILURE);
+            add("failed sync", Ranks.EARLY, diskError(DiskCall.SYNC), FaultKind.SYNC_FAILURE);
         }
         DiskCall call = visits.makes(DiskCall.SYNC) ? DiskCall.SYNC : DiskCall.WRITE;
         if (visits.makes(call) && space.canCrash(machine)) {
             long down = Math.min(SHORT_DOWN_NANOS, outage);
             Fault torn = new Fault.CrashInCall(machine, call, 1, 500, Crash.POWER_FAILURE, down);
-            add("crash in the call", 1, torn, FaultKind.CRASH_IN_CALL);
+            add("crash in the call", Ranks.EARLY, torn, FaultKind.CRASH_IN_CALL);
         }
     }
 

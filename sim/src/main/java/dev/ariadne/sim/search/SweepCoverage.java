@@ -79,9 +79,12 @@ public final class SweepCoverage {
                 goal.step().id(), any -> new StepReport(goal.step(), new TreeSet<>(), new TreeSet<>()));
     }
 
-    /** @param isCalm whether the run had no faults */
-    void add(Survey run, boolean isOfSweep, boolean isCalm) {
-        runs += isOfSweep ? 1 : 0;
+    void countOwnRun() {
+        runs++;
+    }
+
+    /** Adds any run of the batch, including one with random faults. */
+    void add(Survey run) {
         longestOutage = Math.max(longestOutage, run.faults().longestOutage(run.end()));
         run.faults()
                 .windows()
@@ -96,9 +99,11 @@ public final class SweepCoverage {
                 }
             }
         }
-        if (isCalm) {
-            run.schedule().reachedClasses().forEach(name -> classes.add(outermost(name)));
-        }
+    }
+
+    /** Adds the classes that a run without faults has used. Only their error handlers are reported. */
+    void addClassesOf(Survey calm) {
+        calm.schedule().reachedClasses().forEach(name -> classes.add(outermost(name)));
     }
 
     private static String outermost(String className) {

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /** Lists the trials of a window that begin at a time instead of a step. */
 final class TimedTrials {
-    private static final int PAIR_RANK = 2;
+    /** The final power loss precedes the end of the window by this time. */
+    private static final long FINAL_LEAD_NANOS = 1_000;
 
     private final Stage stage;
     private final FaultSpace space;
@@ -59,12 +60,12 @@ final class TimedTrials {
         for (Choice choice : StepFaults.outagesOf(victim, space, usual)) {
             boolean keepsRunning = choice.fault() instanceof Fault.Pause || choice.fault() instanceof Fault.Partition;
             if (!hasSteps || !keepsRunning) {
-                List<Choice> all = new ArrayList<>(durations.variantsOf(choice, 0));
+                List<Choice> all = new ArrayList<>(durations.variantsOf(choice, Ranks.NO_DELAY));
                 if (!keepsRunning && durations.veryLong() > 0) {
-                    all.add(choice.lasting(durations.veryLong(), choice.rank() + 1));
+                    all.add(choice.lasting(durations.veryLong(), choice.rank() + Ranks.VERY_LONG));
                 }
-                Group group = new Group(stage, victim, choice.label(), Step.NO_PEER, false, stage.endsEarly());
-                all.forEach(each -> add(group, each.rank(), List.of(line(0, each)), each.nanos()));
+                Group group = group(victim, choice.label());
+                all.forEach(each -> add(group, each.rank(), List.of(each.at(0)), each.nanos()));
             }
         }
     }
@@ -72,10 +73,10 @@ final class TimedTrials {
     /** A test that checks only the final state misses the data that an earlier power loss destroys and later work replaces. */
     private void addFinalPowerLoss(int victim) {
         for (Choice choice : StepFaults.instantFaultsOf(victim, space, usual)) {
-            List<Line> lines = List.of(line(Math.max(0, stage.length() - 1_000), choice));
+            List<Line> lines = List.of(choice.at(Math.max(0, stage.length() - FINAL_LEAD_NANOS)));
             if (choice.label().equals(StepFaults.POWER_LOSS) && known.add(lines)) {
-                Group group = new Group(stage, 0, "final power loss", Step.NO_PEER, false, true);
-                trials.add(new Trial(group, 2, lines, List.of(), 0, null, new Exact(seed, lines)));
+                Group group = Group.of(stage, Group.ANY_MACHINE, "final power loss");
+                trials.add(Trial.inExactRun(group, Ranks.COMBINATION, lines, /* span= */ 0, new Exact(seed, lines)));
             }
         }
     }
@@ -93,7 +94,7 @@ final class TimedTrials {
             addPairs(
                     victim,
                     Step.NO_PEER,
-                    new Choice(FaultKind.DISK_STALL.name(), "stall", new Fault.StallDisk(victim, usual), 0));
+                    new Choice(FaultKind.DISK_STALL.name(), "stall", new Fault.StallDisk(victim, usual), Ranks.FIRST));
         }
         // With only two servers, the partition has already cut their link. A cut in one direction stops TCP in both.
         for (int peer :
@@ -101,7 +102,7 @@ final class TimedTrials {
             boolean isUsed = sends.stream().anyMatch(send -> send.machine() == victim && send.peer() == peer);
             if (isUsed && (peer > victim || !space.victims().contains(peer))) {
                 Fault cut = new Fault.CutLink(victim, peer, usual);
-                addPairs(victim, peer, new Choice(FaultKind.CUT_LINK.name(), "cut", cut, 0));
+                addPairs(victim, peer, new Choice(FaultKind.CUT_LINK.name(), "cut", cut, Ranks.FIRST));
             }
         }
     }
@@ -115,30 +116,31 @@ final class TimedTrials {
                 .filter(other -> other != victim && other != peer)
                 .flatMap(other -> StepFaults.instantFaultsOf(other, space, usual).stream())
                 .filter(choice -> choice.label().equals(StepFaults.KILL))
-                .map(kill -> line(usual / 3, kill))
+                .map(kill -> kill.at(usual / 3))
                 .toList();
         List<List<Line>> seconds = new ArrayList<>(List.of(others));
         for (Choice second : StepFaults.instantFaultsOf(victim, space, usual)) {
             if (!List.of(StepFaults.POWER_LOSS, first.label()).contains(second.label())) {
-                seconds.add(List.of(line(usual / 3, second)));
+                seconds.add(List.of(second.at(usual / 3)));
             }
         }
         for (List<Line> second : seconds) {
             if (!second.isEmpty()) {
                 String label = (isAlone ? second.get(0).kind() : "restart") + " during " + first.label();
-                Group group = new Group(stage, victim, label, peer, false, isAlone);
+                Group group = group(victim, label).toward(peer);
                 add(
-                        group,
-                        PAIR_RANK,
-                        Stream.concat(Stream.of(line(0, first)), second.stream())
-                                .toList(),
+                        isAlone ? group.alone() : group,
+                        Ranks.COMBINATION,
+                        Stream.concat(Stream.of(first.at(0)), second.stream()).toList(),
                         Math.max(usual, first.nanos()));
             }
         }
     }
 
-    private static Line line(long offset, Choice choice) {
-        return new Line(offset, choice.kind(), choice.fault());
+    /** The times of a short workload differ too much between seeds, so its trials repeat the run without faults. */
+    private Group group(int victim, String label) {
+        Group group = Group.of(stage, victim, label);
+        return stage.endsEarly() ? group.alone() : group;
     }
 
     private void add(Group group, int rank, List<Line> lines, long span) {
@@ -147,8 +149,10 @@ final class TimedTrials {
                     .map(line -> line.shiftedBy(
                             Math.min(stage.length(), space.timing().window()) / 3))
                     .toList();
-            trials.add(new Trial(
-                    group, rank, lines, List.of(), span, null, group.isAlone() ? new Exact(seed, placed) : null));
+            trials.add(
+                    group.isAlone()
+                            ? Trial.inExactRun(group, rank, lines, span, new Exact(seed, placed))
+                            : Trial.atAnyTime(group, rank, lines, span));
         }
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One fault that the sweep wants to try, together with the earlier faults that lead to its step. Times are nanoseconds.
  *
- * @param rank lower ranks are tried first
+ * @param rank see {@link Ranks}
  * @param lines their offsets count from the start of the trial. The last line is the fault to try.
  * @param times the offsets in the window at which the first line can take effect, or none if it can begin at any time
  * @param span the time from the first line's effect to the end of the last fault
@@ -26,13 +26,29 @@ record Trial(
     /**
      * The trials that can share a run. They apply the same fault to the same machine, because another fault often repairs or hides the damage.
      *
+     * @param machine the machine that the fault hits, or {@link #ANY_MACHINE}
      * @param peer the other end of a link that the fault affects, or {@link Step#NO_PEER}
      * @param followsFault whether only another fault leads to the trials
      * @param isAlone whether each trial needs a run of its own
      */
     record Group(Stage stage, int machine, String label, int peer, boolean followsFault, boolean isAlone) {
+        /** The machine of a fault that hits all machines, or whichever machine has a role. Machines are numbered from 1. */
+        static final int ANY_MACHINE = 0;
+
+        static Group of(Stage stage, int machine, String label) {
+            return new Group(stage, machine, label, Step.NO_PEER, /* followsFault= */ false, /* isAlone= */ false);
+        }
+
+        Group toward(int other) {
+            return new Group(stage, machine, label, other, followsFault, isAlone);
+        }
+
+        Group afterFault() {
+            return new Group(stage, machine, label, peer, /* followsFault= */ true, isAlone);
+        }
+
         Group alone() {
-            return new Group(stage, machine, label, peer, followsFault, true);
+            return new Group(stage, machine, label, peer, followsFault, /* isAlone= */ true);
         }
     }
 
@@ -42,9 +58,19 @@ record Trial(
     /** The seed of a run that has reached the step, and the lines that repeat the run up to that step and then inject the fault. */
     record Exact(long seed, List<Line> lines) {}
 
+    /** Returns a trial that needs no step, so that any seed can run it at any time. */
+    static Trial atAnyTime(Group group, int rank, List<Line> lines, long span) {
+        return new Trial(group, rank, lines, List.of(), span, null, null);
+    }
+
+    /** Returns a trial that needs a run of its own, because it suits only the given run. */
+    static Trial inExactRun(Group group, int rank, List<Line> lines, long span, Exact run) {
+        return new Trial(group.alone(), rank, lines, List.of(), span, null, run);
+    }
+
     /** Returns this trial for a run of its own, which repeats the run that has reached its step. */
     Trial repeatedExactly() {
-        return new Trial(group.alone(), rank + 2, lines, times, span, goal, exact);
+        return new Trial(group.alone(), rank + Ranks.EXACT_RUN, lines, times, span, goal, exact);
     }
 
     /** Returns the run that this trial repeats, or null if it can use any seed. */

@@ -27,23 +27,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Derives the trials of one round of the sweep from the steps that its runs reach. */
 final class TrialFinder {
-    /** The most faults in one trial. */
+    /** The most faults in one trial. Each further fault multiplies the number of trials. */
     private static final int DEPTH_MAX = 3;
 
-    /** These ranks are added for a step whose lines another step shares, for a step in a library's own thread, and for each further machine or peer. */
-    private static final int SAME_LINES_RANK = 1;
-
-    private static final int LIBRARY_RANK = 3;
-    private static final int OTHER_MACHINE_RANK = 1;
-
-    /** Very long outages are expensive, so their rank rises after this many steps. */
-    private static final int LONG_OUTAGES_PER_RANK = 4;
-
     private static final int ANY_CLIENT = -1;
+
+    /** A machine has a role if it passes the role's step this many times. */
     private static final int REGULAR_PASSES = 3;
 
     private final Consumer<Trial> sink;
-    private final boolean isFirstRound;
+    private final Round round;
     private final Draws draws;
 
     /** The machines, each with a peer, that have passed each step. */
@@ -74,6 +67,10 @@ final class TrialFinder {
             long from,
             Exact before,
             @Nullable Applied cause) {
+        List<Line> earlierFaults() {
+            return cause == null ? List.of() : cause.trial.lines();
+        }
+
         List<Long> times() {
             return visits.times().stream()
                     .map(time -> time - from)
@@ -84,9 +81,9 @@ final class TrialFinder {
         }
     }
 
-    TrialFinder(Consumer<Trial> sink, boolean isFirstRound, Draws draws) {
+    TrialFinder(Consumer<Trial> sink, Round round, Draws draws) {
         this.sink = sink;
-        this.isFirstRound = isFirstRound;
+        this.round = round;
         this.draws = draws;
     }
 
@@ -96,7 +93,7 @@ final class TrialFinder {
         List<Stage> stages = new ArrayList<>();
         for (Window window : windows) {
             FaultSpace.Timing timing = window.space().timing();
-            long usual = isFirstRound ? timing.outage() : 1 + draws.nextLong(timing.outage());
+            long usual = round.isRandom() ? 1 + draws.nextLong(timing.outage()) : timing.outage();
             stages.add(new Stage(
                     stages.size(),
                     window.space(),
@@ -185,15 +182,16 @@ final class TrialFinder {
                 .count();
         others.add(visits);
         boolean hasNewLines = known.add(List.of(step.lines(), machine, space));
-        int rank = (step.lines().isEmpty() ? LIBRARY_RANK : hasNewLines ? 0 : SAME_LINES_RANK)
-                + OTHER_MACHINE_RANK * earlierPassers
-                + (seen.cause == null ? 0 : seen.cause.trial.lines().size());
-        boolean variesDuration = !step.isDisk() && seen.cause == null && earlierPassers == 0 && rank < LIBRARY_RANK;
-        int longRank = variesDuration && machine != ANY_CLIENT ? longOutages++ / LONG_OUTAGES_PER_RANK : 0;
+        int rank = (step.lines().isEmpty() ? Ranks.LIBRARY : hasNewLines ? Ranks.NO_DELAY : Ranks.SAME_LINES)
+                + Ranks.OTHER_MACHINE * earlierPassers
+                + Ranks.EARLIER_FAULT * seen.earlierFaults().size();
+        boolean variesDuration = !step.isDisk() && seen.cause == null && earlierPassers == 0 && rank < Ranks.LIBRARY;
+        int longDelay =
+                variesDuration && machine != ANY_CLIENT ? longOutages++ / Ranks.LONG_OUTAGES_PER_RANK : Ranks.NO_DELAY;
         Durations durations = seen.stage.durations();
         for (Choice choice : StepFaults.at(visits, space, durations.usual())) {
             if (!space.isStartup() || FaultVariants.groupOf(choice.fault()) == FaultVariants.Group.CRASH) {
-                List<Choice> all = variesDuration ? durations.variantsOf(choice, longRank) : List.of(choice);
+                List<Choice> all = variesDuration ? durations.variantsOf(choice, longDelay) : List.of(choice);
                 all.forEach(each -> add(seen, step.name(visits.peer(), isOfRole), each, rank + each.rank()));
             }
         }
@@ -208,23 +206,18 @@ final class TrialFinder {
         long pass = times.get(cause == null ? times.size() / 2 : 0);
         Line atPass = new Line(Math.min(Math.max(0, pass - 1), window - 1), choice.kind(), aimed);
         Exact exact = new Exact(seen.before.seed(), plus(seen.before.lines(), atPass));
-        List<Line> lines = plus(cause == null ? List.of() : cause.trial.lines(), new Line(0, choice.kind(), aimed));
+        List<Line> lines = plus(seen.earlierFaults(), new Line(0, choice.kind(), aimed));
         boolean isOfLink = FaultVariants.groupOf(choice.fault()) == FaultVariants.Group.NETWORK
                 && !(choice.fault() instanceof Fault.Partition);
-        Group group = new Group(
-                seen.stage,
-                choice.fault() instanceof Fault.PowerLoss ? 0 : visits.machine(),
-                choice.label(),
-                isOfLink ? visits.peer() : Step.NO_PEER,
-                cause != null,
-                false);
+        int machine = choice.fault() instanceof Fault.PowerLoss ? Group.ANY_MACHINE : visits.machine();
+        Group group = Group.of(seen.stage, machine, choice.label()).toward(isOfLink ? visits.peer() : Step.NO_PEER);
         Goal goal = new Goal(visits.step(), choice.label());
         if (cause == null) {
             sink.accept(new Trial(group, rank, lines, times, choice.nanos(), goal, exact));
         } else {
             long span = Math.max(cause.trial.span(), pass - cause.firstEffect + choice.nanos());
-            sink.accept(
-                    new Trial(group, rank + (span > window ? 1 : 0), lines, cause.trial.times(), span, goal, exact));
+            int delay = span > window ? Ranks.OVERRUN : Ranks.NO_DELAY;
+            sink.accept(new Trial(group.afterFault(), rank + delay, lines, cause.trial.times(), span, goal, exact));
         }
     }
 
@@ -251,14 +244,16 @@ final class TrialFinder {
             return;
         }
         long nanos = Math.min(2 * space.timing().outage(), space.timing().outageLimit());
-        String site = first.step().name(first.peer(), true).toString();
+        String site = first.step().name(first.peer(), /* isOfRole= */ true).toString();
         int rank = handovers++;
         for (Choice outage : StepFaults.outagesOf(first.machine(), space, nanos)) {
             if (outage.fault() instanceof Fault.Pause || outage.fault() instanceof Fault.Partition) {
                 Line line = new Line(0, outage.kind(), new Fault.AtSite(first.machine(), site, 1, outage.fault()));
-                Group group = new Group(stage, 0, "handover by " + outage.label(), Step.NO_PEER, true, true);
+                Group group = Group.of(stage, Group.ANY_MACHINE, "handover by " + outage.label())
+                        .afterFault()
+                        .alone();
                 List<Line> lines = List.of(line, line.shiftedBy(nanos / 2));
-                sink.accept(new Trial(group, rank + outage.rank(), lines, List.of(), nanos + nanos / 2, null, null));
+                sink.accept(Trial.atAnyTime(group, rank + outage.rank(), lines, nanos + nanos / 2));
             }
         }
     }

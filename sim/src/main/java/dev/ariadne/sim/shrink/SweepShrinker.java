@@ -56,7 +56,7 @@ public final class SweepShrinker implements Strategy {
     public List<Branch> nextGeneration(long finished) {
         return finished == RUNS_MAX || sweep.hasTriedAll()
                 ? List.of()
-                : sweep.next(failed.seed()).stream().toList();
+                : List.copyOf(sweep.next(failed.seed()).stream().toList());
     }
 
     @Override

@@ -108,7 +108,7 @@ final class FaultSweep {
         target.state = target.known.isEmpty() ? State.NO_STEPS : State.HAS_STEPS;
         Oracles oracles = new Oracles(test.code, calm.observed());
         while (sweep.hasTrialsLeft() && !isSpent()) {
-            Branch branch = sweep.next(seed).orElseThrow();
+            Branch.Swept branch = sweep.next(seed).orElseThrow();
             Result result = test.run(branch).orElse(null);
             if (result == null) {
                 target.selected.addAll(target.known); // each further run could take the whole time limit again
@@ -141,8 +141,8 @@ final class FaultSweep {
         return isDue && target.selected.add(atStep);
     }
 
-    private static String nameOf(Branch branch) {
-        String kind = branch.script().orElseThrow().lines().get(0).kind();
+    private static String nameOf(Branch.Swept branch) {
+        String kind = branch.script().lines().get(0).kind();
         return switch (kind) {
             case "READ_FAILURE" -> "failed read";
             case "WRITE_FAILURE" -> "failed write";

@@ -150,7 +150,7 @@ public final class GuidedSearch implements Strategy {
         if (!result.hasPassed() || Scheduling.of(played.knobs()) == Scheduling.PLANNED) {
             return;
         }
-        if (branch.isReplay()) {
+        if (branch instanceof Branch.Replay) {
             passedAgain.add(branch.given());
         }
         int run = learned++;

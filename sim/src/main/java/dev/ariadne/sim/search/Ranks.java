@@ -1,0 +1,73 @@
+package dev.ariadne.sim.search;
+
+/**
+ * The order in which the sweep tries its trials. A trial's rank is the rank of its fault plus the delays that apply to it, and lower ranks come first.
+ *
+ * <p>The unit is a run: each run of a {@linkplain Trial.Group group} adds one to the ranks of its remaining trials. The order therefore decides only
+ * what a small budget finds, and not what a complete round tries. The values are estimates of how often a trial exposes a bug that the trials
+ * before it miss. {@code .ci/incidents} and {@code .ci/shipped-bugs} measure the effect of a change.
+ */
+final class Ranks {
+    /** The plainest faults, a kill and a pause. Every program must survive them, and they interrupt it at any step. */
+    static final int FIRST = 0;
+
+    /** The faults that attack the operation itself, such as a late message or a failed write, and so lead to its retry or its error handler. */
+    static final int EARLY = 1;
+
+    /** The variants of earlier faults, and the faults that only some programs notice, such as a change of the clock. */
+    static final int LATE = 2;
+
+    /** The faults whose effect an earlier fault usually includes, as a disk stall includes a pause at a disk call. */
+    static final int LAST = 3;
+
+    /** Two faults at fixed times, and the final power loss. They follow the single faults, which are easier to explain. */
+    static final int COMBINATION = 2;
+
+    /** Each pair at a rare step needs a run of its own, so it follows all single faults at that step. */
+    static final int RARE_STEP = 4;
+
+    static final int NO_DELAY = 0;
+
+    /** The delay for a step whose source lines an earlier step shares, such as the second write of one call. */
+    static final int SAME_LINES = 1;
+
+    /** The delay for a step in a library's own thread. The user's code is less tested than the library. */
+    static final int LIBRARY = 3;
+
+    /** The delay for each machine or peer that already has trials at the step, because all of them run the same code. */
+    static final int OTHER_MACHINE = 1;
+
+    /** The delay for each fault that must precede the trial's own fault, because each makes the step less certain to be reached. */
+    static final int EARLIER_FAULT = 1;
+
+    /** The delay for a trial that lasts longer than its window. */
+    static final int OVERRUN = 1;
+
+    /** The delay for a fault that has been tried at the same step, on another machine or in another window. */
+    static final int REPETITION = 2;
+
+    /** The delay for a trial that has missed its step, and now needs a run of its own. */
+    static final int EXACT_RUN = 2;
+
+    /** The delay for a duration just above a timeout. The usual duration already outlasts the short timeouts. */
+    static final int ABOVE_TIMEOUT = 2;
+
+    /** The delay for a duration just below a timeout, which matters only if it adds up with another delay. */
+    static final int BELOW_TIMEOUT = 4;
+
+    /** The delay for an outage of several minutes, which costs many more events than the usual one. */
+    static final int VERY_LONG = 1;
+
+    /** The very long outages get a further delay after this many steps, so that they cannot use up the budget. */
+    static final int LONG_OUTAGES_PER_RANK = 4;
+
+    /** The crashes at the disk calls of one machine get a further delay after this many, because each needs a run of its own. */
+    static final int DISK_CALLS_PER_RANK = 4;
+
+    private Ranks() {}
+
+    /** Returns the rank of a fault when it lasts very long. Its own rank counts twice, so that only the plainest faults get that cost early. */
+    static int ofVeryLong(int usualRank) {
+        return 2 * usualRank + VERY_LONG;
+    }
+}
