@@ -2,23 +2,19 @@ package dev.ariadne.scenarios.run;
 
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.FaultVariants.Group;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.network.NetworkCounters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The faults that are active when the fault phase ends. They become permanent for the nodes that are not healed. */
 final class RemainingFaults {
-    /** Matches the plan line of a fault that affects one node for some time. */
-    private static final Pattern NODE_FAULT = Pattern.compile("(\\S+) node=(\\d+)(.*) for=(\\d+)");
-
-    private record Active(int node, Fault fault, String text) {}
+    private record Active(int node, Fault fault) {}
 
     private final KvCluster cluster;
     private final List<Active> active = new ArrayList<>();
@@ -30,9 +26,11 @@ final class RemainingFaults {
         this.cluster = cluster;
         for (TimedFault timed : planned) {
             long age = cluster.world().now() - timed.at();
-            Matcher line = NODE_FAULT.matcher(PlanText.write(timed.fault()));
-            if (line.matches() && age >= 0 && age < Long.parseLong(line.group(4))) {
-                active.add(new Active(Integer.parseInt(line.group(2)), timed.fault(), line.group(1) + line.group(3)));
+            Fault fault = timed.fault();
+            Group group = FaultVariants.groupOf(fault);
+            boolean keepsRunning = group != Group.CRASH && group != Group.STOP;
+            if (keepsRunning && age >= 0 && age < fault.duration().orElse(0)) {
+                FaultVariants.nodeOf(fault).ifPresent(node -> active.add(new Active(node, fault)));
             }
         }
         for (int from : cluster.nodes()) {
@@ -81,7 +79,7 @@ final class RemainingFaults {
         List<String> texts = new ArrayList<>();
         active.stream()
                 .filter(it -> it.node() == node)
-                .map(Active::text)
+                .map(it -> FaultVariants.settingsOf(it.fault()))
                 .distinct()
                 .forEach(texts::add);
         List<Integer> to =

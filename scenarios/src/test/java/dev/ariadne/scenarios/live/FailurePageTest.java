@@ -7,6 +7,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.list;
 import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.oracle.ReplicaTrace;
 import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.story.SourceFile;
@@ -221,7 +222,7 @@ class FailurePageTest {
         trace.tell(0, "start", 1, 1, "#1 ");
         trace.add(11_900_000, 1, origin, Activity.Kind.WRITE, "debits", 0, 1, 0, 1, "a");
         if (crashes) {
-            trace.tell(12_000_000, "nemesis", 0, 0, "power-loss down=7000000000");
+            trace.recordValue(12_000_000, "nemesis", "power-loss down=7000000000", new Fault.PowerLoss(7_000_000_000L));
             trace.tell(12_000_000, "crash", 1, 1, "");
             trace.add(12_000_000, 1, Origin.NONE, Activity.Kind.LOST_DATA, "debits", 0, 1, 0, 1, "a");
             trace.add(12_400_000, 1, Origin.NONE, Activity.Kind.LOST_BUFFER, "credits", 0, 2, 0, 1, "a");

@@ -33,7 +33,7 @@ public final class FaultHistory {
     public record Begun(long time, Fault fault, Plan.TimedFault line) {
         /** Returns the time at which the fault ends, unless all faults are ended earlier. */
         public long end() {
-            return time + FaultVariants.durationOf(fault).orElse(0);
+            return time + fault.duration().orElse(0);
         }
     }
 

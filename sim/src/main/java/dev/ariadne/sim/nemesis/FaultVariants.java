@@ -1,12 +1,10 @@
 package dev.ariadne.sim.nemesis;
 
 import dev.ariadne.sim.schedule.Step;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.Function;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.IntUnaryOperator;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Reads and changes the properties that many kinds of faults share, for experiments with a failing run. */
@@ -23,15 +21,10 @@ public final class FaultVariants {
         OTHER,
     }
 
-    private static final Pattern NODE = Pattern.compile(" node=(\\d+)");
-    private static final Pattern NODE_FIELD = Pattern.compile(" (?:node|from|to|one|other|sides|links)=\\S+");
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
-    private static final Pattern DURATION = Pattern.compile("(?<= (?:for|down)=)\\d+");
-
     private FaultVariants() {}
 
     public static Group groupOf(Fault fault) {
-        return FaultText.group(fault);
+        return FaultForm.of(fault).group();
     }
 
     /** Returns whether a fault makes a process, a link or a disk unavailable for its duration. */
@@ -66,29 +59,41 @@ public final class FaultVariants {
         return fault instanceof Fault.AtSite aimed && Step.Name.matches(aimed.site());
     }
 
+    /** Returns the single node at which a line is aimed. A network fault has none. */
     public static OptionalInt nodeOf(Fault fault) {
-        Matcher node = NODE.matcher(FaultText.write(fault));
-        return node.find() ? OptionalInt.of(Integer.parseInt(node.group(1))) : OptionalInt.empty();
+        return FaultForm.find(fault, List.of("node"))
+                .mapToInt(Integer.class::cast)
+                .findFirst();
     }
 
-    /** Returns how long a fault lasts, or how long its victim is down. */
+    /** Returns the {@linkplain Fault#duration duration} of a fault. */
     public static OptionalLong durationOf(Fault fault) {
-        Matcher duration = DURATION.matcher(FaultText.write(fault));
-        return duration.find() ? OptionalLong.of(Long.parseLong(duration.group())) : OptionalLong.empty();
+        return fault.duration();
+    }
+
+    /** Returns a fault with another duration, or an instant fault unchanged. */
+    public static Fault withDuration(Fault fault, long nanos) {
+        return FaultForm.replace(fault, FaultForm.DURATION_KEYS, any -> nanos);
+    }
+
+    /** Returns the plan text of a fault without its nodes and its duration, such as {@code slow-disk factor=8}. */
+    public static String settingsOf(Fault fault) {
+        return FaultText.write(
+                fault, key -> !FaultForm.NODE_KEYS.contains(key) && !FaultForm.DURATION_KEYS.contains(key));
     }
 
     /** Returns a fault in which two nodes have changed places. */
     static Fault swapNodes(Fault fault, int one, int other) {
-        Function<MatchResult, String> swap = number -> {
-            int node = Integer.parseInt(number.group());
-            return Integer.toString(node == one ? other : node == other ? one : node);
-        };
-        return FaultText.read(NODE_FIELD
-                .matcher(FaultText.write(fault))
-                .replaceAll(field -> NUMBER.matcher(field.group()).replaceAll(swap)));
+        IntUnaryOperator swap = node -> node == one ? other : node == other ? one : node;
+        return FaultForm.replace(fault, FaultForm.NODE_KEYS, component -> renumber(component, swap));
     }
 
-    public static Fault withDuration(Fault fault, long nanos) {
-        return FaultText.read(DURATION.matcher(FaultText.write(fault)).replaceFirst(Long.toString(nanos)));
+    private static Object renumber(Object component, IntUnaryOperator numbers) {
+        if (component instanceof List<?> list) {
+            return list.stream().map(each -> renumber(each, numbers)).toList();
+        } else if (component instanceof Fault.Direction link) {
+            return new Fault.Direction(numbers.applyAsInt(link.from()), numbers.applyAsInt(link.to()));
+        }
+        return numbers.applyAsInt((Integer) component);
     }
 }

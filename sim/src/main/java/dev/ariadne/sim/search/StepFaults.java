@@ -56,7 +56,7 @@ final class StepFaults {
         }
 
         long nanos() {
-            return FaultVariants.durationOf(fault).orElse(0);
+            return fault.duration().orElse(0);
         }
     }
 

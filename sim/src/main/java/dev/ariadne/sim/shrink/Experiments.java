@@ -13,6 +13,7 @@ import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.story.InjectedFault;
+import dev.ariadne.sim.story.ListedFault;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
@@ -57,7 +58,7 @@ public final class Experiments {
             }
         }
         moves.forEach(Runnable::run);
-        for (ScriptedFault fault : Lists.reverse(ScriptedFault.allOf(chronicle))) {
+        for (ScriptedFault fault : Lists.reverse(ListedFault.scriptedIn(chronicle))) {
             if (done.size() < FAULTS_MAX) {
                 begin(
                         InjectedFault.of(fault),

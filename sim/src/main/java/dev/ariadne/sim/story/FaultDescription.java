@@ -7,7 +7,6 @@ import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.schedule.Step;
@@ -40,7 +39,7 @@ public final class FaultDescription {
         text = text == null ? description.ofNetwork(fault) : text;
         text = text == null ? description.ofDisk(fault) : text;
         text = text == null ? description.ofSite(fault) : text;
-        return text == null ? Sentences.fault(PlanText.write(fault)) : text;
+        return text == null ? PlanText.write(fault) : text;
     }
 
     /**
@@ -63,14 +62,9 @@ public final class FaultDescription {
         return of(timed.fault(), chronicle::nameOf);
     }
 
-    /** Describes the fault of a {@code nemesis} event, whose text is a line of a plan. */
+    /** Describes the fault of a {@code nemesis} event. A test can record such an event itself, which then has only its text. */
     static String of(Event event, Function<Fault, String> describe) {
-        String plan = "ariadne-plan 1\nscenario any\nseed 0\nfault 0 " + event.text() + "\nend\n";
-        try {
-            return describe.apply(PlanText.read(plan).faults().get(0).fault());
-        } catch (PlanFormatException e) {
-            return Sentences.fault(event.text()); // anyone can record such an event
-        }
+        return event.value() instanceof Fault fault ? describe.apply(fault) : event.text();
     }
 
     private @Nullable String ofSite(Fault fault) {

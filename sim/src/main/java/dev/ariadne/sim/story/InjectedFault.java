@@ -4,7 +4,6 @@ import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Category;
@@ -39,13 +38,13 @@ public record InjectedFault(
         List<Event> later =
                 run.events().stream().filter(event -> event.time() >= line.at()).toList();
         boolean isAtStep = FaultVariants.isAtStep(line.fault());
-        String text = PlanText.write(isAtStep ? line.fault() : fault);
+        Fault traced = isAtStep ? line.fault() : fault;
         long time = fault.equals(line.fault())
                 ? line.at()
                 : later.stream()
                         .filter(event -> (group == FaultVariants.Group.CRASH && !isAtStep)
                                 ? event.kind().equals("crash") && named.contains((int) event.subject())
-                                : event.text().equals(text))
+                                : traced.equals(event.value()))
                         .mapToLong(Event::time)
                         .findFirst()
                         .orElse(line.at());

@@ -1,9 +1,11 @@
 package dev.ariadne.sim.story;
 
+import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Event;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,9 +25,19 @@ public record ListedFault(
     public static List<ListedFault> allOf(List<TimedFault> faults, Chronicle run) {
         return Stream.concat(
                         faults.stream().map(fault -> of(fault, run)),
-                        ScriptedFault.allOf(run).stream()
-                                .map(fault -> new ListedFault(fault.time(), fault.description(), null)))
+                        scriptedIn(run).stream().map(fault -> new ListedFault(fault.time(), fault.description(), null)))
                 .sorted(Comparator.comparingLong(ListedFault::time))
+                .toList();
+    }
+
+    /** Returns the scripted faults of a run, except for the calls with which a custom fault begins. */
+    public static List<ScriptedFault> scriptedIn(Chronicle run) {
+        List<Long> ofCustomFaults = run.events().stream()
+                .filter(event -> event.value() instanceof Fault.Custom)
+                .map(Event::time)
+                .toList();
+        return run.attachments(ScriptedFault.class).stream()
+                .filter(fault -> !ofCustomFaults.contains(fault.time()))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
+import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.story.Timeline.Entry;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
@@ -12,15 +13,11 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Converts a run into the JSON that the page's script reads. Entries are stored in columns, and each distinct text is stored once. */
 final class RunData {
-    private static final Pattern NODES = Pattern.compile(" (?:node|from|to|one|other|sides|links)=([\\d,|>]+)");
-    private static final Pattern NUMBER = Pattern.compile("\\d+");
-
     private final Chronicle chronicle;
     private final Timeline timeline;
     private final boolean hasPrograms;
@@ -110,22 +107,21 @@ final class RunData {
         List<Object> spans = new ArrayList<>();
         for (FaultSpan span : FaultSpan.allOf(chronicle)) {
             Event event = span.event();
-            spans.add(List.of(event.time(), span.endNanos(), lanesOf(event), index(event.number())));
+            spans.add(List.of(event.time(), span.endNanos(), lanesOf(span), index(event.number())));
         }
         return spans;
     }
 
-    private List<Integer> lanesOf(Event fault) {
+    private List<Integer> lanesOf(FaultSpan span) {
         TreeSet<Integer> affected = new TreeSet<>();
-        NODES.matcher(fault.text())
-                .results()
-                .flatMap(nodes -> NUMBER.matcher(nodes.group(1)).results())
-                .map(number -> lanes.get(Long.parseLong(number.group())))
+        span.fault().nodes().stream()
+                .map(node -> lanes.get((long) node))
                 .filter(Objects::nonNull)
                 .forEach(affected::add);
-        if (hasPrograms && fault.text().startsWith("power-loss")) { // a power loss does not hit the clients
+        if (hasPrograms && span.fault() instanceof Fault.PowerLoss) { // a power loss does not hit the clients
             timeline.entries().stream()
-                    .filter(entry -> entry.kind().equals("crash") && entry.time() == fault.time())
+                    .filter(entry -> entry.kind().equals("crash")
+                            && entry.time() == span.event().time())
                     .forEach(entry -> affected.add(lanes.get(entry.subject())));
         }
         return List.copyOf(affected);

@@ -172,14 +172,14 @@ public final class Chronicle {
         return change == null ? cause : change.number();
     }
 
-    void tell(long time, String kind, long subject, long object, String text) {
+    void tell(long time, String kind, long subject, long object, String text, @Nullable Object value) {
         Event rung = ringing;
         if (rung != null) {
             ringing = null;
             cause = add(rung).number();
         }
         int why = change != null && change.subject() == subject ? change.number() : cause;
-        Event event = add(new Event(events.size() + 1, why, time, kind, subject, object, text));
+        Event event = add(new Event(events.size() + 1, why, time, kind, subject, object, text, value));
         if (CHANGES.contains(kind)) {
             change = event;
         } else if (BEGINNINGS.contains(kind)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
@@ -156,9 +157,9 @@ class PageContentsTest {
         trace.add(1_500, 1, at("shop", 7), Kind.REQUEST, "db:80", 2, 9, 0, 2, "hi");
         trace.add(2_000, 2, at("shop", 8), Kind.RECEIVE, "app:1", 1, 9, 0, 1, "h");
         trace.add(2_100, 2, at("shop", 8), Kind.RECEIVE, "app:1", 1, 9, 1, 1, "i");
-        trace.tell(3_000, "nemesis", 0, 0, "pause node=2 for=4000");
+        trace.recordValue(3_000, "nemesis", "a pause", new Fault.Pause(2, 4_000));
         trace.tell(3_000, "pause", 2, 2, "");
-        trace.tell(5_000, "nemesis", 0, 0, "pause node=1 for=4000");
+        trace.recordValue(5_000, "nemesis", "a pause", new Fault.Pause(1, 4_000));
         trace.tell(8_000, "violation", 0, 0, "Test: failed");
 
         List<JsonNode> events = new ArrayList<>();
