@@ -94,8 +94,13 @@ final class CorpusConditions {
         }
 
         @Override
-        public List<String> identity() {
-            return runner.identity();
+        public String commit() {
+            return runner.commit();
+        }
+
+        @Override
+        public String batchName() {
+            return runner.batchName();
         }
 
         @Override

@@ -1,7 +1,9 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.harness.OperationCounts;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.machine.RecordedCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,12 +16,13 @@ import java.util.stream.Collectors;
 /** Adds up what the runs of a batch exercised: their faults, operations and file systems. */
 final class Coverage {
     private final Map<String, Long> faults = new TreeMap<>();
-    private final Map<String, Long> operations = new TreeMap<>();
+
     private final Set<String> fileSystems = new TreeSet<>();
 
     /** Whether any run has reached each line that the test passed to {@link Sim#at}. */
     private final Map<String, Boolean> scriptedLines = new TreeMap<>();
 
+    private OperationCounts operations = OperationCounts.NONE;
     private boolean requiresFaults;
 
     void add(Sim sim, boolean generatesFaults) {
@@ -28,7 +31,7 @@ final class Coverage {
         if (generated.isEmpty()) { // the test may have listed its faults itself
             sim.nemesis().effects().forEach((kind, effect) -> faults.merge(kind, effect.felt(), Long::sum));
         }
-        sim.operationCounts().forEach((name, count) -> operations.merge(name, count, Long::sum));
+        operations = operations.plus(Simulator.of(sim).operationCounts());
         Simulator.of(sim)
                 .scriptedLines()
                 .forEach((line, isReached) -> scriptedLines.merge(line, isReached, Boolean::logicalOr));
@@ -52,7 +55,7 @@ final class Coverage {
 
     /** Returns whether clients attempted operations, and all of them failed. */
     boolean lacksCompletedOperations() {
-        return operations.containsKey("failed operations") && !operations.containsKey("completed operations");
+        return operations.failed() > 0 && operations.completed() == 0;
     }
 
     /** Returns the requested kinds of faults that had no effect in any seed. */
@@ -71,7 +74,7 @@ final class Coverage {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("Injected faults: " + counts(faults));
-        if (!operations.isEmpty()) {
+        if (!operations.equals(OperationCounts.NONE)) {
             lines.add("Operations: " + describeOperations());
         }
         if (!missingFaults().isEmpty()) {
@@ -82,25 +85,18 @@ final class Coverage {
 
     /** An attempt may contain recorded operations, or be part of one, so the two kinds are never added up. */
     private String describeOperations() {
-        long recorded = operations.getOrDefault("recorded operations", 0L);
-        if (recorded == 0) {
-            return counts(operations);
+        RecordedCounts recorded = operations.recorded();
+        if (recorded.invoked() == 0) {
+            return counts(operations.byName("operations"));
         }
-        long succeeded = operations.getOrDefault("recorded successes", 0L);
-        long failed = operations.getOrDefault("recorded failures", 0L);
-        Map<String, Long> others = new TreeMap<>();
-        operations.forEach((name, count) -> {
-            if (!name.startsWith("recorded ")) {
-                others.put(name.replace("operations", "attempts"), count);
-            }
-        });
+        Map<String, Long> others = operations.byName("attempts");
         return String.format(
                 Locale.ROOT,
                 "%,d recorded operations (%,d succeeded, %,d failed, %,d indeterminate)%s",
-                recorded,
-                succeeded,
-                failed,
-                recorded - succeeded - failed,
+                recorded.invoked(),
+                recorded.succeeded(),
+                recorded.failed(),
+                recorded.indeterminate(),
                 others.isEmpty() ? "" : ", " + counts(others));
     }
 

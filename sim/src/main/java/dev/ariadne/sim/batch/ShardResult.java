@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
@@ -17,15 +18,13 @@ import java.util.List;
  * The result of one shard of a batch. It is saved as a file, from which {@code merge} builds the report for the whole
  * batch. The file has one line for each value, with tab-separated fields.
  *
- * @param batch identifies the batch, and is the same for all shards: commit, test or scenario, first seed, number of seeds,
- *     number of shards
  * @param runs the number of seeds that the shard has run; fewer than its share if it was stopped
  * @param hash a hash of the hashes of all its runs
  * @param failures the printed failures, in order of seeds
  * @param totals the lines of its {@code Statistics}
  */
 public record ShardResult(
-        List<String> batch,
+        BatchId batch,
         Shard shard,
         long runs,
         String hash,
@@ -33,6 +32,34 @@ public record ShardResult(
         List<String> failures,
         List<List<String>> totals) {
     private static final String HEAD = "ariadne-shard\t1";
+
+    /**
+     * Identifies a batch. It is the same for all its shards.
+     *
+     * @param test the name of a test, or of a scenario with its options
+     * @param from the first seed
+     * @param seeds the number of seeds in all shards together
+     */
+    public record BatchId(String commit, String test, long from, long seeds, int shards) {
+        private static BatchId parse(List<String> fields) {
+            return new BatchId(
+                    fields.get(0),
+                    fields.get(1),
+                    Long.parseLong(fields.get(2)),
+                    Long.parseLong(fields.get(3)),
+                    Integer.parseInt(fields.get(4)));
+        }
+
+        /** Returns the values in the order of the file, with tabs between them. */
+        public String text() {
+            return Joiner.on('\t').join(commit, test, from, seeds, shards);
+        }
+
+        /** Returns the name of a shard's files without their extension. */
+        String stem(Shard shard) {
+            return test.replaceAll("[^\\w.-]", "-") + "-" + from + "+" + seeds + "-" + shard.index() + "-of-" + shards;
+        }
+    }
 
     /** @param hashes a line with the seed and the hash of each run */
     static String combine(List<String> hashes) {
@@ -43,30 +70,16 @@ public record ShardResult(
                 .substring(0, 16);
     }
 
-    private long from() {
-        return Long.parseLong(batch.get(2));
-    }
-
-    private long seeds() {
-        return Long.parseLong(batch.get(3));
-    }
-
     /** Returns the number of the shard's seeds that were not run. */
     public long missing() {
-        return Math.max(0, shard.share(seeds()) - runs); // every shard also runs all regression seeds
-    }
-
-    /** Returns the name of a shard's files without their extension. */
-    static String stem(String test, long from, long seeds, Shard shard) {
-        return test.replaceAll("[^\\w.-]", "-") + "-" + from + "+" + seeds + "-" + shard.index() + "-of-"
-                + shard.count();
+        return Math.max(0, shard.share(batch.seeds()) - runs); // every shard also runs all regression seeds
     }
 
     /** Writes the file atomically, so that a shard that is killed leaves no partial file. */
     void write(Path folder) {
         List<String> lines = new ArrayList<>();
         lines.add(HEAD);
-        lines.add("batch\t" + String.join("\t", batch));
+        lines.add("batch\t" + batch.text());
         lines.add("shard\t" + shard);
         lines.add("runs\t" + runs);
         lines.add("hash\t" + hash);
@@ -74,7 +87,7 @@ public record ShardResult(
         failures.forEach(
                 failure -> lines.add("failure\t" + failure.replace("\t", " ").replaceAll("\\R", "\t")));
         totals.forEach(total -> lines.add("total\t" + String.join("\t", total)));
-        String name = stem(batch.get(1), from(), seeds(), shard) + ".tsv";
+        String name = batch.stem(shard) + ".tsv";
         try {
             OutputFolder.writeAtomically(folder.resolve(name), String.join("\n", lines) + "\n");
         } catch (IOException e) {
@@ -91,7 +104,7 @@ public record ShardResult(
         }
         try {
             return new ShardResult(
-                    all("batch", lines).get(0),
+                    BatchId.parse(all("batch", lines).get(0)),
                     Shard.parse(one("shard", lines)),
                     Long.parseLong(one("runs", lines)),
                     one("hash", lines),

@@ -19,7 +19,6 @@ import dev.ariadne.sim.thread.Relay;
 import dev.ariadne.sim.world.World;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -101,9 +100,8 @@ public final class Machines {
         return alarms;
     }
 
-    /** Adds the numbers of operations that the machines have passed to the checker's {@code Recorder}. */
-    public void countRecordedOperations(Map<String, Long> counts) {
-        recorded.addTo(counts);
+    public RecordedCounts recordedCounts() {
+        return recorded.counts();
     }
 
     Checks checks() {

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.hook.Guest;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** Counts the operations that the machines of one run pass to the checker's {@code Recorder}, if the test uses that library. */
@@ -38,9 +37,7 @@ final class RecordedOperations {
         }
     }
 
-    void addTo(Map<String, Long> counts) {
-        counts.put("recorded operations", invoked);
-        counts.put("recorded successes", succeeded);
-        counts.put("recorded failures", failed);
+    RecordedCounts counts() {
+        return new RecordedCounts(invoked, succeeded, failed);
     }
 }

@@ -110,9 +110,14 @@ public abstract class Runner {
         return "";
     }
 
-    /** Returns the version of the code and the name of the test or scenario, which identify a batch in the results of its shards. */
-    public List<String> identity() {
-        return List.of(BuildTool.commit().orElse("unknown"), folder.test());
+    /** Returns the version of the code, for the results of a shard. */
+    public String commit() {
+        return BuildTool.commit().orElse("unknown");
+    }
+
+    /** Returns the name of the test or scenario, for the results of a shard. */
+    public String batchName() {
+        return folder.test();
     }
 
     public ProgressLine progress(long runs) {

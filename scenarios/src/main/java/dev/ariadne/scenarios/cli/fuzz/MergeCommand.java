@@ -50,12 +50,12 @@ public final class MergeCommand extends BaseCommand implements Callable<Integer>
         SortedMap<String, SortedMap<Integer, ShardResult>> batches = new TreeMap<>();
         for (Path file : files()) {
             ShardResult result = ShardResult.read(file);
-            ShardResult twin = batches.computeIfAbsent(String.join(" ", result.batch()), batch -> new TreeMap<>())
+            ShardResult twin = batches.computeIfAbsent(result.batch().text(), batch -> new TreeMap<>())
                     .merge(result.shard().index(), result, MergeCommand::longer);
             Arguments.require(
                     twin.runs() != result.runs() || twin.hash().equals(result.hash()),
                     file + ": shard " + result.shard() + " ran twice with different results; run 'prove "
-                            + result.batch().get(1) + "' to find the cause");
+                            + result.batch().test() + "' to find the cause");
         }
         int code = 0;
         for (SortedMap<Integer, ShardResult> shards : batches.values()) {
@@ -91,8 +91,8 @@ public final class MergeCommand extends BaseCommand implements Callable<Integer>
     /** Prints the combined result, and returns true if the batch passed. */
     private boolean report(List<ShardResult> shards) {
         PrintWriter out = out();
-        List<String> names = shards.get(0).batch();
-        String name = names.get(1).split(" ", 2)[0];
+        ShardResult.BatchId id = shards.get(0).batch();
+        String name = id.test().split(" ", 2)[0];
         // The name of a test is CLASS.METHOD. A test checks for itself that its runs did useful work.
         PlanSource scenario = name.contains(".") ? null : ScenarioChoice.named(name);
         Statistics totals = scenario == null ? new Statistics() : ScenarioStatistics.empty(scenario);
@@ -108,7 +108,7 @@ public final class MergeCommand extends BaseCommand implements Callable<Integer>
         if (stats) {
             batch.printTables(out);
         }
-        out.println("commit " + names.get(0) + ", " + shards.size() + " of " + names.get(4) + " shards");
+        out.println("commit " + id.commit() + ", " + shards.size() + " of " + id.shards() + " shards");
         missing(shards).forEach(line -> out.println("MISSING " + line));
         batch.print(
                 out,
