@@ -4,32 +4,17 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.KindInfo.Need;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Generates single faults for {@link Faults}, and rejects the kinds that cannot occur on the test's machines. */
 final class FaultGenerator {
-    /** Kinds that can end the process that they hit. */
-    private static final Set<FaultKind> ENDS_PROCESS = EnumSet.of(
-            FaultKind.CRASH,
-            FaultKind.KILL,
-            FaultKind.CRASH_IN_CALL,
-            FaultKind.CRASH_IN_RECOVERY,
-            FaultKind.POWER_LOSS,
-            FaultKind.ROLLING_RESTART,
-            FaultKind.STOP,
-            FaultKind.WIPE,
-            FaultKind.READ_FAILURE,
-            FaultKind.BIT_ROT,
-            FaultKind.MISDIRECTION);
-
     private static final long STARTUP_DOWN_MAX_NANOS = 1_000_000_000;
 
     private final Faults faults;
@@ -51,19 +36,24 @@ final class FaultGenerator {
     }
 
     private @Nullable String obstacle(FaultKind kind) {
-        if (kind == FaultKind.LATE_START) {
+        Need need = KindInfo.of(kind).need();
+        if (need == Need.SCENARIO) {
             return "sim.run starts faults only after the servers are ready. Use CRASH instead.";
-        } else if (ENDS_PROCESS.contains(kind) && crashable().isEmpty()) {
+        } else if (need == Need.SERVER && crashable().isEmpty()) {
             return "Faults.on names only clients, which cannot be restarted. Name a server.";
-        } else if (kind == FaultKind.ISOLATION && faults.roles().isEmpty()) {
+        } else if (need == Need.ROLE && faults.roles().isEmpty()) {
             return "it needs a role to isolate. Call Faults.targeting, or use PARTITION.";
-        } else if ((kind == FaultKind.ISOLATION || kind == FaultKind.PARTITION_SHAPE)
+        } else if ((need == Need.ROLE || need == Need.TWO_SERVERS)
                 && scope.servers().size() < 2) {
             return "it needs at least two servers. Use PARTITION to separate a server from its clients.";
-        } else if (FaultMix.needsTwoNodes(kind) && scope.all().size() < 2) {
+        } else if (need.includesLink() && scope.all().size() < 2) {
             return "it needs a link between two machines. Add a client or another server.";
         }
         return null;
+    }
+
+    private static boolean endsProcess(FaultKind kind) {
+        return KindInfo.of(kind).need() == Need.SERVER;
     }
 
     /** Returns the plan lines of one fault that begins at the given time, in order of time. */
@@ -76,7 +66,7 @@ final class FaultGenerator {
             return List.of(new TimedFault(at, new Fault.Custom(name, node, nanos)));
         }
         FaultKind kind = FaultKind.valueOf(name);
-        List<Integer> victims = ENDS_PROCESS.contains(kind) ? crashable() : scope.victims();
+        List<Integer> victims = endsProcess(kind) ? crashable() : scope.victims();
         return switch (kind) {
             case PARTITION -> List.of(new TimedFault(at, partition(any(victims, draws), nanos, draws)));
             case STOP -> List.of(new TimedFault(at, new Fault.Stop(any(victims, draws), nanos)));
@@ -92,7 +82,7 @@ final class FaultGenerator {
     /** Returns a fault for a server that is starting. Crashes are preferred, because they leave a migration half done. */
     Fault duringStartup(int node, Draws draws) {
         List<String> crashes = faults.kinds().stream()
-                .filter(ENDS_PROCESS::contains)
+                .filter(FaultGenerator::endsProcess)
                 .map(FaultKind::name)
                 .toList();
         List<String> names = crashes.isEmpty() || draws.nextInt(4) == 0 ? faults.names() : crashes;

@@ -25,20 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class FaultMix {
-    /** Kinds that need two nodes. */
-    private static final List<FaultKind> NEED_TWO = List.of(
-            FaultKind.PARTITION,
-            FaultKind.CUT_LINK,
-            FaultKind.PARTITION_SHAPE,
-            FaultKind.ISOLATION,
-            FaultKind.CLOG,
-            FaultKind.HANG,
-            FaultKind.LATE_DELIVERY,
-            FaultKind.BLACK_HOLE,
-            FaultKind.RESET,
-            FaultKind.BAD_LINK,
-            FaultKind.CORRUPTION);
-
     /** Kinds that may make a process stop itself. */
     private static final List<FaultKind> STOPS =
             List.of(FaultKind.SYNC_FAILURE, FaultKind.WRITE_FAILURE, FaultKind.SHORT_TRANSFER, FaultKind.DISK_FULL);
@@ -120,13 +106,9 @@ public final class FaultMix {
         return new FaultMix(nodes, peers, limits, 1, at).generate(kind, at, draws);
     }
 
-    static boolean needsTwoNodes(FaultKind kind) {
-        return NEED_TWO.contains(kind);
-    }
-
     /** Returns why {@link #draw} skips a kind, or null if the kind can occur. */
     static @Nullable String obstacle(FaultKind kind, List<Integer> nodes, FaultLimits limits, long from) {
-        if (nodes.size() < 2 && needsTwoNodes(kind)) {
+        if (nodes.size() < 2 && KindInfo.of(kind).need().includesLink()) {
             return "it needs two nodes, and sim.faults exempts clients. sim.run(Faults.of(...)) includes their links.";
         } else if (kind == FaultKind.ISOLATION && limits.targets().isEmpty()) {
             return "it needs FaultLimits.withTargets.";

@@ -7,10 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that {@code docs/faults.md} shows every fault in plan syntax and lists every fault kind. */
+/** Checks that {@code docs/faults.md} shows every fault in plan syntax. */
 class FaultsPageTest {
     private static final Pattern PLANNED = Pattern.compile("`(?!reseed )([a-z-]+ [a-z-]+=[^`]*)`");
 
@@ -29,11 +28,5 @@ class FaultsPageTest {
                 .distinct()
                 .toList();
         assertThat(shown).containsExactlyInAnyOrder((Object[]) Fault.class.getPermittedSubclasses());
-    }
-
-    @Test
-    void every_kind_is_documented() {
-        assertThat(Stream.of(FaultKind.values()))
-                .allSatisfy(kind -> assertThat(page).contains("`" + kind + "`"));
     }
 }

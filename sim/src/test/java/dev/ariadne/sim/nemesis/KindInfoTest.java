@@ -1,0 +1,22 @@
+package dev.ariadne.sim.nemesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class KindInfoTest {
+    @Test
+    void each_kind_has_one_row() {
+        assertThat(KindInfo.ALL).map(KindInfo::kind).containsExactlyInAnyOrder(FaultKind.values());
+    }
+
+    @Test
+    void usual_kinds_keep_the_order_on_which_saved_seeds_depend() {
+        assertThat(Faults.usual()
+                        .resolved(/* usesNetwork= */ true, /* usesDisk= */ true)
+                        .names())
+                .containsExactly(
+                        "CRASH STOP PAUSE PARTITION RESET LATE_DELIVERY BLACK_HOLE POWER_LOSS CRASH_IN_CALL WRITE_FAILURE SYNC_FAILURE DISK_FULL"
+                                .split(" "));
+    }
+}
