@@ -1,15 +1,61 @@
 /**
- * Chooses the runs of a search: the trials of the {@link dev.ariadne.sim.search.Sweep}, and runs that continue an earlier run with other random
- * choices. This package only plans runs; the package {@code run} performs them.
+ * Chooses the runs of a search. This note follows a test from its annotation to its first failing run; the note of the package
+ * {@code batch} continues from there to the report. This package only plans runs, and the package {@code run} performs them.
  *
- * <p>If a step belongs to a role, such as the leader, the sweep's faults follow that role to another machine. A machine without steps in
- * the user's code, such as a native server, gets outages at fixed times, and crashes at a sample of its disk calls. A run with disk errors
- * ends with a crash, so that the recovery reads what they have left.
+ * <h2>Goal</h2>
  *
- * <p>The simulator cannot see a deadline that a program only compares with its clock, such as the end of a session. That is why the sweep
- * also tries outages of several minutes. In the coverage, a fault counts as tried if it has begun at the step on any machine and with any
- * duration. Error handlers are listed only for the classes that a run without faults uses, and handlers for {@code Throwable} are omitted,
- * because the compiler also generates those.
+ * Many bugs need a fault between two adjacent operations. That interval lasts microseconds, so a fault at a random time almost never hits it. A
+ * program has few distinct operations, however, and the search can try each fault at each of them.
+ *
+ * <h2>Terms</h2>
+ *
+ * <ul>
+ *   <li>A <em>step</em> is a send or a disk call, identified by its chain of callers. A <em>pass</em> is one execution of a step.
+ *   <li>A <em>trial</em> is one fault that the sweep wants to try, together with the earlier faults that lead to its step.
+ *   <li>A <em>run</em> is one execution of the test. A {@link dev.ariadne.sim.search.Branch} says where its faults come from.
+ *   <li>A <em>generation</em> is a set of runs that may execute in parallel, because they depend only on earlier generations.
+ * </ul>
+ *
+ * <h2>From the annotation to a run</h2>
+ *
+ * {@code AnnotationFilter} replaces a {@code @SimTest} in JUnit's tree, and {@code SeedBatch} turns its options into a {@code Strategy}. {@code Search}
+ * requests one generation after another, and reports the results in order, so the search is the same for any number of threads. Each run executes the
+ * test method with a new {@code Sim}, and records the faults that began in a {@code Plan}, which replays it.
+ *
+ * <p>The default strategy, {@code SweepingStrategy}, leaves the first seeds and a share of the later ones their random faults. These find shallow
+ * bugs cheaply, combine faults freely, and include the kinds that {@link dev.ariadne.sim.nemesis.KindInfo} places at no step. The
+ * {@link dev.ariadne.sim.search.Sweep} gets the other seeds.
+ *
+ * <h2>A round of the sweep</h2>
+ *
+ * <ol>
+ *   <li>A run without faults records the steps, the timeouts and the length of each fault window, which is a {@code Stage}.
+ *   <li>{@code TrialFinder} derives the trials. {@code StepFaults} lists the faults that suit a step, and {@code Durations} adds outages around
+ *       the timeouts. It also adds one of several minutes, because the simulator cannot see a deadline that a program only compares with its clock.
+ *       {@code TimedTrials} adds the faults that need no step, {@code RareStepTrials} adds pairs of faults, and {@code DiskCallTrials} covers
+ *       the machines without steps, such as native servers.
+ *   <li>{@code TrialQueue} orders the trials by their {@code Ranks}. It lets the faults and machines take turns, so that a small budget is spread
+ *       widely. A {@code Pack} puts several trials into one run, with time to recover between them, and becomes that run's {@code Script}.
+ *   <li>If a run passes, the steps that only its faults have reached get trials of their own. That is how the sweep crashes a recovery or the
+ *       election of a leader. A step that only one machine passes belongs to a role, and its faults follow that role to another machine.
+ *   <li>When no trial is left, the next {@code Round} begins, with random passes and durations.
+ * </ol>
+ *
+ * <h2>Trade-offs</h2>
+ *
+ * <ul>
+ *   <li>Sharing a run saves runs, but a later fault can repair the damage of an earlier one. A run therefore has only one fault on one machine,
+ *       repeated at several steps, and every second round shares no runs. A run with disk errors ends with a crash, so that the recovery reads what
+ *       they have left.
+ *   <li>Each run has a new seed, so the sweep also varies the thread schedule and the test's settings. Another seed can miss a step, however. The
+ *       trial then repeats the run that recorded the step, and if that happens often, all runs use the recorded seed.
+ *   <li>A complete round is no proof. {@code SweepCoverage} counts a fault as tried if it has begun at the step on any machine, at any pass and with
+ *       any duration. It lists error handlers only for the classes that a run without faults uses, and omits the handlers for {@code Throwable},
+ *       because the compiler also generates those.
+ * </ul>
+ *
+ * <p>FATE (Gunawi et al., NSDI 2011) also identifies the places for faults by their stacks. The alternatives to the sweep are in
+ * {@code search.strategy}: the guided search continues runs that have reached rare events, and the crash test crashes at every disk call.
  */
 @Internal
 @NullMarked

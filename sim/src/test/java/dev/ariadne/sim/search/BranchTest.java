@@ -117,6 +117,21 @@ class BranchTest {
     }
 
     @Test
+    void plan_of_a_run_that_hangs_describes_the_same_kind_of_run() {
+        Plan plan = Branch.ofSeed(1).given();
+        for (Branch branch : List.of(
+                Branch.ofSeed(1),
+                Branch.withoutFaults(1),
+                new Branch.Swept(1, Script.EMPTY),
+                Branch.of(plan, new Reseed(MIDDLE, 1)),
+                Branch.replaying(plan))) {
+            Branch again = Branch.replaying(branch.asPlan());
+            assertThat(again).hasSameClassAs(branch);
+            assertThat(again.generatesFrom()).isEqualTo(branch.generatesFrom());
+        }
+    }
+
+    @Test
     void reseed_line_changes_the_streams_that_already_exist() {
         Plan quiet = Branch.ofSeed(1).given();
         Run plain = run(false, Branch.replaying(quiet));
