@@ -4,7 +4,7 @@ import static com.google.common.base.Verify.verify;
 
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.disk.Attributes.Stamps;
-import dev.ariadne.sim.disk.FaultWindow.Kind;
+import dev.ariadne.sim.disk.TimedDiskFault.Kind;
 import dev.ariadne.sim.world.World;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -3,7 +3,7 @@ package dev.ariadne.sim.disk;
 import static com.google.common.base.Preconditions.checkState;
 import static com.google.common.base.Verify.verify;
 
-import dev.ariadne.sim.disk.FaultWindow.Kind;
+import dev.ariadne.sim.disk.TimedDiskFault.Kind;
 import dev.ariadne.sim.world.Cursor;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
@@ -127,14 +127,14 @@ final class DiskClock {
 
     /** Returns whether a fault of the given kind affects a call, and consumes the fault if so. */
     boolean meets(Kind kind, DiskCall call, long start) {
-        FaultWindow.Counted fault = find(kind, call, start);
+        TimedDiskFault.Counted fault = find(kind, call, start);
         if (fault != null) {
             fault.use(start);
         }
         return fault != null;
     }
 
-    private FaultWindow.@Nullable Counted find(Kind kind, DiskCall call, long start) {
+    private TimedDiskFault.@Nullable Counted find(Kind kind, DiskCall call, long start) {
         return cursor == null || faults.isQuiet(start) ? null : faults.find(kind, call, start, cursor.begun());
     }
 

@@ -19,7 +19,7 @@ public final class DiskFaults {
     private static final long FOREVER = 1L << 60;
 
     private final World world;
-    private final List<FaultWindow> windows = new ArrayList<>();
+    private final List<TimedDiskFault> windows = new ArrayList<>();
     private final List<Aim> aims = new ArrayList<>();
 
     /** The number of calls of each kind so far, indexed by the ordinal of the kind. */
@@ -38,7 +38,7 @@ public final class DiskFaults {
 
     /** Fails the first {@code times} calls of a kind that start at or after {@code from} and before {@code until}. */
     public DiskFault fail(DiskCall call, long from, long until, int times) {
-        return add(new FaultWindow.Counted(FaultWindow.Kind.FAIL, call, from, until, times));
+        return add(new TimedDiskFault.Counted(TimedDiskFault.Kind.FAIL, call, from, until, times));
     }
 
     /**
@@ -47,19 +47,19 @@ public final class DiskFaults {
      */
     public DiskFault slow(long from, long until, int factor) {
         checkArgument(factor >= 1, "factor %s is less than 1", factor);
-        return add(new FaultWindow.Slow(from, until, factor));
+        return add(new TimedDiskFault.Slow(from, until, factor));
     }
 
     /** Adds a fixed time to each sync that starts in a window. Unlike {@link #slow}, this fault does not multiply the rare long syncs. */
     @Internal
     public DiskFault delaySyncs(long from, long until, long nanos) {
         checkArgument(nanos >= 0, "the delay must not be negative, but is %s ns", nanos);
-        return add(new FaultWindow.SlowSync(from, until, nanos));
+        return add(new TimedDiskFault.SlowSync(from, until, nanos));
     }
 
     /** Blocks every call that starts in a window until the window ends. */
     public DiskFault stall(long from, long until) {
-        return add(new FaultWindow.Stall(from, until));
+        return add(new TimedDiskFault.Stall(from, until));
     }
 
     /**
@@ -67,7 +67,7 @@ public final class DiskFaults {
      */
     public DiskFault fill(long from, long until, long roomBytes) {
         checkArgument(roomBytes >= 0, "room of %s bytes", roomBytes);
-        return add(new FaultWindow.Full(from, until, roomBytes));
+        return add(new TimedDiskFault.Full(from, until, roomBytes));
     }
 
     /**
@@ -78,8 +78,8 @@ public final class DiskFaults {
     public DiskFault shorten(DiskCall call, long from, long until, int times, boolean thrown) {
         checkArgument(call == DiskCall.READ || call == DiskCall.WRITE, "a %s call transfers nothing", call);
         checkArgument(!thrown || call == DiskCall.WRITE, "a short read says so");
-        FaultWindow.Kind kind = thrown ? FaultWindow.Kind.TEAR : FaultWindow.Kind.SHORTEN;
-        return add(new FaultWindow.Counted(kind, call, from, until, times));
+        TimedDiskFault.Kind kind = thrown ? TimedDiskFault.Kind.TEAR : TimedDiskFault.Kind.SHORTEN;
+        return add(new TimedDiskFault.Counted(kind, call, from, until, times));
     }
 
     /**
@@ -87,12 +87,13 @@ public final class DiskFaults {
      * defines which sectors are eligible.
      */
     public DiskFault misdirectReads(long from, long until, int times) {
-        FaultWindow window = new FaultWindow.Counted(FaultWindow.Kind.MISDIRECT, DiskCall.READ, from, until, times);
+        TimedDiskFault window =
+                new TimedDiskFault.Counted(TimedDiskFault.Kind.MISDIRECT, DiskCall.READ, from, until, times);
         window.startWith(from); // the fault is declared late, so earlier jobs may already have run
         return add(window);
     }
 
-    private DiskFault add(FaultWindow window) {
+    private DiskFault add(TimedDiskFault window) {
         windows.add(window);
         quietUntil = 0;
         return window;
@@ -133,7 +134,7 @@ public final class DiskFaults {
      */
     public boolean isStalledForGood() {
         return windows.stream()
-                .anyMatch(window -> window instanceof FaultWindow.Stall
+                .anyMatch(window -> window instanceof TimedDiskFault.Stall
                         && window.until() == FOREVER
                         && !window.isOver(world.now()));
     }
@@ -146,7 +147,7 @@ public final class DiskFaults {
             return true;
         }
         long next = Long.MAX_VALUE;
-        for (FaultWindow window : windows) {
+        for (TimedDiskFault window : windows) {
             if (window.isOpen(start)) {
                 return false;
             }
@@ -158,9 +159,9 @@ public final class DiskFaults {
     }
 
     /** Returns a fault of the given kind that affects a call, or null. The caller must consume the fault. */
-    FaultWindow.@Nullable Counted find(FaultWindow.Kind kind, DiskCall call, long start, long begun) {
-        for (FaultWindow window : windows) {
-            if (window instanceof FaultWindow.Counted counted
+    TimedDiskFault.@Nullable Counted find(TimedDiskFault.Kind kind, DiskCall call, long start, long begun) {
+        for (TimedDiskFault window : windows) {
+            if (window instanceof TimedDiskFault.Counted counted
                     && counted.kind == kind
                     && counted.call == call
                     && counted.covers(start, begun)
@@ -176,16 +177,16 @@ public final class DiskFaults {
         long factor = 1;
         long delay = 0;
         long earliest = 0;
-        for (FaultWindow window : windows) {
-            if (window instanceof FaultWindow.Slow slow && slow.covers(start, begun)) {
+        for (TimedDiskFault window : windows) {
+            if (window instanceof TimedDiskFault.Slow slow && slow.covers(start, begun)) {
                 slow.meet();
                 factor = Math.max(factor, slow.factor);
-            } else if (window instanceof FaultWindow.SlowSync slow
+            } else if (window instanceof TimedDiskFault.SlowSync slow
                     && call == DiskCall.SYNC
                     && slow.covers(start, begun)) {
                 slow.meet();
                 delay = Math.max(delay, slow.nanos);
-            } else if (window instanceof FaultWindow.Stall stall && stall.covers(start, begun)) {
+            } else if (window instanceof TimedDiskFault.Stall stall && stall.covers(start, begun)) {
                 stall.meet();
                 earliest = Math.max(earliest, stall.until());
             }
@@ -196,8 +197,8 @@ public final class DiskFaults {
     /** Returns the free space in bytes, if it is limited. The number of bytes in use is computed only in that case. */
     long room(long start, long begun, LongSupplier used) {
         long room = Long.MAX_VALUE;
-        for (FaultWindow window : windows) {
-            if (window instanceof FaultWindow.Full full && full.covers(start, begun)) {
+        for (TimedDiskFault window : windows) {
+            if (window instanceof TimedDiskFault.Full full && full.covers(start, begun)) {
                 room = Math.min(room, full.room(start, used.getAsLong()));
             }
         }
@@ -206,8 +207,8 @@ public final class DiskFaults {
 
     /** Counts a call that found the disk full. */
     void refused(long start, long begun) {
-        for (FaultWindow window : windows) {
-            if (window instanceof FaultWindow.Full full && full.covers(start, begun)) {
+        for (TimedDiskFault window : windows) {
+            if (window instanceof TimedDiskFault.Full full && full.covers(start, begun)) {
                 full.meet();
             }
         }

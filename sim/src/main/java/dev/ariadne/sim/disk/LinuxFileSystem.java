@@ -43,10 +43,10 @@ abstract class LinuxFileSystem {
     private static final long SWEEP_WORK_MIN = 4096;
 
     /**
-     * One step of a program's call or of the kernel's background work. The action refers to files by id, so that a fork
+     * One action of a program's call or of the kernel's background work. The action refers to files by id, so that a fork
      * of the disk can run it too.
      *
-     * @param isCall whether the step is lost if the process dies first
+     * @param isCall whether the action is lost if the process dies first
      */
     private record Event(long time, long order, boolean isCall, Consumer<LinuxFileSystem> action) {}
 

@@ -34,14 +34,14 @@ final class PathWalk {
     private final ArrayDeque<String> left = new ArrayDeque<>();
 
     /** The directories from the root to the current one. */
-    private final List<Step> trail = new ArrayList<>();
+    private final List<Component> trail = new ArrayList<>();
 
     private int links;
 
     /** Whether to check the search permission of each directory on the path, and the length of each name. */
     private boolean isChecked;
 
-    private record Step(String name, Folder folder) {}
+    private record Component(String name, Folder folder) {}
 
     /**
      * A resolved path.
@@ -57,7 +57,7 @@ final class PathWalk {
         this.names = names;
         this.path = path;
         this.followsLast = followsLast;
-        trail.add(new Step("", names.root));
+        trail.add(new Component("", names.root));
     }
 
     /**
@@ -100,14 +100,14 @@ final class PathWalk {
             } else if (left.isEmpty()) {
                 return new Place(folder, name, node, pathOf(name));
             } else if (node instanceof Folder next) {
-                trail.add(new Step(name, next));
+                trail.add(new Component(name, next));
             } else if (node == null) {
                 throw new NoSuchFileException(path);
             } else {
                 throw new FileSystemException(path, null, NO_DIRECTORY);
             }
         }
-        Step here = trail.remove(trail.size() - 1);
+        Component here = trail.remove(trail.size() - 1);
         Folder above = trail.isEmpty() ? names.root : last().folder();
         return new Place(above, here.name(), here.folder(), trail.isEmpty() ? "/" : pathOf(here.name()));
     }
@@ -131,11 +131,12 @@ final class PathWalk {
         }
     }
 
-    private Step last() {
+    private Component last() {
         return trail.get(trail.size() - 1);
     }
 
     private String pathOf(String name) {
-        return trail.stream().skip(1).map(step -> "/" + step.name()).collect(Collectors.joining()) + "/" + name;
+        return trail.stream().skip(1).map(component -> "/" + component.name()).collect(Collectors.joining()) + "/"
+                + name;
     }
 }

@@ -2,7 +2,7 @@ package dev.ariadne.sim.disk;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.sim.disk.FaultWindow.Kind;
+import dev.ariadne.sim.disk.TimedDiskFault.Kind;
 import dev.ariadne.sim.world.Mixer;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -101,7 +101,7 @@ public @interface SimTest {
 
     /**
      * Whether to use guided search. Up to half of the runs then continue an earlier run from the point at which it reached a rare {@code sometimes}
-     * check, log statement or code site. This finds bugs that need several unlikely steps. With guided search, {@link #seeds} is the number of runs.
+     * check, log statement or code site. This finds bugs that need several unlikely events. With guided search, {@link #seeds} is the number of runs.
      */
     boolean guided() default false;
 

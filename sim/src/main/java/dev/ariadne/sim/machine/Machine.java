@@ -508,9 +508,9 @@ public final class Machine {
     }
 
     /** Reports a change to a file or a request, which ends at the given time. The path of a request is empty. */
-    void stepped(String kind, String path, long nanos) {
+    void startupEvent(String kind, String path, long nanos) {
         if (server != null) {
-            server.stepped(kind, path, nanos);
+            server.startupEvent(kind, path, nanos);
         }
     }
 

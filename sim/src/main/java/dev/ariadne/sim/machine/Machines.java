@@ -138,7 +138,7 @@ public final class Machines {
         supervisor.add(id, program, DiskTiming.SSD);
         network.onRequest(sender -> {
             if (sender == id) {
-                machine.stepped("request", "", world.now());
+                machine.startupEvent("request", "", world.now());
             }
         });
         return machine;

@@ -26,8 +26,8 @@ final class Server {
     /** Whether the current program has never been ready. */
     boolean isFirstStart = true;
 
-    /** Receives the steps of a first start, while faults may hit it. */
-    Services.@Nullable StepListener stepListener;
+    /** Receives the file changes and requests of a first start, while faults may hit it. */
+    Services.@Nullable StartupListener startupListener;
 
     /** Whether faults may have hit the first start, in which case one failed start does not fail the run. */
     boolean mayRetryFirstStart;
@@ -120,14 +120,14 @@ final class Server {
                 && !allConditions().stream().allMatch(condition -> condition.mayHaveHeld(machine, process));
     }
 
-    void stepped(String kind, String path, long nanos) {
-        if (stepListener != null
+    void startupEvent(String kind, String path, long nanos) {
+        if (startupListener != null
                 && isFirstStart
                 && setup.isEmpty()
                 && !machine.restart().isPending()) {
             // Long numbers are usually random or depend on the time, so they would differ in a shrunk run.
             String file = path.replaceAll("\\d{6,}", "*").replaceAll("[^!-~]", "?");
-            stepListener.stepped(machine.incarnation(), path.isEmpty() ? kind : kind + ":" + file, nanos);
+            startupListener.startupEvent(machine.incarnation(), path.isEmpty() ? kind : kind + ":" + file, nanos);
         }
     }
 

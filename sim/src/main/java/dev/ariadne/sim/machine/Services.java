@@ -52,16 +52,16 @@ public final class Services {
     }
 
     /** Receives the file changes and the requests of a server that starts a program for the first time. */
-    public interface StepListener {
-        /** @param nanos the time at which the step ends */
-        void stepped(int incarnation, String step, long nanos);
+    public interface StartupListener {
+        /** @param nanos the time at which the event ends */
+        void startupEvent(int incarnation, String event, long nanos);
     }
 
     /** Sets or removes the listener of a server. Has no effect on other machines. */
-    public static void onStartupStep(Machine machine, @Nullable StepListener listener) {
+    public static void onStartupEvent(Machine machine, @Nullable StartupListener listener) {
         Server server = machine.server();
         if (server != null) {
-            server.stepListener = listener;
+            server.startupListener = listener;
             server.mayRetryFirstStart |= listener != null;
         }
     }

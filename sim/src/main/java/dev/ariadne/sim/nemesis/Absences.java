@@ -11,28 +11,29 @@ import java.util.TreeMap;
 /** Generates graceful stops and late starts, which are routine events in production. */
 final class Absences {
     /** The minimum number of stops and restarts in a run, so that they can occur in different orders. */
-    private static final int STEPS_MIN = 4;
+    private static final int CHANGES_MIN = 4;
 
     private Absences() {}
 
     /**
-     * Returns a random sequence of steps, each of which stops or restarts one member. These steps keep a majority up, but an additional
+     * Returns a random sequence of changes, each of which stops or restarts one member. These changes keep a majority up, but an additional
      * fault may also stop a target such as the leader.
      */
     static List<TimedFault> stops(List<Integer> nodes, FaultLimits limits, long from, Draws draws) {
         int awayMax = Math.max(1, (nodes.size() - 1) / 2);
-        long step =
-                1 + Math.min(limits.outageMaxNanos() >>> draws.nextInt(4), (limits.untilNanos() - from) / STEPS_MIN);
+        long interval =
+                1 + Math.min(limits.outageMaxNanos() >>> draws.nextInt(4), (limits.untilNanos() - from) / CHANGES_MIN);
         Map<Integer, Long> away = new TreeMap<>();
         List<TimedFault> stops = new ArrayList<>();
-        for (long at = from + draws.nextLong(step);
+        for (long at = from + draws.nextLong(interval);
                 at <= limits.untilNanos();
-                at += 1 + step / 2 + draws.nextLong(step)) {
+                at += 1 + interval / 2 + draws.nextLong(interval)) {
             int what = draws.nextInt(4);
             if (what == 0 && !limits.targets().isEmpty()) {
                 String target =
                         limits.targets().get(draws.nextInt(limits.targets().size()));
-                stops.add(new TimedFault(at, new Fault.StopTarget(target, step / 2 + draws.nextLong(2 * step))));
+                stops.add(
+                        new TimedFault(at, new Fault.StopTarget(target, interval / 2 + draws.nextLong(2 * interval))));
             } else if (away.isEmpty() || (away.size() < awayMax && what < 3)) {
                 List<Integer> here =
                         nodes.stream().filter(node -> !away.containsKey(node)).toList();

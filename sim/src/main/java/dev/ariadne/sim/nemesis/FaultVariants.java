@@ -39,7 +39,7 @@ public final class FaultVariants {
         };
     }
 
-    /** Returns the fault that a line injects when the call, code site or step that it waits for is reached. Returns any other fault unchanged. */
+    /** Returns the fault that a line injects when the call, code site or startup event that it waits for is reached. Returns any other fault unchanged. */
     public static Fault immediate(Fault fault) {
         if (fault instanceof Fault.CrashInCall crash) {
             return new Fault.Crash(crash.node(), crash.kind(), crash.downNanos());
@@ -54,7 +54,10 @@ public final class FaultVariants {
         return !(fault instanceof Fault.Deploy) && !(fault instanceof Fault.AtStep) && !Switches.isSwitch(fault);
     }
 
-    /** Returns whether a line waits for a {@link Step}, and therefore hits the same code whenever it begins. */
+    /**
+     * Returns whether a line waits for a {@link Step}, and therefore hits the same code whenever it begins. A {@link Fault.AtStep} line does not: it
+     * waits for a startup event.
+     */
     public static boolean isAtStep(Fault fault) {
         return fault instanceof Fault.AtSite aimed && Step.Name.matches(aimed.site());
     }

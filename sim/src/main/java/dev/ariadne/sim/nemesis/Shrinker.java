@@ -17,38 +17,38 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  * remaining plan still fails (Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002). Random streams are keyed by purpose,
  * so removing one part changes little else. A removed knob takes its default value.
  *
- * <p>Unless the limit on trials is reached first, the result is minimal: removing any single part of it makes the failure disappear.
+ * <p>Unless the limit on runs is reached first, the result is minimal: removing any single part of it makes the failure disappear.
  */
 @Internal
 public final class Shrinker {
     private static final int THIN = 64;
 
-    private final Trials trials;
+    private final Trials runs;
     private int left;
 
     /** Plans that do not fail. */
     private final Set<Plan> passed = new LinkedHashSet<>();
 
-    private Shrinker(Trials trials, int trialsMax) {
-        this.trials = trials;
-        left = trialsMax;
+    private Shrinker(Trials runs, int runsMax) {
+        this.runs = runs;
+        left = runsMax;
     }
 
     /**
      * Shrinks a plan.
      *
      * @param fails runs a plan, and returns whether it shows the same failure
-     * @param trialsMax the maximum number of trials
+     * @param runsMax the maximum number of runs
      * @throws IllegalArgumentException if the plan does not fail
      */
-    public static Plan shrink(Plan plan, Predicate<Plan> fails, int trialsMax) {
-        return shrink(plan, (smaller, next) -> fails.test(smaller), trialsMax);
+    public static Plan shrink(Plan plan, Predicate<Plan> fails, int runsMax) {
+        return shrink(plan, (smaller, next) -> fails.test(smaller), runsMax);
     }
 
-    /** Shrinks a plan, with trials that may start before their results are needed. */
-    public static Plan shrink(Plan plan, Trials trials, int trialsMax) {
-        checkArgument(trials.fails(plan, List.of()), "the plan does not fail");
-        Shrinker shrinker = new Shrinker(trials, trialsMax);
+    /** Shrinks a plan, with runs that may start before their results are needed. */
+    public static Plan shrink(Plan plan, Trials runs, int runsMax) {
+        checkArgument(runs.fails(plan, List.of()), "the plan does not fail");
+        Shrinker shrinker = new Shrinker(runs, runsMax);
         Plan smaller = shrinker.thinned(plan);
         Plan before;
         do {
@@ -102,7 +102,7 @@ public final class Shrinker {
             return false;
         }
         left--;
-        boolean fails = trials.fails(
+        boolean fails = runs.fails(
                 plan, next.stream().filter(one -> !passed.contains(one)).toList());
         if (!fails) {
             passed.add(plan);

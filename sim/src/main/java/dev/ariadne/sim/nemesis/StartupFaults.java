@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Chooses the steps of a server's first start at which faults begin. A step is a change to a file, or a request.
+ * Chooses the events of a server's first start at which faults begin. An event is a change to a file, or a request.
  *
- * <p>The length of the start is unknown, so each fault lowers the probability of the next one. A restarted process gets no fault at a step that
+ * <p>The length of the start is unknown, so each fault lowers the probability of the next one. A restarted process gets no fault at an event that
  * an earlier process has reached. The start therefore makes progress, and a plan line stays valid when the shrinker removes the lines before it.
  */
 final class StartupFaults {
     /** The name under which these faults are counted. */
     static final String KIND = "during startup";
 
-    /** The step of a request. A start can send hundreds of requests, and each can change another machine's data. */
+    /** The event of a request. A start can send hundreds of requests, and each can change another machine's data. */
     private static final String REQUEST = "request";
 
     private final World world;
@@ -59,34 +59,34 @@ final class StartupFaults {
         starts.put(node, new Start(world.now()));
     }
 
-    /** Returns the plan line of the fault that follows a step, if there is one. */
-    Optional<TimedFault> after(int node, int incarnation, String step, boolean generates) {
+    /** Returns the plan line of the fault that follows an event, if there is one. */
+    Optional<TimedFault> after(int node, int incarnation, String event, boolean generates) {
         Start start = starts.computeIfAbsent(node, any -> new Start(openNanos));
         if (start.incarnation != incarnation) {
             start.incarnation = incarnation;
             start.inProcess.clear();
         }
-        long nth = start.inProcess.merge(step, 1L, Long::sum);
-        if (nth <= start.reached.getOrDefault(step, 0L)) {
+        long nth = start.inProcess.merge(event, 1L, Long::sum);
+        if (nth <= start.reached.getOrDefault(event, 0L)) {
             return Optional.empty();
         }
-        start.reached.put(step, nth);
+        start.reached.put(event, nth);
         for (int i = 0; i < planned.size(); i++) {
             if (planned.get(i).at() <= world.now()
                     && planned.get(i).fault() instanceof Fault.AtStep f
                     && f.node() == node
-                    && f.step().equals(step)
+                    && f.step().equals(event)
                     && f.nth() == nth) {
                 return Optional.of(planned.remove(i));
             }
         }
-        double weight = start.weights.getOrDefault(step, step.equals(REQUEST) ? 0.25 : 1);
+        double weight = start.weights.getOrDefault(event, event.equals(REQUEST) ? 0.25 : 1);
         if (!generates || !generator.crashable().contains(node) || !draws.chance(start.chance * weight)) {
             return Optional.empty();
         }
         start.chance *= 0.75;
-        start.weights.put(step, step.equals(REQUEST) ? weight : weight / 2);
+        start.weights.put(event, event.equals(REQUEST) ? weight : weight / 2);
         Fault fault = generator.duringStartup(node, draws);
-        return Optional.of(new TimedFault(start.sinceNanos, new Fault.AtStep(node, step, nth, fault)));
+        return Optional.of(new TimedFault(start.sinceNanos, new Fault.AtStep(node, event, nth, fault)));
     }
 }

@@ -41,7 +41,7 @@ final class FailureAnalysis {
     private final Attempt first;
     private final SelectedTest test;
     private final SuiteSettings settings;
-    private final Trials trials;
+    private final Reruns reruns;
 
     /** The tests that have polluted other tests so far. One polluter often has many victims. */
     private final Set<SelectedTest> polluters;
@@ -52,7 +52,7 @@ final class FailureAnalysis {
         this.settings = settings;
         first = withUsualConditions(Objects.requireNonNull(evidence.failed), settings);
         test = evidence.test;
-        trials = new Trials(first, settings);
+        reruns = new Reruns(first, settings);
     }
 
     /** Returns the same failure with the conditions of the settings, if the variation in which it occurred does not matter. */
@@ -60,7 +60,7 @@ final class FailureAnalysis {
         if (failed.setup().conditions.equals(settings.conditions) || failed.doesNotEnd()) {
             return failed;
         }
-        Attempt usual = new Trials(failed, settings).once(failed.setup().with(settings.conditions));
+        Attempt usual = new Reruns(failed, settings).once(failed.setup().with(settings.conditions));
         return usual != null && usual.failsLike(failed) ? usual : failed;
     }
 
@@ -69,12 +69,12 @@ final class FailureAnalysis {
         if (first.doesNotEnd()) { // each failing experiment would take until a limit is reached
             Setup alone = first.setup().with(List.of(test));
             boolean isolates =
-                    first.type() == FailureType.BUDGET && first.setup().tests.size() > 1 && trials.fails(alone);
+                    first.type() == FailureType.BUDGET && first.setup().tests.size() > 1 && reruns.fails(alone);
             return Optional.of(new Finding(withoutExperiments(isolates ? alone : first.setup()), List.of()));
         }
-        Trials.Sample alone = null;
+        Reruns.Sample alone = null;
         for (Setup context : contexts()) {
-            Trials.Sample sample = sample(context);
+            Reruns.Sample sample = sample(context);
             alone = alone == null ? sample : alone;
             if (sample.dependsOnSeed() && needsChangeOfDate(context)) {
                 String cause = "The test fails " + context.conditions.describeAgainst(settings.conditions)
@@ -116,27 +116,27 @@ final class FailureAnalysis {
         Instant date = setup.conditions.date();
         return date != null
                 && !date.equals(settings.conditions.date())
-                && trials.fails(setup)
+                && reruns.fails(setup)
                 && Stream.of(-1, 1)
                         .allMatch(hours ->
-                                trials.passes(setup.with(setup.conditions.at(date.plus(Duration.ofHours(hours))))));
+                                reruns.passes(setup.with(setup.conditions.at(date.plus(Duration.ofHours(hours))))));
     }
 
     /** A race may be rare, so this method tries many more seeds of the test alone. */
-    private Trials.Sample isolated(Trials.Sample sample) {
+    private Reruns.Sample isolated(Reruns.Sample sample) {
         if (sample.setup.tests.size() == 1 || !(evidence.isConcurrent || first.endedRun())) {
             return sample;
         }
-        Trials.Sample alone = trials.sample(sample.setup.with(List.of(test)), SEEDS_FOR_RARE_RACE);
+        Reruns.Sample alone = reruns.sample(sample.setup.with(List.of(test)), SEEDS_FOR_RARE_RACE);
         return alone.dependsOnSeed() ? alone : sample;
     }
 
-    private Trials.Sample sample(Setup context) {
+    private Reruns.Sample sample(Setup context) {
         Evidence.Tally tally = evidence.tallyOf(context);
         if (tally.failures == 0 || tally.passingSeed == null) {
-            return trials.sample(context, Trials.SEEDS);
+            return reruns.sample(context, Reruns.SEEDS);
         }
-        Trials.Sample known = new Trials.Sample(context);
+        Reruns.Sample known = new Reruns.Sample(context);
         known.runs = tally.runs;
         known.failures = tally.failures;
         known.passed = new Attempt(context, tally.passingSeed, first.execution(), null, false, false);
@@ -165,7 +165,7 @@ final class FailureAnalysis {
                 new Verdict.Failure(report, first.message(), replay, null));
     }
 
-    private Optional<Finding> ofSeed(Trials.Sample sample) {
+    private Optional<Finding> ofSeed(Reruns.Sample sample) {
         Attempt failed = Objects.requireNonNull(sample.failed);
         SimulatedTests simulation = new SimulatedTests(sample.setup, test, settings);
         FailureRate rate = new FailureRate(sample.failures, sample.runs);
@@ -223,12 +223,12 @@ final class FailureAnalysis {
      * depends on the JIT compiler. Such a result says nothing about the test.
      */
     private boolean passesAgain(Attempt passed) {
-        return new Trials(passed, settings).passes(passed.setup());
+        return new Reruns(passed, settings).passes(passed.setup());
     }
 
     /** Returns a verdict if the test passes with the reference conditions. */
     Optional<Verdict> ofConditions(Setup failing, Conditions reference) {
-        return Optional.ofNullable(trials.neededConditions(failing, reference))
+        return Optional.ofNullable(reruns.neededConditions(failing, reference))
                 .map(needed -> diagnosed(Outcome.CONDITIONS, failing.with(needed), describe(needed, reference)));
     }
 
@@ -238,7 +238,7 @@ final class FailureAnalysis {
     }
 
     private Finding ofPollution(Setup failing) {
-        Setup order = trials.shrink(failing, trials::fails);
+        Setup order = reruns.shrink(failing, reruns::fails);
         if (order.tests.size() == 2) {
             order.tests.stream().filter(other -> !other.equals(test)).forEach(polluters::add);
         }
@@ -254,18 +254,18 @@ final class FailureAnalysis {
     /** Explains a test that fails alone on every seed, although it has passed with other tests. */
     private Optional<Finding> ofMissingSetUp(Setup alone) {
         Attempt passed = Objects.requireNonNull(evidence.passed);
-        Trials.Sample usual = trials.sample(passed.setup(), Trials.SEEDS);
+        Reruns.Sample usual = reruns.sample(passed.setup(), Reruns.SEEDS);
         if (usual.failed != null || evidence.failedFirst) {
             return usual.dependsOnSeed()
                     ? ofSeed(usual)
                     : Optional.of(new Finding(withoutExperiments(), List.of()))
-                            .filter(any -> trials.fails(first.setup()) && passesAgain(passed));
+                            .filter(any -> reruns.fails(first.setup()) && passesAgain(passed));
         } else if (!settings.isSearch()) {
             return Optional.of(
                     new Finding(Verdict.ofPassed(passed.execution()), List.of())); // only a search varies the order
         }
         String cause = "The test fails alone, and passes after "
-                + others(trials.shrink(passed.setup(), trials::passes), test) + ".";
+                + others(reruns.shrink(passed.setup(), reruns::passes), test) + ".";
         return Optional.of(new Finding(diagnosed(Outcome.ORDER, alone, cause), List.of()));
     }
 

@@ -82,17 +82,17 @@ final class RedVerdicts {
         }
         FairClock clock = new FairClock();
         try {
-            Trials trials = new Trials(failed, settings);
+            Reruns reruns = new Reruns(failed, settings);
             Setup alone = failed.setup().with(List.of(failed.test()));
-            Attempt attempt = failed.setup().tests.size() == 1 ? failed : trials.once(alone);
+            Attempt attempt = failed.setup().tests.size() == 1 ? failed : reruns.once(alone);
             if (attempt != null && attempt.failsLike(failed)) {
                 Conditions needed = failed.doesNotEnd() || failed.usesDocker()
                         ? null
-                        : trials.neededConditions(alone, Conditions.STANDARD);
+                        : reruns.neededConditions(alone, Conditions.STANDARD);
                 return new Isolated(
                         alone, needed == null ? "" : FailureAnalysis.describe(needed, Conditions.STANDARD) + " ");
             }
-            Setup order = trials.shrink(failed.setup(), trials::fails);
+            Setup order = reruns.shrink(failed.setup(), reruns::fails);
             boolean passesAlone = attempt != null && attempt.failure() == null;
             return new Isolated(
                     order, passesAlone ? FailureAnalysis.describePollution(order, failed.test()) + " " : "");

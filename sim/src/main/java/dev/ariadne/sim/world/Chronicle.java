@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The events of a traced run, each with the event that caused it, and the {@link Activity activities} of its programs. For example, the
  * sending of a message causes its arrival, and a crash causes a restart. Keeping a chronicle does not change the run.
  *
- * <p>Each step of the world inherits its cause from the step that scheduled it. Within a step, the cause of an event is the event that
- * began the step (an arrival or a timer), or a later state change of the same process.
+ * <p>Each task of the world inherits its cause from the task that scheduled it. Within a task, the cause of an event is the event that
+ * began the task (an arrival or a timer), or a later state change of the same process.
  */
 @Internal
 public final class Chronicle {
@@ -39,7 +39,7 @@ public final class Chronicle {
             "uncaught",
             "exit");
 
-    /** The kinds of events with which a step of the world can begin. */
+    /** The kinds of events with which a task of the world can begin. */
     private static final ImmutableSet<String> BEGINNINGS = ImmutableSet.of("arrive", "timer", "invoke");
 
     private final int eventsMax;
@@ -48,7 +48,7 @@ public final class Chronicle {
     /** The number of the event that causes whatever is reported or scheduled now. It is zero at the start of the run. */
     private int cause;
 
-    /** The last change of state within the current step; null if there was none. */
+    /** The last change of state within the current task; null if there was none. */
     private @Nullable Event change;
 
     /** A timer that has fired. It becomes an event only if it has an effect. */
@@ -218,7 +218,7 @@ public final class Chronicle {
         }
     }
 
-    /** Wraps an action that runs within a later step, so that it keeps the current cause. */
+    /** Wraps an action that runs within a later task, so that it keeps the current cause. */
     Runnable following(Runnable action) {
         int why = cause();
         return () -> {
@@ -227,12 +227,12 @@ public final class Chronicle {
         };
     }
 
-    /** Wraps a step that is being scheduled, so that it keeps the current cause. */
+    /** Wraps a task that is being scheduled, so that it keeps the current cause. */
     Runnable scheduled(Runnable event) {
         return begunBy(cause(), event);
     }
 
-    /** Wraps a step so that its cause is the latest event. An example is the arrival of a message that was just sent. */
+    /** Wraps a task so that its cause is the latest event. An example is the arrival of a message that was just sent. */
     Runnable outcome(Runnable event) {
         return begunBy(events.size(), event);
     }

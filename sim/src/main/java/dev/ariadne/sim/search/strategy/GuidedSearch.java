@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the runs of a batch based on what earlier runs have reached. The search keeps the plans that reached each {@linkplain Signals signal}. It
  * picks the signal with the fewest visits, and continues one of its plans from that point with different random choices. The cost of finding a bug
- * that needs several rare steps is then about the sum of the costs of those steps, instead of their product.
+ * that needs several rare events is then about the sum of the costs of those events, instead of their product.
  *
  * <p>The runs of one generation depend only on the results of earlier generations. The search is
  * therefore the same for any number of threads.

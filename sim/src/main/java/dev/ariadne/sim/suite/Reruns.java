@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs experiments with one failure of one test: it repeats the test with other tests before it, other conditions and other seeds. */
-final class Trials {
+final class Reruns {
     /** The number of seeds that usually shows whether a failure depends on the seed. */
     static final int SEEDS = 10;
 
@@ -48,7 +48,7 @@ final class Trials {
     private final FairClock clock = new FairClock();
     private long deadline;
 
-    Trials(Attempt original, SuiteSettings settings) {
+    Reruns(Attempt original, SuiteSettings settings) {
         this.original = original;
         this.settings = settings;
         test = original.test();

@@ -3,8 +3,8 @@ package dev.ariadne.sim.disk;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An interval in which a fault affects the calls of a disk. */
-abstract class FaultWindow implements DiskFault {
+/** A fault that affects the calls of a disk during an interval. */
+abstract class TimedDiskFault implements DiskFault {
     /** The faults that affect individual calls. */
     enum Kind {
         /** The call does nothing, and fails. */
@@ -26,7 +26,7 @@ abstract class FaultWindow implements DiskFault {
     private long clearedAt = Long.MAX_VALUE;
     private long calls;
 
-    FaultWindow(long from, long until) {
+    TimedDiskFault(long from, long until) {
         this.from = from;
         this.until = until;
     }
@@ -82,7 +82,7 @@ abstract class FaultWindow implements DiskFault {
     void undoFrom(long time) {}
 
     /** A fault that affects a limited number of calls of one kind. */
-    static final class Counted extends FaultWindow {
+    static final class Counted extends TimedDiskFault {
         final Kind kind;
         final DiskCall call;
         private final int times;
@@ -114,7 +114,7 @@ abstract class FaultWindow implements DiskFault {
     }
 
     /** Slows calls down. */
-    static final class Slow extends FaultWindow {
+    static final class Slow extends TimedDiskFault {
         final int factor;
 
         Slow(long from, long until, int factor) {
@@ -124,7 +124,7 @@ abstract class FaultWindow implements DiskFault {
     }
 
     /** Adds a fixed time to each sync. */
-    static final class SlowSync extends FaultWindow {
+    static final class SlowSync extends TimedDiskFault {
         final long nanos;
 
         SlowSync(long from, long until, long nanos) {
@@ -134,14 +134,14 @@ abstract class FaultWindow implements DiskFault {
     }
 
     /** Blocks calls until the window ends. */
-    static final class Stall extends FaultWindow {
+    static final class Stall extends TimedDiskFault {
         Stall(long from, long until) {
             super(from, until);
         }
     }
 
     /** Limits the total size of the files. */
-    static final class Full extends FaultWindow {
+    static final class Full extends TimedDiskFault {
         private final long roomBytes;
 
         /** The capacity, and the time at which it was determined. The first call that queries the capacity determines it. */
