@@ -19,8 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -127,6 +130,19 @@ class GenericChecksTest {
                 .contains("but 90% do without faults");
     }
 
+    static void outlastsTheFaultWindow(Sim sim) {
+        against(sim, () -> id -> {
+            Thread.sleep(20_000);
+            Echo.once(id, TIMEOUT);
+        });
+        killServer(sim);
+    }
+
+    @Test
+    void operation_that_always_outlasts_the_fault_window_is_not_late() {
+        assertThat(RUNS.failure("outlastsTheFaultWindow")).isEqualTo("passed");
+    }
+
     // Operations that take too long.
 
     static void readsWithoutTimeout(Sim sim) {
@@ -203,7 +219,36 @@ class GenericChecksTest {
         assertThat(RUNS.failure("mustHaveTimeouts")).startsWith("Missing timeout: app");
     }
 
+    static void isPausedDuringAShortWait(Sim sim) {
+        sim.server("server", Echo.class);
+        Machine app = sim.client(
+                "app",
+                client -> client.retry(() -> {
+                    Echo.once("hello", TIMEOUT);
+                    new CompletableFuture<String>()
+                            .completeOnTimeout("done", 2, TimeUnit.SECONDS)
+                            .get();
+                }));
+        sim.after(ofSeconds(1), () -> app.pause(ofSeconds(50)));
+        sim.run();
+    }
+
+    @Test
+    void pause_of_the_process_is_not_a_missing_timeout() {
+        assertThat(warnings("isPausedDuringAShortWait", 1)).isEmpty();
+    }
+
     // Exceptions.
+
+    static void isKilledWhileItPollsAQueue(Sim sim) {
+        sim.embeddedWorkload("app", () -> id -> new LinkedBlockingQueue<>().poll(1, TimeUnit.SECONDS));
+        killServer(sim);
+    }
+
+    @Test
+    void exception_from_the_unwinding_of_a_killed_thread_is_not_a_programming_error() {
+        assertThat(RUNS.failure("isKilledWhileItPollsAQueue")).isEqualTo("passed");
+    }
 
     private static Workload.Operation throwingDuringOutage(RuntimeException thrown) {
         return id -> {

@@ -57,6 +57,8 @@ final class Incarnation implements ThreadedHost, Receiver {
 
     private boolean dead;
     private boolean paused;
+    private long pauseStart;
+    private long pausedNanos;
 
     /** The name of the running actor; null on the event loop. */
     private @Nullable String actor;
@@ -211,10 +213,12 @@ final class Incarnation implements ThreadedHost, Receiver {
     }
 
     void pause() {
+        pauseStart = paused ? pauseStart : supervisor.world.now();
         paused = true;
     }
 
     void resume() {
+        pausedNanos += paused ? supervisor.world.now() - pauseStart : 0;
         paused = false;
         if (booted != null) {
             release();
@@ -272,6 +276,11 @@ final class Incarnation implements ThreadedHost, Receiver {
         if (alarm != null) {
             alarm.cancel();
         }
+    }
+
+    @Override
+    public long pausedNanos() {
+        return pausedNanos;
     }
 
     boolean isPaused() {

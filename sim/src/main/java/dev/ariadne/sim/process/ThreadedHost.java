@@ -9,6 +9,9 @@ public interface ThreadedHost extends Host {
     /** Returns the global simulated time, which clock faults do not affect. */
     long worldNow();
 
+    /** Returns the total duration of this process's pauses that have ended, in global simulated time. */
+    long pausedNanos();
+
     /** Returns the wall clock time at which the run began, in nanoseconds since the epoch. */
     long epochNanos();
 

@@ -58,6 +58,14 @@ final class Recovery {
         }
     }
 
+    /** Measures again if {@link #measure} has missed an operation that was still running, and that would count as late. */
+    static void measureSlowOperations(Load load, Harness harness) {
+        long usualMillis = harness.reference().measured().getOrDefault(load.measurement(LONGEST), 0L);
+        if (load.outcomes.longest(0, harness.world().now()) >= lateNanos(usualMillis)) {
+            measure(load, harness);
+        }
+    }
+
     /** Returns how many of 1,000 operations succeed in the reference run, or nothing if the test has failed there. */
     static OptionalLong usualPerMille(Load load, Harness harness) {
         return harness.reference().get(load.measurement(SUCCESSES));
@@ -75,6 +83,10 @@ final class Recovery {
         long usualMillis = elapsed() < PATIENCE
                 ? 0
                 : harness.reference().get(load.measurement(LONGEST)).orElse(0);
+        return lateNanos(usualMillis);
+    }
+
+    private static long lateNanos(long usualMillis) {
         return LATE + 2 * TimeUnit.MILLISECONDS.toNanos(usualMillis);
     }
 
