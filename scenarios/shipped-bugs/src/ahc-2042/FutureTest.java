@@ -19,22 +19,37 @@ class FutureTest {
         sim.server("server", EchoServer.class);
         boolean cancel = sim.pick("cancel", 0, 1) == 1, keepAlive = sim.pick("keep-alive", 0, 1) == 1;
         sim.workload("app", () -> {
-            AsyncHttpClient http = Dsl.asyncHttpClient(Dsl.config().setRequestTimeout(ofSeconds(3)).setConnectTimeout(ofSeconds(2)).setIoThreadsCount(2)
-                    .setFollowRedirect(true).setKeepAlive(keepAlive).setMaxConnections(12));
-            return id -> {
-                ListenableFuture<Response> future = http.prepareGet("http://server:8080/" + (id.hashCode() % 4 == 0 ? "moved/" : "") + id).execute();
-                BlockingQueue<Boolean> calls = new LinkedBlockingQueue<>();
-                future.addListener(() -> calls.add(future.isDone()), Runnable::run);
-                Thread.sleep(new Random().nextInt(3));
-                boolean cancelled = cancel && id.hashCode() % 3 == 0 && future.cancel(true);
-                assertThat(calls.poll(10, SECONDS)).as("the listener runs when the future is done").isTrue();
-                assertThat(List.of(future.isCancelled(), future.toCompletableFuture().isCancelled())).as("cancellation state").containsOnly(cancelled);
-                if (!cancelled) {
-                    assertThat(future.get().getResponseBody()).isEqualTo(id);
-                }
-                assertThat(calls).as("repeated listener calls").isEmpty();
-            };
-        }).within(ofSeconds(6)).probeCapacity();
+                    AsyncHttpClient http = Dsl.asyncHttpClient(Dsl.config()
+                            .setRequestTimeout(ofSeconds(3))
+                            .setConnectTimeout(ofSeconds(2))
+                            .setIoThreadsCount(2)
+                            .setFollowRedirect(true)
+                            .setKeepAlive(keepAlive)
+                            .setMaxConnections(12));
+                    return id -> {
+                        ListenableFuture<Response> future = http.prepareGet(
+                                        "http://server:8080/" + (id.hashCode() % 4 == 0 ? "moved/" : "") + id)
+                                .execute();
+                        BlockingQueue<Boolean> calls = new LinkedBlockingQueue<>();
+                        future.addListener(() -> calls.add(future.isDone()), Runnable::run);
+                        Thread.sleep(new Random().nextInt(3));
+                        boolean cancelled = cancel && id.hashCode() % 3 == 0 && future.cancel(true);
+                        assertThat(calls.poll(10, SECONDS))
+                                .as("the listener runs when the future is done")
+                                .isTrue();
+                        assertThat(List.of(
+                                        future.isCancelled(),
+                                        future.toCompletableFuture().isCancelled()))
+                                .as("cancellation state")
+                                .containsOnly(cancelled);
+                        if (!cancelled) {
+                            assertThat(future.get().getResponseBody()).isEqualTo(id);
+                        }
+                        assertThat(calls).as("repeated listener calls").isEmpty();
+                    };
+                })
+                .within(ofSeconds(6))
+                .probeCapacity();
         sim.run(Faults.usual());
     }
 }

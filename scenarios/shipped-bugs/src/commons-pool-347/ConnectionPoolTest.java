@@ -1,6 +1,5 @@
 package org.apache.commons.pool2;
 
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
@@ -13,26 +12,25 @@ import redis.clients.jedis.JedisPool;
 
 class ConnectionPoolTest {
     @SimTest
-    void connections_are_exclusive_and_replaced(Sim sim) {
+    void calls_end_within_their_timeouts(Sim sim) {
         Redis.on(sim, "redis");
         GenericObjectPoolConfig<Jedis> config = new GenericObjectPoolConfig<>();
-        config.setMaxTotal(2);
-        config.setMinIdle((int) sim.pick("min-idle", 0, 1));
-        config.setMaxWaitMillis(sim.pick("bounded-wait", 0, 1) == 1 ? 1000 : -1);
-        config.setTestOnBorrow(sim.pick("validate", 0, 1) == 1);
-        config.setTestOnReturn(config.getTestOnBorrow());
-        config.setTestWhileIdle(config.getTestOnBorrow());
-        config.setTimeBetweenEvictionRunsMillis(sim.pick("evict", 0, 1) == 1 ? 500 : -1);
-        config.setMinEvictableIdleTimeMillis(700);
+        config.setMaxTotal(1);
+        config.setMaxWaitMillis(1000);
         sim.workload("app", () -> {
             // JedisPool supplies the connection factory, and delegates to a GenericObjectPool.
-            JedisPool pool = new JedisPool(config, "redis", 6379, 1000);
+            JedisPool pool = new JedisPool(config, "redis", 6379, 3000);
             return id -> {
+                long start = System.currentTimeMillis();
                 try (Jedis connection = pool.getResource()) {
                     assertThat(connection.echo(id)).isEqualTo(id);
+                } finally {
+                    assertThat(System.currentTimeMillis() - start)
+                            .as("duration in ms")
+                            .isLessThan(9000);
                 }
             };
-        }).within(ofSeconds(config.getMaxWaitMillis() > 0 ? 15 : 3600)).probeCapacity();
+        });
         sim.run(Faults.usual());
     }
 }

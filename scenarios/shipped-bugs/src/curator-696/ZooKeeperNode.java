@@ -1,6 +1,5 @@
 package support;
 
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,8 +13,10 @@ public final class ZooKeeperNode {
         System.setProperty("zookeeper.jmx.log4j.disable", "true");
         System.setProperty("zookeeper.preAllocSize", "64");
         // A crash can leave a new transaction log without a header, which an operator would delete.
-        for (File file : Files.createDirectories(Path.of("/data/version-2")).toFile().listFiles()) {
-            if (file.getName().startsWith("log.") && (file.length() < 16 || Files.readAllBytes(file.toPath())[0] != 'Z')) {
+        for (File file :
+                Files.createDirectories(Path.of("/data/version-2")).toFile().listFiles()) {
+            if (file.getName().startsWith("log.")
+                    && (file.length() < 16 || Files.readAllBytes(file.toPath())[0] != 'Z')) {
                 Files.delete(file.toPath());
             }
         }

@@ -1,6 +1,5 @@
 package support;
 
-
 import java.net.InetSocketAddress;
 import org.java_websocket.WebSocket;
 import org.java_websocket.handshake.ClientHandshake;

@@ -24,16 +24,27 @@ class ShardedPubSubTest extends RedisPubSubAdapter<String, String> implements Ne
     void subscribers_receive_messages(Sim sim) {
         Redis.on(sim, "redis");
         sim.workload("app", () -> {
-            RedisClient client = RedisClient.create(ClientResources.builder().nettyCustomizer(this).build(), "redis://redis?timeout=3s");
-            StatefulRedisPubSubConnection<String, String> subscriber = client.connectPubSub(), publisher = client.connectPubSub();
-            subscriber.addListener(this);
-            subscriber.sync().ssubscribe("news");
-            return id -> {
-                CompletableFuture<String> delivery = deliveries.computeIfAbsent(id, absent -> new CompletableFuture<>());
-                subscriber.async().ssubscribe(id).thenCompose(done -> publisher.async().spublish(id.endsWith("3") ? id : "news", id))
-                        .thenCompose(receivers -> delivery).thenCompose(channel -> subscriber.async().sunsubscribe(id)).toCompletableFuture().get(5, SECONDS);
-            };
-        }).threads(2).every(ofSeconds(2));
+                    RedisClient client = RedisClient.create(
+                            ClientResources.builder().nettyCustomizer(this).build(), "redis://redis?timeout=3s");
+                    StatefulRedisPubSubConnection<String, String> subscriber = client.connectPubSub(),
+                            publisher = client.connectPubSub();
+                    subscriber.addListener(this);
+                    subscriber.sync().ssubscribe("news");
+                    return id -> {
+                        CompletableFuture<String> delivery =
+                                deliveries.computeIfAbsent(id, absent -> new CompletableFuture<>());
+                        subscriber
+                                .async()
+                                .ssubscribe(id)
+                                .thenCompose(done -> publisher.async().spublish(id.endsWith("3") ? id : "news", id))
+                                .thenCompose(receivers -> delivery)
+                                .thenCompose(channel -> subscriber.async().sunsubscribe(id))
+                                .toCompletableFuture()
+                                .get(5, SECONDS);
+                    };
+                })
+                .threads(2)
+                .every(ofSeconds(2));
         sim.run(Faults.usual());
     }
 

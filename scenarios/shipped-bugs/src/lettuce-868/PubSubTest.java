@@ -23,19 +23,31 @@ class PubSubTest implements NettyCustomizer {
     void authenticated_subscribers_receive_messages(Sim sim) {
         Redis.on(sim, "redis").setting("requirepass", "secret");
         sim.workload("app", () -> {
-            RedisClient client = RedisClient.create(DefaultClientResources.builder().nettyCustomizer(this).build(), "redis://secret@redis?timeout=3s");
-            StatefulRedisPubSubConnection<String, String> subscriber = client.connectPubSub(), publisher = client.connectPubSub();
-            Map<String, CompletableFuture<String>> deliveries = new ConcurrentHashMap<>();
-            subscriber.reactive().observeChannels().subscribe(message -> deliveries.get(message.getMessage()).complete(message.getChannel()));
-            subscriber.sync().subscribe("news");
-            return id -> {
-                deliveries.put(id, new CompletableFuture<>());
-                subscriber.sync().subscribe(id);
-                publisher.sync().publish(id.endsWith("3") ? id : "news", id);
-                assertThat(deliveries.get(id).get(3, SECONDS)).isEqualTo(id.endsWith("3") ? id : "news");
-                subscriber.sync().unsubscribe(id);
-            };
-        }).threads(2).every(ofSeconds(2)).within(ofSeconds(12));
+                    RedisClient client = RedisClient.create(
+                            DefaultClientResources.builder()
+                                    .nettyCustomizer(this)
+                                    .build(),
+                            "redis://secret@redis?timeout=3s");
+                    StatefulRedisPubSubConnection<String, String> subscriber = client.connectPubSub(),
+                            publisher = client.connectPubSub();
+                    Map<String, CompletableFuture<String>> deliveries = new ConcurrentHashMap<>();
+                    subscriber
+                            .reactive()
+                            .observeChannels()
+                            .subscribe(message ->
+                                    deliveries.get(message.getMessage()).complete(message.getChannel()));
+                    subscriber.sync().subscribe("news");
+                    return id -> {
+                        deliveries.put(id, new CompletableFuture<>());
+                        subscriber.sync().subscribe(id);
+                        publisher.sync().publish(id.endsWith("3") ? id : "news", id);
+                        assertThat(deliveries.get(id).get(3, SECONDS)).isEqualTo(id.endsWith("3") ? id : "news");
+                        subscriber.sync().unsubscribe(id);
+                    };
+                })
+                .threads(2)
+                .every(ofSeconds(2))
+                .within(ofSeconds(12));
         sim.run(Faults.usual());
     }
 

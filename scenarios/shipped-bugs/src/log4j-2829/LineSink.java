@@ -16,12 +16,15 @@ public final class LineSink {
             while (true) {
                 Socket socket = server.accept();
                 new Thread(() -> {
-                    try (socket) {
-                        new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).lines().forEach(lines);
-                    } catch (IOException | java.io.UncheckedIOException e) {
-                        System.out.println("Connection ended: " + e);
-                    }
-                }).start();
+                            try (socket) {
+                                new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))
+                                        .lines()
+                                        .forEach(lines);
+                            } catch (IOException | java.io.UncheckedIOException e) {
+                                System.out.println("Connection ended: " + e);
+                            }
+                        })
+                        .start();
             }
         }
     }
