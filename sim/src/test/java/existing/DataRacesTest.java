@@ -24,6 +24,16 @@ class DataRacesTest {
     }
 
     @Test
+    void search_honours_the_options_for_threads() {
+        assertThat(only(run(
+                        Unsynchronized.Counter.class,
+                        "sim.all=hunt sim.shrink=0 sim.dataRaces=false sim.holdMillis=1")))
+                .startsWith("FAILED")
+                .contains("-Dsim.fields", "-Dsim.holdMillis=1")
+                .doesNotContain("-Dsim.dataRaces=true");
+    }
+
+    @Test
     void race_that_every_seed_finds_is_not_left_to_a_plain_jvm() {
         assertThat(only(run(Unsynchronized.Repeated.class, "sim.all=true sim.shrink=0")))
                 .startsWith("FAILED")

@@ -186,7 +186,11 @@ final class Hunt {
     }
 
     private void searchSchedules(List<Intensity> intensities, int count) {
-        for (Intensity intensity : intensities) {
+        List<Intensity> requested = intensities.stream()
+                .map(intensity -> intensity.with(settings.options))
+                .distinct()
+                .toList();
+        for (Intensity intensity : requested) {
             long from = nextSeeds.getOrDefault(intensity, firstSeed);
             nextSeeds.put(intensity, from + count);
             for (List<SelectedTest> unit : examination.units()) {
