@@ -85,15 +85,23 @@ public final class AcceptedTests {
     /** An entry with an asterisk covers all methods of its class, because version 0.3.0 wrote such an entry for a parameterized class. */
     public boolean accepts(String test, Outcome outcome) {
         return entries.containsKey(new Entry(outcome.category, test))
-                || entries.containsKey(new Entry(outcome.category, test.replaceFirst("#.*", "#*")));
+                || entries.containsKey(new Entry(outcome.category, wildcardOf(test)));
+    }
+
+    private static String wildcardOf(String test) {
+        return test.replaceFirst("#.*", "#*");
     }
 
     /** @param isWholeBuild whether the results are those of all tests, so that a missing test no longer exists */
     List<Stale> stale(List<TestResult> results, boolean isWholeBuild) {
         Map<String, List<TestResult>> byTest = results.stream().collect(Collectors.groupingBy(TestResult::key));
+        Map<String, List<TestResult>> byClass =
+                results.stream().collect(Collectors.groupingBy(result -> wildcardOf(result.key())));
         List<Stale> stale = new ArrayList<>();
         for (Entry entry : entries.keySet()) {
-            List<TestResult> own = byTest.getOrDefault(entry.test(), List.of());
+            // Only a whole build is certain to run all methods of a class.
+            List<TestResult> ofClass = isWholeBuild ? byClass.getOrDefault(entry.test(), List.of()) : List.of();
+            List<TestResult> own = byTest.getOrDefault(entry.test(), ofClass);
             if (own.isEmpty() && isWholeBuild) {
                 stale.add(new Stale(entry.category(), entry.test(), "No test with this name ran.", false));
             } else if (!own.isEmpty()

@@ -85,6 +85,9 @@ class BuildReportTest {
         Files.writeString(top.resolve(AcceptedTests.FILE), "flaky a.ATest#*");
         assertThat(new AcceptedTests(top).accepts("a.ATest#x", Outcome.RACE)).isTrue();
         assertThat(new AcceptedTests(top).accepts("a.BTest#x", Outcome.RACE)).isFalse();
+        List<TestResult> results = List.of(result("a.ATest#w", Outcome.PASSED), result("a.ATest#x", Outcome.RACE));
+        assertThat(new AcceptedTests(top).stale(results, true)).isEmpty();
+        assertThat(new AcceptedTests(top).stale(results.subList(0, 1), true)).hasSize(1);
     }
 
     @Test
