@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static searching.Launches.find;
 
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,14 @@ class DataRacesTest {
 
         // The costly test has the first seed and one further seed. The other test has ten seeds.
         assertThat(SuiteRuns.summary()).contains("Runs: 12.");
+    }
+
+    @Test
+    void thread_of_an_earlier_class_does_not_make_a_costly_test_concurrent() throws IOException {
+        List<Class<?>> classes = List.of(Unsynchronized.LeavesThread.class, Unsynchronized.Mixed.class);
+
+        assertThat(run(classes, "sim.all=true").values()).containsOnly("SUCCESSFUL");
+        assertThat(SuiteRuns.summary()).contains("Runs: 22.");
     }
 
     @Test

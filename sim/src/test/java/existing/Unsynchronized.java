@@ -23,6 +23,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -81,12 +82,20 @@ final class Unsynchronized {
         }
     }
 
+    static class LeavesThread {
+        @Test
+        void starts_timer() {
+            var unused = Executors.newScheduledThreadPool(1).scheduleAtFixedRate(() -> {}, 0, 5, TimeUnit.MILLISECONDS);
+        }
+    }
+
     /** Has a costly test with a single thread next to a concurrent test. */
     static class Mixed {
         private final AtomicInteger count = new AtomicInteger();
 
         @Test
-        void computes() {
+        void computes() throws InterruptedException {
+            Thread.sleep(50);
             for (int step = 0; step < 400_000; step++) {
                 count.set(step);
             }

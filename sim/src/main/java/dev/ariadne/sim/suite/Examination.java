@@ -155,8 +155,12 @@ final class Examination {
             return;
         }
         Predicate<List<Attempt>> listener = attempts -> {
-            attempts.forEach(this::add);
             // In the first run, the threads may have belonged to an earlier class.
+            attempts.stream()
+                    .map(attempt -> of(attempt.test()))
+                    .filter(each -> each.runs == 1 && each.hasOnlyPassed())
+                    .forEach(each -> each.isConcurrent = false);
+            attempts.forEach(this::add);
             if (attempts.stream().noneMatch(attempt -> attempt.execution().isConcurrent || attempt.endedRun())) {
                 unit.forEach(test -> of(test).isConcurrent = false);
                 return settings.hasExplicitSeeds && isUndecided(unit);
@@ -181,23 +185,24 @@ final class Examination {
     }
 
     /**
-     * After a costly run, the remaining seeds omit the tests that have a single thread. If there are none, the class gets fewer seeds. Returns the
-     * setup for later seeds.
+     * After a costly run, the remaining seeds omit the tests that have a single thread. If no test can be omitted, the class gets fewer seeds.
+     * Returns the setup for later seeds.
      */
     private Setup runWithinBudget(Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
+        if (settings.hasExplicitSeeds || !settings.addsDataRaces) {
+            run(setup, seeds, listener);
+            return setup;
+        }
         long before = runs;
-        boolean runsAll = settings.hasExplicitSeeds || !settings.addsDataRaces;
-        List<SelectedTest> needed = setup.tests.stream()
-                .filter(test -> settings.hasOrder || !test.isMovable() || of(test).isConcurrent)
-                .toList();
-        boolean canOmitTests = !needed.isEmpty() && needed.size() < setup.tests.size();
         AtomicBoolean omitsTests = new AtomicBoolean();
-        run(setup, seeds, attempts -> {
+        runInBatches(setup, seeds, attempts -> {
             if (!listener.test(attempts)) {
                 return false;
-            } else if (runsAll || latestPasses < PASSES_OF_STRESS_TEST) {
+            } else if (latestPasses < PASSES_OF_STRESS_TEST) {
                 return true;
             }
+            int needed = withoutSequentialTests(setup).size();
+            boolean canOmitTests = needed > 0 && needed < setup.tests.size();
             omitsTests.set(canOmitTests);
             return !canOmitTests && runs - before < FURTHER_SEEDS_OF_STRESS_TEST;
         });
@@ -205,7 +210,35 @@ final class Examination {
             return setup;
         }
         List<Long> remaining = seeds.stream().skip(runs - before).toList();
-        return remaining.isEmpty() ? setup.with(needed) : runWithinBudget(setup.with(needed), remaining, listener);
+        return runWithinBudget(setup.with(withoutSequentialTests(setup)), remaining, listener);
+    }
+
+    private List<SelectedTest> withoutSequentialTests(Setup setup) {
+        return setup.tests.stream()
+                .filter(test -> settings.hasOrder || !test.isMovable() || of(test).isConcurrent)
+                .toList();
+    }
+
+    /**
+     * Runs seeds until the listener returns false. A parallel run cannot be cancelled, so each batch ends where the listener is likely to stop: after
+     * the first seed, and after the last seed of a stress test.
+     */
+    private void runInBatches(Setup setup, List<Long> seeds, Predicate<List<Attempt>> listener) {
+        AtomicBoolean continues = new AtomicBoolean(true);
+        int begin = 0;
+        int end = 1;
+        while (begin < seeds.size() && continues.get()) {
+            run(setup, seeds.subList(begin, Math.min(end, seeds.size())), attempts -> {
+                // Each further hang would take the whole time limit again.
+                continues.set(listener.test(attempts)
+                        && attempts.stream()
+                                .noneMatch(attempt -> attempt.endedRun() && attempt.type() == FailureType.HANG));
+                return continues.get();
+            });
+            begin = end;
+            boolean mayStopEarly = latestPasses >= PASSES_OF_STRESS_TEST && begin < FURTHER_SEEDS_OF_STRESS_TEST;
+            end = mayStopEarly ? FURTHER_SEEDS_OF_STRESS_TEST : seeds.size();
+        }
     }
 
     private boolean isUndecided(List<SelectedTest> unit) {
