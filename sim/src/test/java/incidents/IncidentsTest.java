@@ -14,21 +14,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 import searching.Launches;
 
 /**
- * Checks the reports of the small bugs in this package, which are modelled on public incident reports. The cause must name a line that is marked
+ * Checks the reports of the small bugs in this package, which are modelled on public incident reports. The evidence or the cause must name a line that is marked
  * with {@code // cause}. The test runs a sample of the bugs, or those that {@code -Dincidents=NAME,...} or {@code -Dincidents=all} selects.
  */
 @Tag("live")
 class IncidentsTest {
     private static final Path SOURCES = Path.of(System.getProperty("ariadne.top"), "sim/src/test/java/incidents");
 
-    /** One bug for each kind of fact that {@code ExperimentsTest} does not cover. */
+    /** Bugs whose evidence {@code ReportsTest} does not cover. */
     private static final List<String> SAMPLE =
             List.of("BlockedBroadcastBug", "InheritedEphemeralBug", "OverlappingRoundsBug", "UnfinishedArchiveBug");
 
-    /** The reports of these bugs name a marked line among the results of the experiments, but offer no cause. */
-    private static final List<String> WITHOUT_CAUSE = List.of("RetriedSyncBug", "SkippedRetryBug", "SplitBrainBug");
-
-    /** The reports of these bugs offer no cause, or name only other lines than the marked ones. */
+    /** The reports of these bugs name only other lines than the marked ones. */
     private static final List<String> UNEXPLAINED = List.of(
             "DuplicateVoteBug",
             "EmptyPrimarySyncBug",
@@ -62,9 +59,8 @@ class IncidentsTest {
         int needed = bug.equals("RetriedSyncBug") ? 2 : 1; // a failed sync and a power loss
         assertThat(reports).singleElement().asString().contains("aults (" + needed + " of ");
         if (!UNEXPLAINED.contains(bug)) {
-            String heading = WITHOUT_CAUSE.contains(bug) ? "No cause was confirmed. Experiments" : "Likely cause";
-            String cause = Launches.find(heading + ":\n((?:  .*\n)+)", reports.get(0));
-            assertThat(cause).containsAnyOf(markedLines(bug));
+            assertThat(Launches.find("(?s)aults \\((.*)\nReplay: ", reports.get(0)))
+                    .containsAnyOf(markedLines(bug));
         }
     }
 

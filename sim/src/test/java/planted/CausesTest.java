@@ -6,15 +6,40 @@ import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Cause.Kind;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the explanations of programs that have the same kinds of bugs as {@link SixBugs}, but are built differently. */
 class CausesTest {
-    /** Returns the text of the most likely cause, after checking its kind and that it names the marked source lines. */
+    /** Returns the text of the confirmed cause, after checking its kind and that it names the marked source lines. */
     private static String explain(Class<?> bugs, String method, Kind kind, String... marks) {
-        List<Cause> causes = TracedRun.of(bugs, method, 1).causes();
-        assertThat(causes).extracting(Cause::kind).startsWith(kind);
-        String text = String.join("\n", causes.get(0).lines());
+        Cause cause = TracedRun.investigate(bugs, method).cause().orElseThrow();
+        assertThat(cause.kind()).isEqualTo(kind);
+        return naming(cause.lines(), bugs, marks);
+    }
+
+    /** Returns the hypothesis of a lost response. The test scripts its network faults, so no intervention can replace them. */
+    private static String lostResponse(String method, String mark) {
+        List<Cause> causes = TracedRun.of(NetworkBugs.class, method, 1).causes();
+        assertThat(causes).extracting(Cause::kind).startsWith(Kind.LOST_RESPONSE);
+        return naming(causes.get(0).lines(), NetworkBugs.class, mark);
+    }
+
+    /** Returns the evidence for a failure that has no cause. */
+    private static String evidence(Class<?> bugs, String method, String... marks) {
+        Conclusion conclusion = TracedRun.investigate(bugs, method);
+        assertThat(conclusion.cause()).isEmpty();
+        return naming(
+                Stream.concat(
+                                conclusion.experiments().stream(),
+                                conclusion.evidence().stream().flatMap(section -> section.text().stream()))
+                        .toList(),
+                bugs,
+                marks);
+    }
+
+    private static String naming(List<String> lines, Class<?> bugs, String... marks) {
+        String text = String.join("\n", lines);
         for (String mark : marks) {
             assertThat(text).containsPattern(SourceLines.of(bugs, mark) + "\\b");
         }
@@ -66,7 +91,7 @@ class CausesTest {
     }
 
     @Test
-    void file_left_empty_by_a_rename_outranks_the_death_that_it_causes() {
+    void file_left_empty_by_a_rename_explains_the_death_that_follows() {
         assertThat(explain(FileBugs.class, "rename_before_sync", Kind.UNSYNCED_RENAME, "early rename", "parse"))
                 .contains("left epoch empty", "NumberFormatException");
     }
@@ -91,7 +116,7 @@ class CausesTest {
 
     @Test
     void retry_over_http_names_the_call_of_the_client_and_the_handler() {
-        assertThat(explain(NetworkBugs.class, "http_retry", Kind.LOST_RESPONSE, "http request"))
+        assertThat(lostResponse("http_retry", "http request"))
                 // The handler's line depends on when the JDK flushes the headers.
                 .contains("shop responded \"200 order 1\" at NetworkBugs.java:")
                 .contains("\"POST /orders one book\"", "partitioned", "retried the same request", "order 2");
@@ -99,8 +124,7 @@ class CausesTest {
 
     @Test
     void retry_of_a_datagram_is_recognized() {
-        assertThat(explain(NetworkBugs.class, "datagram_retry", Kind.LOST_RESPONSE, "datagram"))
-                .contains("order 1", "order 2");
+        assertThat(lostResponse("datagram_retry", "datagram")).contains("order 1", "order 2");
     }
 
     @Test
@@ -108,57 +132,53 @@ class CausesTest {
         TracedRun run = TracedRun.of(NetworkBugs.class, "unrelated_failure_after_harmless_retries", 1);
 
         assertThat(run.causes()).extracting(Cause::kind).contains(Kind.LOST_RESPONSE);
-        assertThat(Conclusion.of(run.chronicle()).causes()).isEmpty();
+        assertThat(TracedRun.investigate(NetworkBugs.class, "unrelated_failure_after_harmless_retries")
+                        .cause())
+                .isEmpty();
     }
 
     @Test
-    void timeouts_name_the_pause_or_the_partition() {
-        assertThat(explain(NetworkBugs.class, "http_timeout_during_a_pause", Kind.TIMEOUT, "http request"))
-                .contains("shop was paused");
-        assertThat(explain(NetworkBugs.class, "future_timeout_during_a_partition", Kind.TIMEOUT, "future"))
-                .contains("was partitioned");
+    void timeouts_name_their_calls() {
+        assertThat(evidence(NetworkBugs.class, "http_timeout_during_a_pause", "http request"))
+                .contains("TimeoutException", "Stack:");
+        assertThat(evidence(NetworkBugs.class, "future_timeout_during_a_partition", "future"))
+                .contains("TimeoutException");
     }
 
     @Test
     void client_without_a_timeout_names_its_unanswered_request() {
-        assertThat(explain(NetworkBugs.class, "no_timeout_after_a_power_loss", Kind.NO_RESPONSE, "channel request"))
-                .contains("server lost power");
-    }
-
-    @Test
-    void paused_leader_that_checks_no_clock_is_recognized_by_the_takeover() {
-        assertThat(explain(NetworkBugs.class, "leader_flag_outlives_a_pause", Kind.PAUSE, "leader"))
-                .contains("first was paused", "second took over");
+        assertThat(evidence(NetworkBugs.class, "no_timeout_after_a_power_loss", "channel request"))
+                .contains("without a timeout since", "its last use of a connection");
     }
 
     @Test
     void deadlock_of_explicit_locks_names_where_each_was_taken() {
         String[] marks = {"cache held", "cache wanted", "index held", "index wanted"};
-        assertThat(explain(ThreadBugs.class, "locks_on_an_executor", Kind.DEADLOCK, marks))
+        assertThat(evidence(ThreadBugs.class, "locks_on_an_executor", marks))
                 .contains("ReentrantLock", "ReentrantReadWriteLock");
     }
 
     @Test
     void deadlock_in_a_library_names_the_calls_that_took_its_monitors() {
-        explain(ThreadBugs.class, "monitors_of_a_library", Kind.DEADLOCK, "first held", "second held", "queue wanted");
+        evidence(ThreadBugs.class, "monitors_of_a_library", "first held", "second held", "queue wanted");
     }
 
     @Test
     void deadlocks_without_a_cycle_of_locks_are_explained() {
-        assertThat(explain(ThreadBugs.class, "lock_of_an_ended_thread", Kind.DEADLOCK, "leaked", "blocked"))
+        assertThat(evidence(ThreadBugs.class, "lock_of_an_ended_thread", "leaked", "blocked"))
                 .contains("did not release");
-        explain(ThreadBugs.class, "task_waits_for_its_own_executor", Kind.DEADLOCK, "nested");
+        evidence(ThreadBugs.class, "task_waits_for_its_own_executor", "nested");
     }
 
     @Test
     void exit_names_its_call_and_the_logged_exception() {
-        assertThat(explain(ThreadBugs.class, "exit_after_a_logged_error", Kind.PROCESS_DEATH, "exit"))
+        assertThat(evidence(ThreadBugs.class, "exit_after_a_logged_error", "exit"))
                 .contains("status 3", "NoSuchFileException: license.key");
     }
 
     @Test
     void death_of_a_background_thread_names_its_exception() {
-        assertThat(explain(ThreadBugs.class, "background_thread_dies", Kind.THREAD_DEATH, "thread"))
+        assertThat(evidence(ThreadBugs.class, "background_thread_dies", "thread"))
                 .contains("ArrayIndexOutOfBoundsException");
     }
 }

@@ -10,7 +10,6 @@ import com.sun.net.httpserver.HttpServer;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -22,8 +21,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -182,34 +179,5 @@ class NetworkBugs {
         sim.runFor(ofSeconds(1));
         sim.always("retried", orders.get() == 2, () -> "the scenario did not retry");
         throw sim.fail("something else is wrong");
-    }
-
-    /** The leader's periodic task checks a flag, and no clock. */
-    void leader_flag_outlives_a_pause(Sim sim) {
-        List<String> writers = new ArrayList<>();
-        sim.server("storage", () -> Lines.serve(name -> Boolean.toString(writers.add(name))));
-        sim.awaitReady();
-        Machine first = leader(sim, "first", new AtomicBoolean(true));
-        AtomicBoolean secondLeads = new AtomicBoolean();
-        leader(sim, "second", secondLeads);
-        sim.runFor(ofMillis(450));
-        first.pause(ofSeconds(1));
-        sim.after(ofMillis(500), () -> secondLeads.set(true));
-        sim.runFor(ofMillis(1_300));
-        assertThat(writers).isSorted();
-    }
-
-    private static Machine leader(Sim sim, String name, AtomicBoolean leads) {
-        Runnable task = () -> {
-            try {
-                if (leads.get()) {
-                    Lines.call("storage", name); // cause: leader
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        };
-        return sim.server(
-                name, () -> Executors.newScheduledThreadPool(1).scheduleWithFixedDelay(task, 0, 100, MILLISECONDS));
     }
 }

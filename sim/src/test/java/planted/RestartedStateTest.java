@@ -3,17 +3,14 @@ package planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
-import dev.ariadne.sim.cause.Reruns;
 import dev.ariadne.sim.cause.RestartedState;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import services.Runs;
@@ -27,20 +24,7 @@ class RestartedStateTest {
         Chronicle failing = new Chronicle();
         Sim original = runs.seed(method, seed, new Trace(failing));
         assertThat(original.violation()).isNotNull();
-        Optional<Cause> cause = RestartedState.find(failing, new Reruns() {
-            @Override
-            public Rerun with(UnaryOperator<Trace> settings) {
-                Chronicle chronicle = new Chronicle();
-                Sim run = runs.seed(method, seed, settings.apply(new Trace(chronicle)));
-                reruns.add(run);
-                return new Rerun(run.violation() == null ? Result.PASSES : Result.FAILS, chronicle);
-            }
-
-            @Override
-            public Rerun replacing(TimedFault fault, List<TimedFault> replacement) {
-                throw new AssertionError("The faults must not change.");
-            }
-        });
+        Optional<Cause> cause = RestartedState.find(failing, TracedRun.reruns(runs.owner(), method, seed, reruns::add));
         assertThat(reruns.stream().limit(1))
                 .as("the run that only observes")
                 .allSatisfy(survey -> assertThat(Plays.hash(survey)).isEqualTo(Plays.hash(original)));
@@ -80,7 +64,7 @@ class RestartedStateTest {
                 .containsExactly(
                         line("login") + " last changed user, to \"ada\"",
                         line("user") + " first used user after the restart, and found null",
-                        "the run passes if Ariadne keeps user across the restart");
+                        "confirmed: the run passes if Ariadne keeps user across the restart");
     }
 
     @Test

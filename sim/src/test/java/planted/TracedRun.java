@@ -3,12 +3,20 @@ package planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.cause.Conclusion;
+import dev.ariadne.sim.cause.Investigation;
 import dev.ariadne.sim.cause.Patterns;
+import dev.ariadne.sim.cause.Reruns;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.run.Frames;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import services.Runs;
 
 /** A traced run of a method that takes a {@link Sim}, with all faults of its seed. */
@@ -25,5 +33,35 @@ record TracedRun(Sim sim, Chronicle chronicle) {
 
     List<Cause> causes() {
         return Patterns.of(chronicle);
+    }
+
+    /** Investigates seed 1 of a method whose faults are scripted. */
+    static Conclusion investigate(Class<?> type, String method) {
+        TracedRun failed = of(type, method, 1);
+        return Investigation.begin(
+                        failed.chronicle,
+                        failed.sim.plan(),
+                        Optional.empty(),
+                        reruns(type, method, 1, run -> {}),
+                        (folder, file) -> Optional.empty())
+                .conclude(failed.sim.checks().where(), Frames::isOfUser);
+    }
+
+    /** Repeats a seed with its own faults, and passes each run to a listener. */
+    static Reruns reruns(Class<?> type, String method, long seed, Consumer<Sim> listener) {
+        return new Reruns() {
+            @Override
+            public Rerun with(UnaryOperator<Trace> settings) {
+                Chronicle chronicle = new Chronicle();
+                Sim run = new Runs(type).seed(method, seed, settings.apply(new Trace(chronicle)));
+                listener.accept(run);
+                return new Rerun(run.violation() == null ? Reruns.Result.PASSES : Reruns.Result.FAILS, chronicle);
+            }
+
+            @Override
+            public Rerun replacing(TimedFault fault, List<TimedFault> replacement) {
+                throw new AssertionError("The faults must not change.");
+            }
+        };
     }
 }

@@ -24,6 +24,7 @@ import java.sql.PreparedStatement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -97,7 +98,7 @@ class ReportsTest {
                         line.matches(".*\"update account set balance = 10 where id = 1\" +at Jdbc.java:\\d+.*"));
         assertThat(trace).anyMatch(line -> line.contains("where id = 1\" waits"));
         Page page = new Page("title", "", chronicle);
-        page.withCauses(List.of(cause));
+        page.withFindings(List.of(), Optional.of(cause));
         assertThat(page.html())
                 .contains(
                         "<table class=\"sides\">", "1 row: balance=0 (receive from db:5432)", "called from Bank.java:");

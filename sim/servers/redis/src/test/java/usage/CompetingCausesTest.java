@@ -11,6 +11,7 @@ import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.redis.Redis;
 import dev.ariadne.sim.story.Cause;
+import dev.ariadne.sim.world.Chronicle;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
@@ -83,10 +84,9 @@ class CompetingCausesTest {
 
     @Test
     void lock_is_not_blamed_for_a_value_that_a_retry_repeated() {
-        List<Cause> causes = causes(DuplicateCharge.class);
+        Chronicle run = TracedRun.of(DuplicateCharge.class, 1).chronicle();
 
-        assertThat(causes.get(0).kind()).isEqualTo(Cause.Kind.TIMEOUT);
-        assertThat(causes.get(0).details()).anyMatch(line -> line.contains("RPUSH charges 1-4"));
-        assertThat(causes).noneMatch(cause -> cause.kind() == Cause.Kind.EXPIRED_LOCK);
+        assertThat(run.violation().orElseThrow().text()).contains("1-4");
+        assertThat(Patterns.of(run)).noneMatch(cause -> cause.kind() == Cause.Kind.EXPIRED_LOCK);
     }
 }

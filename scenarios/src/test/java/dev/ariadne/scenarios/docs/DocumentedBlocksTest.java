@@ -113,7 +113,6 @@ class DocumentedBlocksTest {
                     existing-tests.md | mvn dev.ariadne | .ci/existing-tests
                     existing-tests.md | mvn test -Dsim.all | ExistingTestsTest
                     failures.md | Assertion failed | example
-                    failures.md | Likely cause | example
                     store-simulation.md | Check "FreshRead" | ExplainedBugsTest
                     failures.md | @SimTest | SimTestTest
                     ci.md | #!/bin/bash | by hand
@@ -145,12 +144,12 @@ class DocumentedBlocksTest {
                     servers.md | @SimTest | .ci/servers
                     servers.md | Postgres db = Postgres.withStandby | example
                     servers.md | Lost update | example
-                    servers.md | Likely cause | example
+                    servers.md | Anomaly | example
                     containers.md | Containers that differ | example
                     spring-tests.md |  | .ci/existing-tests
                     spring-boot.md | mvn test | .ci/examples
                     spring-boot.md | @SimTest | TemplateTest
-                    spring-boot.md | Likely cause | example
+                    spring-boot.md | Anomaly | example
                     linux.md | @SimTest | ServersTest
                     linux.md | .ci/ | .ci/nightly
                     races.md | Likely cause | example

@@ -236,7 +236,6 @@ class FailurePageTest {
 
     private static Page programPage() {
         Page page = new Page("Failed at Ledger.java:2", "", programRun(true));
-        page.withCauses(List.of());
         return page;
     }
 

@@ -41,9 +41,6 @@ public final class BatchResults {
     /** The sweep continues until it has tried all its faults, unless this many runs in a row repeat known failures and so can show nothing else. */
     private static final int STREAK_MAX = 10;
 
-    /** An event of a machine costs about as much as this number of events of a {@code Host} program. */
-    private static final int MACHINE_COST = 50;
-
     private final long firstSeed;
     private final List<Long> regressions;
     private final boolean keepsGoing;
@@ -147,7 +144,7 @@ public final class BatchResults {
             seedsSinceNew = 0;
             eventsSinceNew = 0;
         }
-        eventsSinceNew += sim.world().steps() * (sim.hasMachines() ? MACHINE_COST : 1);
+        eventsSinceNew += sim.world().steps() * run.eventCost();
         return group;
     }
 

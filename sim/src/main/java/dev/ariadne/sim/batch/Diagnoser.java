@@ -2,9 +2,6 @@ package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.cause.Conclusion;
-import dev.ariadne.sim.cause.Experiment;
-import dev.ariadne.sim.cause.Races;
-import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -12,20 +9,19 @@ import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.Nondeterminism;
-import dev.ariadne.sim.report.ProjectSources;
 import dev.ariadne.sim.report.TracedRun;
-import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Search;
 import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.search.Inevitability;
+import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.FaultSelection;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.settings.ReplayLine;
-import dev.ariadne.sim.shrink.Experiments;
 import dev.ariadne.sim.shrink.FaultShrinking;
 import dev.ariadne.sim.shrink.RaceReversal;
+import dev.ariadne.sim.shrink.RunBudget;
 import dev.ariadne.sim.shrink.ScheduleShrinker;
 import dev.ariadne.sim.shrink.Shrunk;
 import dev.ariadne.sim.shrink.Variants;
@@ -35,7 +31,6 @@ import dev.ariadne.sim.story.FaultDescription;
 import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.story.Section;
 import dev.ariadne.sim.story.Sentences;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -47,21 +42,27 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns a failing run into a {@link Diagnosis}: it shrinks the run, repeats it with a trace, and examines it. The package's documentation has the order of the stages. */
 public final class Diagnoser {
+    /** The shares of the remaining budget that the shrinking of faults and of thread switches may use. The experiments get the rest. */
+    private static final int FAULTS_PERCENT = 60;
+
+    private static final int SWITCHES_PERCENT = 80;
+
+    /** A run without machines has no experiments, and needs only the time for its trace. */
+    private static final int WITHOUT_MACHINES_PERCENT = 95;
+
     private final Runner runner;
     private final Options options;
-    private final Duration shrinkTime;
+    private final long shrinkBudget;
     private final int inevitabilityRuns;
     private final int threads;
     private boolean isFlaky;
+    private Deadline deadline = Deadline.none();
 
-    /** A failing run that has been shrunk, traced and examined. */
-    private record Examined(Shrunk shrunk, ReplayLine replay, TracedRun traced, Conclusion conclusion) {}
-
-    /** @param shrinkTime zero if failures are not shrunk */
-    public Diagnoser(Runner runner, Duration shrinkTime, Options options) {
+    /** @param shrinkBudget the value of {@code -Dsim.shrink}, which is zero if failures are not shrunk */
+    public Diagnoser(Runner runner, long shrinkBudget, Options options) {
         this.runner = runner;
         this.options = options;
-        this.shrinkTime = shrinkTime;
+        this.shrinkBudget = shrinkBudget;
         inevitabilityRuns = options.inevitabilityRuns();
         threads = options.threads();
     }
@@ -69,6 +70,12 @@ public final class Diagnoser {
     /** Declares that the test has threads and no faults, and passes on other seeds. A failure without thread switches can then be a race too. */
     public Diagnoser ofFlakyTest() {
         isFlaky = true;
+        return this;
+    }
+
+    /** Lets no run begin after a deadline. The diagnosis then has only the results of the earlier runs. */
+    public Diagnoser until(Deadline end) {
+        deadline = end;
         return this;
     }
 
@@ -80,7 +87,8 @@ public final class Diagnoser {
     /** Like {@link #ofBatch(RunResult)}, and lists the runs that fail in the same place but may show another bug. */
     Diagnosis ofBatch(RunResult inBatch, SimilarFailures similar) {
         // Other seeds ran beside this one and before it. The report must show the run that its replay command gives.
-        RunResult alone = inBatch.sim() == null ? inBatch : runner.run(inBatch.seed(), inBatch.given());
+        RunResult alone =
+                inBatch.sim() == null || deadline.hasPassed() ? inBatch : runner.run(inBatch.seed(), inBatch.given());
         if (alone.isSameRun(inBatch)
                 || alone.sim() == null
                 || !alone.isSameRun(runner.run(inBatch.seed(), inBatch.given()))) {
@@ -112,11 +120,13 @@ public final class Diagnoser {
             runner.folder.write(stem + ".plan", plan);
         }
         ReplayLine command = plan == null ? runner.replay.with(SimOption.SEED, stem) : withPlan(stem);
-        Diagnosis diagnosis = diagnose(failed, null, stem, command);
+        Variants variants = newVariants();
+        Diagnosis diagnosis = diagnose(failed, null, stem, command, variants);
         List<String> others = diagnosis
                 .reproduced()
                 .filter(shown -> !runner.hasCompletePlans())
-                .map(shown -> similar.describe(runner, failed, shown.result(), shown.chronicle(), shrinkTime))
+                .map(shown -> similar.describe(
+                        runner, failed, shown.result(), shown.chronicle(), forShrinking(variants, 100)))
                 .orElse(List.of());
         String heading = "Other runs fail at the same place, possibly because of another bug:";
         return others.isEmpty() ? diagnosis : diagnosis.withRemark(new Section(Section.Kind.REMARK, heading, others));
@@ -128,27 +138,56 @@ public final class Diagnoser {
      * @param command the command that replays the run
      */
     Diagnosis ofReplay(TracedRun replayed, String stem, ReplayLine command) {
-        return diagnose(replayed.result(), replayed, stem, command);
+        return diagnose(replayed.result(), replayed, stem, command, newVariants());
     }
 
     /** Describes a failed run as it is, without further runs or files. */
     public Diagnosis describe(TracedRun failed) {
         RunResult run = failed.result();
-        return describe(run, new Examined(Shrunk.not(run), runner.replay, failed, Conclusion.NONE), "");
+        Variants none = newVariants().share(0);
+        return describe(run, Examined.of(Shrunk.not(run), runner.replay, failed, Optional.empty(), none), "");
+    }
+
+    /** A replay is not shrunk, but its experiments get the usual budget, so that it reports the same cause as its batch. */
+    private Variants newVariants() {
+        // In a debugger, each further run would stop at the user's breakpoints again.
+        boolean isOptional = Jdwp.isLoaded() || runner.hasCompletePlans();
+        return new Variants(
+                runner,
+                RunBudget.of(isOptional || shrinkBudget > 0 ? shrinkBudget : options.shrinkBudget(true), deadline));
+    }
+
+    private Variants forShrinking(Variants variants, int percent) {
+        return variants.share(shrinkBudget == 0 ? 0 : percent);
     }
 
     /** @param replayed the failed run with its trace, or null if it had none */
-    private Diagnosis diagnose(RunResult whole, @Nullable TracedRun replayed, String stem, ReplayLine command) {
+    private Diagnosis diagnose(
+            RunResult whole, @Nullable TracedRun replayed, String stem, ReplayLine command, Variants variants) {
         if (whole.sim() == null) {
             return Diagnosis.of(whole, stem, command)
                     .showing(replayed)
                     .withRemark(Section.remark("If the run only needs more time, raise -Dsim.hangSeconds,"
                             + " or hangSeconds in the test's annotation."));
         }
-        Shrunk shrunk = FaultShrinking.shrink(runner, whole, shrinkTime, threads);
+        int percent = whole.sim().hasMachines() ? FAULTS_PERCENT : WITHOUT_MACHINES_PERCENT;
+        Shrunk shrunk = FaultShrinking.shrink(forShrinking(variants, percent), whole, threads);
+        shrunk = deadline.hasPassed() ? shrunk : FaultShrinking.resolveSteps(runner, shrunk);
+        ReplayLine replay = commandOf(shrunk, whole, stem, command);
+        if (deadline.hasPassed()) {
+            runner.folder.write(stem + ".plan", PlanText.write(shrunk.run().plan()));
+            return Diagnosis.of(shrunk.run(), stem, replay).withRemark(lateness());
+        }
         TracedRun traced = replayed == null || !shrunk.run().equals(whole) ? trace(shrunk, stem) : replayed;
-        Examined ofFaults = examine(shrunk, commandOf(shrunk, whole, stem, command), traced);
-        return describe(whole, withFewerSwitches(ofFaults, stem), stem);
+        Examined ofFaults = Examined.of(shrunk, replay, traced, Optional.empty(), variants);
+        Diagnosis diagnosis = describe(whole, withFewerSwitches(ofFaults, stem, variants), stem);
+        return deadline.hasPassed() ? diagnosis.withRemark(lateness()) : diagnosis;
+    }
+
+    private Section lateness() {
+        return Section.remark(
+                "The deadline of " + options.name(SimOption.TIME) + " left no time to complete this report. Add "
+                        + options.name(SimOption.SHRINK) + "=true to the replay command for the rest.");
     }
 
     private ReplayLine commandOf(Shrunk shrunk, RunResult whole, String stem, ReplayLine ofWhole) {
@@ -170,37 +209,31 @@ public final class Diagnoser {
     }
 
     /** Returns the run with only the thread switches that it needs, if the failure is a race. Otherwise returns the given run. */
-    private Examined withFewerSwitches(Examined ofFaults, String stem) {
-        boolean mayBeRace = !shrinkTime.isZero()
-                && !runner.hasCompletePlans()
-                && ofFaults.traced.result().isSameRun(ofFaults.shrunk.run());
-        List<Cause> causes = ofFaults.conclusion.causes();
-        Shrunk race = mayBeRace
-                ? ScheduleShrinker.shrink(runner, ofFaults.traced.result(), causes, shrinkTime, isFlaky)
+    private Examined withFewerSwitches(Examined ofFaults, String stem, Variants variants) {
+        RunResult failed = ofFaults.traced().result();
+        Shrunk race = !runner.hasCompletePlans()
+                        && failed.isSameRun(ofFaults.shrunk().run())
+                ? ScheduleShrinker.shrink(
+                                forShrinking(variants, SWITCHES_PERCENT), failed, ofFaults.isExplained(), isFlaky)
                         .orElse(null)
                 : null;
         // Together with faults, a hold can matter only because it shifts their timing, so a partly shrunk schedule
         // shows no race.
-        if (race == null || (!race.isMinimal() && hasFaults(race))) {
+        if (race == null || (!race.isMinimal() && hasFaults(race)) || deadline.hasPassed()) {
+            return ofFaults;
+        }
+        Optional<Cause> switches = RaceReversal.examine(variants, race.run());
+        if (deadline.hasPassed()
+                || (ofFaults.isExplained()
+                        && switches.filter(Cause::concernsFailure).isEmpty())) {
             return ofFaults;
         }
         // Only a plan file can hold a schedule.
-        Examined planned = examine(race, withPlan(stem), trace(race, stem));
-        if (!hasFaults(ofFaults.shrunk)
-                || causes.isEmpty()
-                || planned.conclusion.causes().stream().anyMatch(Diagnoser::isOfThreads)) {
-            return planned;
-        }
-        trace(ofFaults.shrunk, stem); // restores the files
-        return ofFaults;
+        return Examined.of(race, withPlan(stem), trace(race, stem), switches, variants);
     }
 
     private static boolean hasFaults(Shrunk shrunk) {
         return !Switches.otherFaults(shrunk.run().plan()).isEmpty();
-    }
-
-    private static boolean isOfThreads(Cause cause) {
-        return cause.kind() == Cause.Kind.DEADLOCK || (cause.kind() == Cause.Kind.RACE && cause.concernsFailure());
     }
 
     private TracedRun trace(Shrunk shrunk, String stem) {
@@ -210,51 +243,39 @@ public final class Diagnoser {
         return traced;
     }
 
-    /** Experiments with the faults and thread switches of a run. A replay gets the usual limit, so that it reports the same cause as its batch. */
-    private Examined examine(Shrunk shrunk, ReplayLine replay, TracedRun traced) {
-        SeedFailure failure = traced.result().failure();
-        if (failure == null
-                || traced.result().sim() == null
-                || traced.chronicle().activities().isEmpty()
-                || FailureKind.isMisuse(failure)) {
-            return new Examined(shrunk, replay, traced, Conclusion.NONE);
-        }
-        // In a debugger, each further run would stop at the user's breakpoints again.
-        boolean isOptional = Jdwp.isLoaded() || runner.hasCompletePlans();
-        Duration limit = isOptional || !shrinkTime.isZero() ? shrinkTime : options.shrinkTime(true);
-        Variants variants = new Variants(runner, limit, Duration.ZERO);
-        Conclusion conclusion = Conclusion.of(
-                traced.chronicle(),
-                Races.find(traced.chronicle(), new RaceReversal(variants, traced.result())),
-                Experiments.perform(variants, traced),
-                ProjectSources.ofCurrentModule());
-        Experiment.PassingRun passing = conclusion.passing();
+    private Conclusion conclude(Examined examined) {
+        Conclusion conclusion = examined.conclude();
+        Conclusion.PassingRun passing = conclusion.passing();
         if (passing != null && !SecondRun.isRequested(options)) {
-            traced.page().beside("The failing run", passing.title() + ": passed", passing.chronicle());
+            examined.traced().page().beside("The failing run", passing.title() + ": passed", passing.chronicle());
         }
-        return new Examined(shrunk, replay, traced, conclusion);
+        return conclusion;
     }
 
     private Diagnosis describe(RunResult whole, Examined examined, String stem) {
-        TracedRun traced = examined.traced;
-        Shrunk shrunk = examined.shrunk;
+        TracedRun traced = examined.traced();
+        Shrunk shrunk = examined.shrunk();
         boolean failsAgain = traced.result().failsLike(whole);
         RunResult shown = failsAgain ? traced.result() : shrunk.run();
+        Conclusion conclusion = failsAgain ? conclude(examined) : Conclusion.NONE;
         List<Section> evidence = new ArrayList<>();
         String invariant = runner.invariant(shown.violation().check());
         if (!invariant.isEmpty()) {
             evidence.add(new Section(
                     Section.Kind.INVARIANT, "", Sentences.wrap("Invariant: " + invariant, Explanation.WIDTH)));
         }
-        String limit = shrinkTime.isZero()
+        String limit = shrinkBudget == 0
                 ? null
-                : "shrinking reached its limit, which " + options.name(SimOption.SHRINK) + "="
-                        + 10 * shrinkTime.toSeconds() + " raises";
-        evidence.addAll(new PlanSections(whole, shrunk, shown, limit).list(runner, traced.chronicle()));
+                : "shrinking reached its limit, which " + options.name(SimOption.SHRINK) + "=" + 10 * shrinkBudget
+                        + " raises";
+        evidence.addAll(new PlanSections(whole, shrunk, shown, limit)
+                .list(runner, traced.chronicle(), conclusion.faultNotes()));
+        evidence.addAll(conclusion.evidence());
         List<Section> remarks = new ArrayList<>();
         if (failsAgain) {
+            examined.lastEvents().ifPresent(evidence::add);
             adviceOnOutages(Objects.requireNonNull(shown.sim())).ifPresent(remarks::add);
-            if (inevitabilityRuns > 0) {
+            if (inevitabilityRuns > 0 && !deadline.hasPassed()) {
                 remarks.add(Section.remark(plotInevitability(traced).lines()));
             }
         }
@@ -263,8 +284,7 @@ public final class Diagnoser {
             remarks.add(Section.remark(new Nondeterminism(runner, shrunk.run())
                     .explain("The run is not deterministic: its replay " + effect + ".", 1)));
         }
-        Conclusion conclusion = failsAgain ? examined.conclusion : Conclusion.NONE;
-        return new Diagnosis(shown, stem, examined.replay, traced, evidence, conclusion, remarks, Map.of());
+        return new Diagnosis(shown, stem, examined.replay(), traced, evidence, conclusion, remarks, Map.of());
     }
 
     /** A system may assume that outages are short, and only its test can say so. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.report.Diagnosis;
@@ -11,6 +12,7 @@ import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.ListedFault;
+import dev.ariadne.sim.story.Section;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,9 +57,12 @@ final class FailureJson {
         described.put(
                 "causes",
                 failing.stream()
-                        .flatMap(run -> diagnosis.conclusion().causes().stream().map(cause -> cause(cause, run)))
+                        .flatMap(run -> diagnosis.conclusion().cause().stream().map(cause -> cause(cause, run)))
                         .toList());
-        described.put("experiments", diagnosis.conclusion().facts());
+        described.put("experiments", diagnosis.conclusion().experiments());
+        described.put(
+                "evidence",
+                diagnosis.evidence().stream().map(FailureJson::section).toList());
         described.put("files", files(diagnosis.stem(), shown, folder));
         json.put("diagnosis", described);
     }
@@ -76,6 +81,16 @@ final class FailureJson {
                 "plan",
                 fault.planned() == null ? null : PlanText.write(fault.planned().fault()));
         return json;
+    }
+
+    private static Map<String, Object> section(Section section) {
+        return ImmutableMap.of(
+                "kind",
+                section.kind().name().toLowerCase(Locale.ROOT),
+                "heading",
+                section.heading(),
+                "lines",
+                section.lines());
     }
 
     private static Map<String, Object> cause(Cause cause, TracedRun run) {

@@ -10,11 +10,13 @@ import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.shrink.Shrunk;
 import dev.ariadne.sim.shrink.Variants;
 import dev.ariadne.sim.story.Explanation;
+import dev.ariadne.sim.story.ListedFault;
 import dev.ariadne.sim.story.Section;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +31,11 @@ record PlanSections(
         Shrunk shrunk,
         RunResult shown,
         @Nullable String limit) {
-    List<Section> list(Runner runner, Chronicle chronicle) {
+    List<Section> list(Runner runner, Chronicle chronicle, Map<ListedFault, List<String>> notes) {
         List<Section> sections = new ArrayList<>();
         Plan begun = shown.plan().upTo(shown.violation().at());
         List<TimedFault> faults = Switches.otherFaults(begun);
-        Explanation explanation = new Explanation(chronicle);
+        Explanation explanation = new Explanation(chronicle).withNotes(notes);
         for (TimedFault fault : faults) {
             SeedFailure other =
                     shrunk.otherFailures().get(Variants.replace(shrunk.run().plan(), fault, List.of()));

@@ -8,10 +8,10 @@ import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.shrink.PlanShrinker;
+import dev.ariadne.sim.shrink.Variants;
 import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.story.FaultDescription;
 import dev.ariadne.sim.world.Chronicle;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -98,9 +98,9 @@ final class SimilarFailures {
      * Shrinks the candidates, and describes those that differ from the reported run.
      *
      * @param original the reported run before it was shrunk
-     * @param limit the time for all candidates
+     * @param variants has the budget for all candidates
      */
-    List<String> describe(Runner runner, RunResult original, RunResult reported, Chronicle names, Duration limit) {
+    List<String> describe(Runner runner, RunResult original, RunResult reported, Chronicle names, Variants variants) {
         Signature own = Signature.of(reported);
         Set<Signature> seen = new LinkedHashSet<>(List.of(own));
         List<RunResult> others = candidates.entrySet().stream()
@@ -115,7 +115,8 @@ final class SimilarFailures {
             if (seen.size() > SHOWN_MAX) {
                 break;
             }
-            RunResult shrunk = PlanShrinker.shrink(runner, other, limit.dividedBy(others.size()), 1)
+            RunResult shrunk = PlanShrinker.shrink(
+                            variants.share(100 / (others.size() - others.indexOf(other))), other, 1)
                     .run();
             Signature signature = Signature.of(shrunk);
             if (!signature.faults.isEmpty() && seen.stream().noneMatch(signature::repeats)) {

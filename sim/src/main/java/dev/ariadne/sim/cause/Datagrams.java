@@ -2,8 +2,6 @@ package dev.ariadne.sim.cause;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
-import dev.ariadne.sim.nemesis.FaultVariants;
-import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import java.util.List;
@@ -15,9 +13,7 @@ final class Datagrams {
     private Datagrams() {}
 
     static void find(FactFinder finder) {
-        if (finder.fault.group() != FaultVariants.Group.NETWORK) {
-            return;
-        }
+
         ListMultimap<Key, Activity> sent = LinkedListMultimap.create();
         ListMultimap<Key, Activity> received = LinkedListMultimap.create();
         for (Activity each : finder.run.activities()) {
@@ -33,7 +29,7 @@ final class Datagrams {
             if (copies.size() > sent.get(key).size()) {
                 add(finder, copies.get(copies.size() - 1), "received", "duplicated", " again");
             } else if (copies.isEmpty() && isOvertaken(last, received)) {
-                add(finder, last, "sent", "dropped", ", which never arrived");
+                add(finder, last, "sent", "dropped", ", which never arrived,");
             }
         }
     }
@@ -47,21 +43,6 @@ final class Datagrams {
     }
 
     private static void add(FactFinder finder, Activity datagram, String action, String fate, String ending) {
-        if (!finder.isCalledByUser(datagram)) {
-            return;
-        }
-        String actor = finder.run.nameOf(datagram.machine()) + " " + action;
-        String line = Places.callSite(datagram.origin());
-        finder.add(
-                "datagram " + fate + datagram.origin().frames(),
-                datagram.time(),
-                () -> new Fact(
-                        Fact.Type.CHANGED_CALL,
-                        datagram.machine(),
-                        datagram.time(),
-                        "at " + Sentences.seconds(datagram.time()) + ", at " + line + ", " + actor + " the datagram "
-                                + Excerpts.quote(datagram.text()) + ending,
-                        fate + " a datagram that " + actor + " at " + line,
-                        List.of(datagram)));
+        finder.addCall(fate, datagram, () -> action + " the datagram " + Excerpts.quote(datagram.text()) + ending);
     }
 }

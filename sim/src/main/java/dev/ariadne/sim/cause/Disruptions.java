@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 
 /** The crashes, pauses and network faults of a traced run, whether the nemesis or the test caused them. */
 final class Disruptions {
@@ -120,5 +121,15 @@ final class Disruptions {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns a test for the machines that first start after the faults. They only query the result for the test. */
+    static IntPredicate checkersOf(Chronicle run) {
+        long healed = ValueTrail.lastHeal(run);
+        Map<Long, Long> firstStarts = new TreeMap<>();
+        run.events().stream()
+                .filter(event -> event.kind().equals("start"))
+                .forEach(start -> firstStarts.putIfAbsent(start.subject(), start.time()));
+        return machine -> firstStarts.getOrDefault((long) machine, 0L) >= healed;
     }
 }

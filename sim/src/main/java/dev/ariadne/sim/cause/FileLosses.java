@@ -38,7 +38,7 @@ final class FileLosses {
 
     private static final int OTHER_FILES_MAX = 3;
 
-    private final Evidence run;
+    private final RunQueries run;
     private final Activity loss;
     private final String path;
     private final FileHistory history;
@@ -47,14 +47,14 @@ final class FileLosses {
     /** Whether the program has relied on the data, and has later noticed its loss. */
     private boolean isPlausible;
 
-    private FileLosses(Evidence run, Activity loss, List<Activity> earlier) {
+    private FileLosses(RunQueries run, Activity loss, List<Activity> earlier) {
         this.run = run;
         this.loss = loss;
         path = loss.target();
         history = new FileHistory(loss, earlier);
     }
 
-    static List<Cause> find(Evidence run) {
+    static List<Cause> find(RunQueries run) {
         List<Activity> ofFiles = run.activities().stream()
                 .filter(activity -> activity.kind().category() == Category.FILE)
                 .toList();
@@ -83,7 +83,7 @@ final class FileLosses {
         return found;
     }
 
-    private static boolean isLoss(Activity activity) {
+    static boolean isLoss(Activity activity) {
         Kind kind = activity.kind();
         return kind == Kind.LOST_DATA || kind == Kind.LOST_NAME || kind == Kind.LOST_BUFFER;
     }
@@ -112,14 +112,14 @@ final class FileLosses {
     }
 
     /** Returns the paths that the test accessed after the loss and through which it could observe the loss. */
-    private static List<String> inspections(Evidence run, Activity loss) {
+    private static List<String> inspections(RunQueries run, Activity loss) {
         return run.disruptions.since(loss.time(), loss.machine(), "inspect").stream()
                 .map(inspection -> FileHistory.nameOf(inspection.text()))
                 .filter(examined -> reveals(examined, loss))
                 .toList();
     }
 
-    private static boolean isNamedInFailure(Evidence run, Activity loss) {
+    private static boolean isNamedInFailure(RunQueries run, Activity loss) {
         String name = loss.target().substring(loss.target().lastIndexOf('/') + 1);
         return run.failureContains(WORD.matcher(name).matches() ? "/" + name : name);
     }

@@ -6,8 +6,9 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.Sets;
+import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.story.InjectedFault;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.story.Section;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +36,6 @@ final class FirstDifference {
     private final Chronicle run;
     private final Places places;
     private final Places passingPlaces;
-    private final InjectedFault fault;
 
     /** @param client the machine whose request the thread handles, or 0 */
     private record Task(int machine, List<String> methods, int client) {}
@@ -45,25 +46,35 @@ final class FirstDifference {
             return (actual.isEmpty() ? expected : actual).get(0);
         }
 
+        /** The report shows an exception elsewhere, and other binary data in the same call says nothing. */
+        boolean isInformative() {
+            Activity first = first();
+            boolean isException = first.kind() == Kind.TIMEOUT
+                    || (first.kind() == Kind.DISCONNECT && !first.text().equals("end of stream"));
+            boolean isSameCall = !actual.isEmpty() && !expected.isEmpty() && Places.isSameStack(first, expected.get(0));
+            return !isException && !(isSameCall && first.peer() != 0 && Excerpts.isBinary(first.text()));
+        }
+
         /** Returns whether a handler has received another request. The reason for that is in the client. */
         boolean isOfRequest() {
             return first().kind() == Kind.RECEIVE && first().peer() == task.client;
         }
     }
 
-    private FirstDifference(Chronicle run, Chronicle passing, InjectedFault fault) {
+    private FirstDifference(Chronicle run, Chronicle passing) {
         this.run = run;
-        this.fault = fault;
         places = new Places(run);
         passingPlaces = new Places(passing);
     }
 
     /** Returns the difference. If it is an input, the task's next output follows. */
-    static List<Fact> find(Chronicle run, Chronicle passing, InjectedFault fault) {
+    static Optional<Section> find(Chronicle run, Chronicle passing, InjectedFault fault) {
         ListMultimap<Task, Activity> actual = byTask(run);
         ListMultimap<Task, Activity> expected = byTask(passing);
+        IntPredicate isChecker = Disruptions.checkersOf(run);
         long healed = ValueTrail.lastHeal(run);
         return Sets.union(actual.keySet(), expected.keySet()).stream()
+                .filter(task -> !isChecker.test(task.machine))
                 .flatMap(task -> compare(task, actual.get(task), expected.get(task)).stream())
                 // A task may merely have run for longer in one of the runs, and the final checks only repeat the
                 // symptom.
@@ -73,8 +84,8 @@ final class FirstDifference {
                         .thenComparing(
                                 each -> !fault.victims().contains(each.first().machine()))
                         .thenComparingLong(each -> each.first().time()))
-                .map(new FirstDifference(run, passing, fault)::describe)
-                .orElse(List.of());
+                .filter(Difference::isInformative)
+                .map(new FirstDifference(run, passing)::describe);
     }
 
     private static ListMultimap<Task, Activity> byTask(Chronicle chronicle) {
@@ -126,36 +137,28 @@ final class FirstDifference {
                 && Places.isSameStack(one, other);
     }
 
-    private List<Fact> describe(Difference difference) {
+    private Section describe(Difference difference) {
         Activity first = difference.first();
-        String start = "first difference: at " + Sentences.seconds(first.time()) + ", ";
         String machine = run.nameOf(first.machine());
         if (difference.actual.isEmpty()) {
-            String text = start + "only the passing run's " + machine + " " + passingPlaces.describe(first);
-            return List.of(Fact.other(first.machine(), first.time(), text, List.of()));
+            return section(first, "only the passing run's " + machine + " " + passingPlaces.describe(first), List.of());
         }
-        Activity other = Iterables.getFirst(difference.expected, null);
-        Fact fact = Fact.other(
-                first.machine(), first.time(), start + machine + " " + contrast(first, other), List.of(first));
-        if (fault.limitsWrites()
-                && first.kind() == Kind.WRITE
-                && other != null
-                && Places.isSameStack(other, first)
-                && other.bytes() > first.bytes()
-                && other.text().startsWith(first.text())) {
-            String effect = "let the call at " + first.origin().line() + " write only " + first.bytes() + " of "
-                    + other.bytes() + " bytes";
-            return List.of(new Fact(
-                    Fact.Type.CHANGED_CALL, fact.machine(), fact.time(), fact.text(), effect, fact.activities()));
-        }
+        String text = machine + " " + contrast(first, Iterables.getFirst(difference.expected, null));
         Activity reaction = first.kind().isEffect() ? null : nextOutput(difference.actual);
-        Activity usual = nextOutput(difference.expected);
-        // It is remarkable if a program ignores other data, but not if it retries after an error.
-        if (reaction == null || (first.kind() != Kind.RECEIVE && usual != null && isSame(reaction, usual))) {
-            return List.of(fact);
-        }
-        String next = "it then " + contrast(reaction, usual);
-        return List.of(fact, Fact.other(reaction.machine(), reaction.time(), next, List.of(reaction)));
+        return reaction == null
+                ? section(first, text, List.of(first))
+                : section(
+                        first,
+                        text + "\nit then " + contrast(reaction, nextOutput(difference.expected)),
+                        List.of(first, reaction));
+    }
+
+    private static Section section(Activity first, String text, List<Activity> activities) {
+        return new Section(
+                Section.Kind.DIFFERENCES,
+                "First difference from the nearest passing run:",
+                Explanation.timedLines(first.time(), text).toList(),
+                activities);
     }
 
     private static @Nullable Activity nextOutput(List<Activity> task) {
@@ -173,7 +176,7 @@ final class FirstDifference {
         int skipped = common > 2 * CONTEXT_LENGTH ? common - CONTEXT_LENGTH : 0;
         String place = places.of(actual);
         String otherPlace = passingPlaces.of(expected);
-        return places.action(actual, skipped) + " at " + place + "; in the passing run, it "
+        return places.action(actual, skipped) + " at " + place + "\nin the passing run, it "
                 + passingPlaces.action(expected, skipped) + (place.equals(otherPlace) ? "" : " at " + otherPlace);
     }
 }

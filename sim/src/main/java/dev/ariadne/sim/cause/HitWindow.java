@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,28 +15,19 @@ import org.jspecify.annotations.Nullable;
  * @param before the run passes if the fault begins just after this activity; null if no such activity was found
  * @param inside the activities between them
  */
-@Internal
-public record HitWindow(@Nullable Activity after, @Nullable Activity before, List<Activity> inside) {
-    public static final HitWindow UNKNOWN = new HitWindow(null, null, List.of());
+record HitWindow(@Nullable Activity after, @Nullable Activity before, List<Activity> inside) {
+    static final HitWindow UNKNOWN = new HitWindow(null, null, List.of());
 
     private static final int DESCRIPTION_MAX = 70;
 
-    /** Returns whether the window has two distinct edges, and does not merely cover the repetitions of an operation. */
-    boolean isNarrow() {
-        return after != null
-                && before != null
-                && (changesState(after) || changesState(before))
-                && !line(after).equals(line(before))
-                && (isWithinOperation() || !recurs(after) || !recurs(before));
-    }
-
-    /** Returns whether the edges say where the fault must hit. Two passes of one frequent call do not, and neither do two reads. */
+    /** Returns whether the edges say where the fault must hit. The end of the workload does not, and neither do two passes of one frequent call or two reads. */
     boolean isInformative() {
-        boolean isRepetition = after != null
-                && before != null
-                && Places.isSameStack(after, before)
+        if (after == null || before == null) {
+            return after != null;
+        }
+        boolean isRepetition = Places.isSameStack(after, before)
                 && (recurs(after) || after.description().equals(before.description()));
-        return !isRepetition && (after == null || before == null || changesState(after) || changesState(before));
+        return !isRepetition && (changesState(after) || changesState(before));
     }
 
     /** Returns whether the window lies between two changes that belong to one request. */
@@ -46,7 +36,7 @@ public record HitWindow(@Nullable Activity after, @Nullable Activity before, Lis
                 && before != null
                 && changesState(after)
                 && changesState(before)
-                && !(recurs(after) && recurs(before) && line(after).equals(line(before)))
+                && !line(after).equals(line(before))
                 && before.kind() != Activity.Kind.RESPONSE
                 && inside.stream().noneMatch(activity -> activity.kind() == Activity.Kind.RESPONSE);
     }

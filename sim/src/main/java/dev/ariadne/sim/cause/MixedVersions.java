@@ -22,11 +22,11 @@ final class MixedVersions {
     /** Matches the parts of a value that vary among values of one form, such as both numbers in {@code book/2-3}. */
     private static final Pattern VARIABLE = Pattern.compile("\\w*\\d\\w*");
 
-    private final Evidence run;
+    private final RunQueries run;
     private final List<RolloutRestart> restarts;
     private final List<Activity> withData;
 
-    private MixedVersions(Evidence run, List<RolloutRestart> restarts) {
+    private MixedVersions(RunQueries run, List<RolloutRestart> restarts) {
         this.run = run;
         this.restarts = restarts;
         withData = run.activities().stream()
@@ -34,7 +34,7 @@ final class MixedVersions {
                 .toList();
     }
 
-    static List<Cause> find(Evidence run, List<RolloutRestart> restarts) {
+    static List<Cause> find(RunQueries run, List<RolloutRestart> restarts) {
         if (restarts.isEmpty()) {
             return List.of();
         }

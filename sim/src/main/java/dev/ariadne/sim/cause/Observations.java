@@ -1,7 +1,12 @@
 package dev.ariadne.sim.cause;
 
+import com.google.common.collect.Lists;
+import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.CodePath;
+import dev.ariadne.sim.observe.ThreadState;
 import dev.ariadne.sim.story.InjectedFault;
+import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -11,11 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Describes where a fault hit a failing run. */
 final class Observations {
-    private static final int THREADS_MAX = 3;
+    private static final int THREADS_MAX = 2;
     private static final int REMAINING_MAX = 3;
 
     /** A thread's effects belong to one operation if they follow each other this closely. */
@@ -34,56 +38,44 @@ final class Observations {
         fault = experiment.fault;
     }
 
-    /** Returns the window in which the fault causes the failure, if an edge of it is known. */
-    Optional<Fact> window() {
-        HitWindow window = experiment.window;
-        Activity edge = window.before() == null ? window.after() : window.before();
-        if (edge == null || !window.isInformative()) {
-            return Optional.empty();
+    /** Returns the lines that follow the fault in the report. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>(interruptedThreads());
+        experiment.window().ifPresent(window -> lines.add("the run fails if the fault begins " + window.description()));
+        TimedFault planned = experiment.listed.planned();
+        if (lines.isEmpty() && (planned == null || !FaultVariants.isAtStep(planned.fault()))) {
+            precedingCall().ifPresent(lines::add);
         }
-        Fact.Type type = fault.endsProcess() && window.isWithinOperation() ? Fact.Type.HALF_DONE : Fact.Type.WINDOW;
-        String effect = null;
-        if (window.isNarrow()) {
-            effect = "causes the failure if it begins " + window.lines();
-        } else if (fault.isOfDisk()
-                && window.before() != null
-                && window.inside().size() < 8) {
-            effect =
-                    "causes the failure if it hits the call at " + edge.origin().line();
-        }
-        // Up to the fault, both runs have the same activities.
-        List<Activity> shared = Stream.ofNullable(window.after())
-                .filter(after -> after.number() <= run.activities().size()
-                        && after.equals(run.activities().get(after.number() - 1)))
-                .toList();
-        return Optional.of(new Fact(
-                type,
-                edge.machine(),
-                fault.time(),
-                "the run fails if the fault begins " + window.description(),
-                effect,
-                shared));
+        experiment.threshold().ifPresent(lines::add);
+        lines.addAll(openTransactions());
+        lines.addAll(Recovery.find(run, fault));
+        return lines;
     }
 
-    /** Returns the user's threads at the moment when the fault paused or ended their process, except those that only wait for a connection. */
-    List<Fact> interruptedThreads() {
-        List<List<StackTraceElement>> listening = run.activities().stream()
-                .filter(activity -> activity.kind() == Kind.ACCEPT)
-                .map(activity -> activity.origin().frames())
-                .distinct()
-                .toList();
-        List<Fact> facts = new ArrayList<>();
+    private Optional<String> precedingCall() {
+        return Lists.reverse(fault.affectedIn(run)).stream()
+                .filter(call -> call.time() <= fault.time()
+                        && call.kind().category() != Activity.Category.LOG
+                        && call.kind() != Kind.CLOSE)
+                .findFirst()
+                .map(call -> "it began " + Sentences.duration(fault.time() - call.time()) + " after "
+                        + run.nameOf(call.machine()) + " " + new Places(run).describe(call));
+    }
+
+    /** Returns the threads that were in the middle of an operation when the fault paused or ended their process. */
+    private List<String> interruptedThreads() {
+        List<String> lines = new ArrayList<>();
         for (CodePath path : run.attachments(CodePath.class)) {
-            path.interruptions().stream()
-                    .filter(thread ->
-                            thread.time() == fault.time() && fault.victims().contains(path.machine()))
-                    .map(CodePath.Interruption::origin)
-                    .filter(thread -> !listening.contains(thread.frames()))
-                    .map(thread -> "it interrupted thread \"" + thread.thread() + "\" of " + run.nameOf(path.machine())
-                            + " at " + Places.stack(thread) + progress(path, thread.thread()))
-                    .forEach(text -> facts.add(Fact.other(path.machine(), fault.time(), text, List.of())));
+            for (ThreadState thread : path.interruptions()) {
+                boolean isHit = thread.time() == fault.time() && fault.victims().contains(path.machine());
+                String progress = isHit && lines.size() < THREADS_MAX ? progress(path, thread.name()) : "";
+                if (!progress.isEmpty()) {
+                    lines.add("it interrupted thread \"" + thread.name() + "\" at " + Places.callSite(thread.origin())
+                            + progress);
+                }
+            }
         }
-        return facts.subList(0, Math.min(facts.size(), THREADS_MAX));
+        return lines;
     }
 
     /** Describes the last effect of an interrupted thread, and the effects with which it completes its operation in the run without the fault. */
@@ -106,14 +98,14 @@ final class Observations {
         List<String> actions = new ArrayList<>(rest.stream().map(places::action).toList());
         if (actions.size() > REMAINING_MAX) {
             actions.subList(1, actions.size() - 1).clear();
-            actions.add(1, "took " + (rest.size() - 2) + " more steps");
+            actions.add(1, "made " + (rest.size() - 2) + " more calls");
         }
         return (done == null ? "" : ", after it " + places.action(done))
                 + (rest.isEmpty() ? "" : ", before it " + String.join(", then ", actions));
     }
 
     /** Returns the transactions that were open on a victim's connections when the fault began. */
-    List<Fact> openTransactions() {
+    private List<String> openTransactions() {
         Map<Long, List<Activity>> open = new LinkedHashMap<>();
         for (Activity request : run.activities()) {
             boolean isOfVictim = fault.victims().isEmpty()
@@ -136,11 +128,10 @@ final class Observations {
                 .limit(THREADS_MAX)
                 .map(requests -> {
                     Activity last = requests.get(requests.size() - 1);
-                    String text = run.nameOf(last.machine()) + " had an open transaction since "
+                    return run.nameOf(last.machine()) + " had an open transaction since "
                             + requests.get(0).origin().line() + "; its last statement was "
                             + Excerpts.quote(last.text()) + " at "
                             + last.origin().line();
-                    return Fact.other(last.machine(), fault.time(), text, List.of(last));
                 })
                 .toList();
     }

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains what a paused process did after it resumed, because it may have acted on an expired lease or other outdated state. */
 final class Pauses {
-    /** A process that has run for this long after a pause has had time to detect the pause. */
-    private static final long WINDOW_NANOS = 1_000_000_000;
 
     /** Bounds the work for a long run. The latest pauses are examined. */
     private static final int EXAMINED_MAX = 50;
@@ -27,7 +25,7 @@ final class Pauses {
 
     private Pauses() {}
 
-    static List<Cause> find(Evidence run) {
+    static List<Cause> find(RunQueries run) {
         List<Activity> effects = run.activities().stream()
                 .filter(activity -> activity.kind().isEffect())
                 .toList();
@@ -45,22 +43,20 @@ final class Pauses {
     }
 
     /**
-     * Returns each thread's first effects after the pause that follow an old clock reading or a takeover. Later effects may already be
+     * Returns each thread's first effects after the pause that follow an old clock reading. Later effects may already be
      * based on up-to-date knowledge.
      */
-    private static List<Cause> outdatedEffects(Evidence run, Pause pause, List<Activity> effects) {
+    private static List<Cause> outdatedEffects(RunQueries run, Pause pause, List<Activity> effects) {
         Set<String> seen = new TreeSet<>();
         List<Cause> candidates = new ArrayList<>();
         for (Activity effect : effects) {
             if (effect.machine() == pause.machine()
                     && effect.time() >= pause.end()
                     && seen.size() < EFFECTS_MAX
-                    && seen.add(effect.kind() + effect.origin().thread())
-                    && (effect.time() - pause.end() <= WINDOW_NANOS || staleClock(run, pause, effect) != null)) {
-                // Programs with different roles can share the loop that sends their responses.
-                Activity takeover = run.places.handlerOf(effect).isPresent() ? null : takeover(pause, effect, effects);
-                if (takeover != null || staleClock(run, pause, effect) != null) {
-                    candidates.add(explain(run, pause, effect, takeover));
+                    && seen.add(effect.kind() + effect.origin().thread())) {
+                Activity clock = staleClock(run, pause, effect);
+                if (clock != null) {
+                    candidates.add(explain(run, pause, effect, clock, effects));
                 }
             }
         }
@@ -115,7 +111,7 @@ final class Pauses {
     }
 
     /** If the effect's thread has not read the clock since before this pause, returns the activity that records this. Otherwise returns null. */
-    private static @Nullable Activity staleClock(Evidence run, Pause pause, Activity effect) {
+    private static @Nullable Activity staleClock(RunQueries run, Pause pause, Activity effect) {
         Activity previous = effect.number() > 1 ? run.activities().get(effect.number() - 2) : effect;
         boolean isOfThisPause = previous.kind() == Kind.STALE_CLOCK
                 && previous.position() <= pause.start()
@@ -124,18 +120,17 @@ final class Pauses {
         return isOfThisPause ? previous : null;
     }
 
-    private static Cause explain(Evidence run, Pause pause, Activity effect, @Nullable Activity takeover) {
-        Activity clock = staleClock(run, pause, effect);
+    private static Cause explain(RunQueries run, Pause pause, Activity effect, Activity clock, List<Activity> effects) {
+        // Programs with different roles can share the loop that sends their responses.
+        Activity takeover = run.places.handlerOf(effect).isPresent() ? null : takeover(pause, effect, effects);
         Finding finding = new Finding();
         finding.concernsFailureIf(run.failureQuotes(effect.text()));
         finding.detail("at " + Sentences.seconds(effect.time()) + " it " + run.places.action(effect) + " at "
                 + Finding.where(effect));
-        if (clock != null) {
-            finding.detail(
-                    "that thread had last read the clock at " + clock.origin().line() + ", at "
-                            + Sentences.seconds(clock.position()) + ", before the pause",
-                    clock);
-        }
+        finding.detail(
+                "that thread had last read the clock at " + clock.origin().line() + ", at "
+                        + Sentences.seconds(clock.position()) + ", before the pause",
+                clock);
         if (takeover != null) {
             finding.detail(
                     "during the pause, " + run.name(takeover.machine()) + " took over: at "
@@ -143,14 +138,12 @@ final class Pauses {
                             + " from the same line",
                     takeover);
         }
-        String outcome = clock != null
-                ? "acted on a time check from before the pause."
-                : "continued with work that another machine had taken over.";
+
         return finding.cause(
                 Cause.Kind.PAUSE,
                 effect,
                 "The process on " + run.name(pause.machine()) + " was paused for "
                         + Sentences.duration(pause.end() - pause.start()) + " at " + Sentences.seconds(pause.start())
-                        + ", and then " + outcome);
+                        + ", and then acted on a time check from before the pause.");
     }
 }

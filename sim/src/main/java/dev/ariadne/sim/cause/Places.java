@@ -72,6 +72,12 @@ final class Places {
             case RECEIVE -> "received " + data + " from " + peer;
             case WRITE -> "wrote " + data + " to " + activity.target();
             case RENAME -> "renamed " + activity.target() + " to " + activity.text();
+            case CONNECT -> "began to connect to " + peer;
+            case ACCEPT -> "accepted a connection from " + peer;
+            case STAT -> "examined " + activity.target();
+            case CLOSE -> "closed its connection to " + peer;
+            case CREATE -> "created " + activity.target();
+            case SYNC -> "synced " + activity.target();
             case READ -> "read " + activity.target();
             case TRUNCATE -> "truncated " + activity.target() + " to " + Sentences.count(activity.position(), "byte");
             case DELETE -> "deleted " + activity.target();
@@ -127,5 +133,12 @@ final class Places {
 
     private static boolean isIn(SourceLine line, @Nullable String file) {
         return Objects.equals(line.frame().getFileName(), file);
+    }
+
+    /** Names a method without its package, and without the number of a lambda, which depends on the compiler. */
+    static String method(StackTraceElement frame) {
+        String type = frame.getClassName();
+        return type.substring(type.lastIndexOf('.') + 1) + "."
+                + frame.getMethodName().replaceFirst("^lambda\\$(.*)\\$\\d+$", "$1");
     }
 }

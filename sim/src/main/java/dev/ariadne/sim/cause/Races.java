@@ -35,16 +35,18 @@ public final class Races {
     /** Repeats the failing run with two accesses in the opposite order. */
     public interface Reversal {
         /**
-         * Returns whether the failure then disappears.
+         * Returns whether the run then passes.
          *
          * @param hold the plan line that delays one of the accesses
          * @param otherNanos the time from the start of the hold to the other access
          */
         boolean changesResult(Fault.Hold hold, long otherNanos);
+
+        boolean passesWithoutWakeUps();
     }
 
     private final List<HeldPass> passes;
-    private final Evidence run;
+    private final RunQueries run;
 
     /** The source line that threw the last uncaught exception, or an empty string. */
     private final String failingLine;
@@ -64,7 +66,7 @@ public final class Races {
     }
 
     private Races(Chronicle chronicle) {
-        run = new Evidence(chronicle);
+        run = new RunQueries(chronicle);
         passes = chronicle.attachments(HeldPass.class);
         failingLine = run.activities().stream()
                 .filter(activity -> activity.kind() == Kind.UNCAUGHT)
@@ -119,7 +121,8 @@ public final class Races {
                 steps.stream().filter(step -> step.kind() != Kind.STEP).toList();
         Optional<Activity> wakeUp = switches.stream()
                 .filter(step -> step.kind() == Kind.SPURIOUS_WAKE_UP)
-                .findFirst();
+                .findFirst()
+                .filter(any -> reversal.passesWithoutWakeUps());
         Optional<Conflict> conflict = switches.stream()
                 .filter(step -> step.kind() == Kind.HOLD)
                 .flatMap(hold -> conflict(hold).stream())
@@ -143,6 +146,9 @@ public final class Races {
             String object = hasName(other) ? other.target() : main.target();
             summary = "Race on " + object + " in " + run.name(main.machine()) + ": " + step(other, object) + ", before "
                     + step(main, object) + ".";
+            Stream.of(other, main)
+                    .filter(access -> access.origin().frames().size() > 2)
+                    .forEach(access -> details.add(thread(access) + " was at " + Places.stack(access.origin())));
         } else {
             summary = "The failure needs a delay in " + run.name(main.machine()) + " before " + step(main) + ".";
             details.add(
@@ -155,7 +161,7 @@ public final class Races {
         if (similarThreads > 0) {
             details.add("The table omits " + similarThreads + " more threads that are held at the same lines.");
         }
-        return new Cause(
+        Cause cause = new Cause(
                 Cause.Kind.RACE,
                 main.machine(),
                 main.time(),
@@ -164,6 +170,10 @@ public final class Races {
                 rows,
                 wakeUp.isPresent() || conflict.isPresent(),
                 rows.size() > 1 ? table(main, rows) : null);
+        return cause.concernsFailure()
+                ? cause.confirmedBy(
+                        wakeUp.isPresent() ? "no wait ends spuriously" : "Ariadne reverses the two accesses")
+                : cause;
     }
 
     /** Returns the steps of other threads that conflict with the delayed step of a hold, in the order in which they happened. */

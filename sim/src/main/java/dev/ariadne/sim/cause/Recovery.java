@@ -13,15 +13,15 @@ import java.util.TreeSet;
 
 /** Lists the reads, file changes and requests with which a process starts after a crash, before it accepts new work. */
 final class Recovery {
-    private static final int STEPS_MAX = 6;
+    private static final int STEPS_MAX = 4;
 
     /** A process that accepts no connection is assumed to have recovered after this time. */
     private static final long RECOVERY_NANOS = 1_000_000_000;
 
     private Recovery() {}
 
-    /** Returns a fact for each victim whose user code has done more than read one file. */
-    static List<Fact> find(Chronicle run, InjectedFault fault) {
+    /** Returns a line for each victim whose user code has done more than read one file. */
+    static List<String> find(Chronicle run, InjectedFault fault) {
         return fault.victims().stream()
                 .flatMap(victim -> run.attachments(CodePath.class).stream()
                         .filter(path -> fault.endsProcess() && path.machine() == victim && path.start() > fault.time())
@@ -30,11 +30,13 @@ final class Recovery {
                 .toList();
     }
 
-    private static Optional<Fact> describe(Chronicle run, CodePath process) {
+    private static Optional<String> describe(Chronicle run, CodePath process) {
         List<Activity> steps = run.activities().stream()
                 .filter(step -> step.machine() == process.machine() && step.time() >= process.start())
                 .takeWhile(step -> step.kind() != Kind.ACCEPT && step.time() < process.start() + RECOVERY_NANOS)
-                .filter(step -> step.origin().thread().equals("main") && isReported(step.kind()))
+                .filter(step -> step.origin().thread().equals("main")
+                        && !step.origin().frames().isEmpty()
+                        && isReported(step.kind()))
                 .toList();
         Places places = new Places(run);
         Set<String> actions = new TreeSet<>();
@@ -48,9 +50,9 @@ final class Recovery {
         // The end of a long recovery is more likely to depend on the crash than its beginning.
         int omitted = Math.max(0, texts.size() - STEPS_MAX);
         String text = "after its restart, " + run.nameOf(process.machine()) + " "
-                + (omitted == 0 ? "" : "took " + Sentences.count(omitted, "other step") + "; ")
+                + (omitted == 0 ? "" : "made " + Sentences.count(omitted, "other call") + "; ")
                 + String.join("; ", texts.subList(omitted, texts.size()));
-        return Optional.of(Fact.other(process.machine(), process.start(), text, List.of()));
+        return Optional.of(text);
     }
 
     private static boolean isReported(Kind kind) {

@@ -19,6 +19,10 @@ public interface Reruns {
 
     /** @param chronicle is empty if the result is unknown */
     record Rerun(Result result, Chronicle chronicle) {
+        public static Rerun unknown() {
+            return new Rerun(Result.UNKNOWN, new Chronicle());
+        }
+
         public boolean passes() {
             return result == Result.PASSES;
         }

@@ -70,20 +70,20 @@ public final class RestartedState {
     private static Cause describe(StateLoss loss, String machine) {
         String name = loss.variable().name();
         return new Cause(
-                Cause.Kind.LOST_STATE,
-                loss.variable().machine(),
-                loss.restart(),
-                "The restart of " + machine + " lost the contents of " + name + ", which "
-                        + loss.lastChange().place() + " changes only in memory.",
-                List.of(
-                        describe(loss.lastChange(), "last changed " + name + ", to", loss.lostValue()),
-                        describe(
-                                loss.firstUse(),
-                                "first used " + name + " after the restart, and found",
-                                loss.newValue()),
-                        "the run passes if Ariadne keeps " + name + " across the restart"),
-                List.of(),
-                true);
+                        Cause.Kind.LOST_STATE,
+                        loss.variable().machine(),
+                        loss.restart(),
+                        "The restart of " + machine + " lost the contents of " + name + ", which "
+                                + loss.lastChange().place() + " changes only in memory.",
+                        List.of(
+                                describe(loss.lastChange(), "last changed " + name + ", to", loss.lostValue()),
+                                describe(
+                                        loss.firstUse(),
+                                        "first used " + name + " after the restart, and found",
+                                        loss.newValue())),
+                        List.of(),
+                        true)
+                .confirmedBy("Ariadne keeps " + name + " across the restart");
     }
 
     private static String describe(StateLoss.Use use, String action, String value) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Explains requests whose client got no response: the request was late, the response was lost, the client timed out, or it is still waiting. */
+/** Explains requests whose client got no response: the request was late, or the response was lost. */
 final class UnansweredRequests {
     /** Bounds the work for a long run. The latest unanswered requests are examined. */
     private static final int EXAMINED_MAX = 2_000;
@@ -21,22 +21,17 @@ final class UnansweredRequests {
     /** A file write that follows a request this closely is attributed to it. */
     private static final long HANDLING_NANOS = 100_000_000;
 
-    /** A client that has waited this long at the end of the run is considered stuck. */
-    private static final long STUCK_NANOS = 2_000_000_000;
-
-    private static final Pattern ABOUT_TIMEOUT = Pattern.compile("(?i)timed? ?out");
-    private static final Pattern ABOUT_WAITING = Pattern.compile("(?i)finish|still|wait");
     private static final Pattern READ_ONLY = Pattern.compile("(?i)(get|head|read|ping|select|show)\\b");
 
-    private final Evidence run;
+    private final RunQueries run;
     private final List<Exchange> exchanges;
 
-    private UnansweredRequests(Evidence run) {
+    private UnansweredRequests(RunQueries run) {
         this.run = run;
         exchanges = Exchange.allOf(run.activities());
     }
 
-    static List<Cause> find(Evidence run) {
+    static List<Cause> find(RunQueries run) {
         return new UnansweredRequests(run).find();
     }
 
@@ -45,15 +40,11 @@ final class UnansweredRequests {
         int examined = 0;
         for (int i = exchanges.size() - 1; i >= 0 && examined < EXAMINED_MAX; i--) {
             Exchange exchange = exchanges.get(i);
-            if (exchange.isAnswered && exchange.end == null) {
-                continue;
-            }
-            examined++;
             if (!exchange.isAnswered && !READ_ONLY.matcher(exchange.requestText).lookingAt()) {
+                examined++;
                 int index = i;
                 lateRequest(i).or(() -> lostResponse(exchange, retryOf(index))).ifPresent(found::add);
             }
-            (exchange.end == null ? stillWaiting(exchange) : timeout(exchange, exchange.end)).ifPresent(found::add);
         }
         return found;
     }
@@ -234,76 +225,5 @@ final class UnansweredRequests {
         return run.name(exchange.client())
                 + what
                 + (end.origin().frames().isEmpty() ? "" : " at " + end.origin().line());
-    }
-
-    // Requests for which the client waited without getting a response.
-
-    private Optional<Cause> timeout(Exchange exchange, Activity end) {
-        // A client with an event loop shows its timeout only by closing the connection.
-        boolean isTimeout = end.kind() == Kind.TIMEOUT
-                || (end.kind() == Kind.CLOSE && end.time() - exchange.request.time() >= HANDLING_NANOS / 2)
-                || ABOUT_TIMEOUT.matcher(end.text()).find();
-        Optional<String> disruption =
-                run.disruptions.between(exchange.client(), exchange.server(), exchange.request.time(), end.time());
-        if (!isTimeout || disruption.isEmpty()) {
-            return Optional.empty();
-        }
-        Finding finding = new Finding();
-        finding.concernsFailureIf(run.failureMatches(ABOUT_TIMEOUT));
-        finding.detail(sent(exchange), exchange.request);
-        finding.detail(stoppedWaiting(exchange, end));
-        addDelivery(exchange, finding);
-        return Optional.of(finding.cause(
-                Cause.Kind.TIMEOUT,
-                end,
-                "A request from " + run.name(exchange.client()) + " to " + run.name(exchange.server())
-                        + " timed out at " + Sentences.seconds(end.time()) + " because " + disruption.get() + "."));
-    }
-
-    private Optional<Cause> stillWaiting(Exchange exchange) {
-        Activity request = exchange.request;
-        long waited = run.failureTime() - request.time();
-        String client = run.name(exchange.client());
-        if (waited < STUCK_NANOS
-                || !run.failureMatches(ABOUT_WAITING)
-                || !run.disruptions
-                        .since(request.time(), exchange.client(), "crash", "halt")
-                        .isEmpty()
-                || run.afterOnMachine(request)
-                        .anyMatch(later -> later.time() > request.time() + STUCK_NANOS / 2
-                                && later.origin()
-                                        .thread()
-                                        .equals(request.origin().thread()))) {
-            return Optional.empty();
-        }
-        Optional<String> disruption =
-                run.disruptions.between(exchange.client(), exchange.server(), request.time(), run.failureTime());
-        if (disruption.isEmpty() && !run.failureContains(client)) {
-            return Optional.empty();
-        }
-        Finding finding = new Finding();
-        finding.concernsFailureIf(run.failureContains(client));
-        finding.detail(sent(exchange));
-        disruption.ifPresent(finding::detail);
-        addDelivery(exchange, finding);
-        return Optional.of(finding.cause(
-                Cause.Kind.NO_RESPONSE,
-                request,
-                "A request from " + client + " to " + run.name(exchange.server())
-                        + " had no response and no timeout for " + Sentences.duration(waited) + "."));
-    }
-
-    private void addDelivery(Exchange exchange, Finding finding) {
-        String server = run.name(exchange.server());
-        if (exchange.response != null) {
-            finding.detail(server + " responded at " + Sentences.seconds(exchange.response.time()), exchange.response);
-        } else if (exchange.delivery != null) {
-            finding.detail(
-                    server + " read the request at " + Sentences.seconds(exchange.delivery.time())
-                            + " and did not respond",
-                    exchange.delivery);
-        } else if (exchange.requestBytes > 0) {
-            finding.detail(server + " never read the request");
-        }
     }
 }

@@ -2,8 +2,8 @@ package dev.ariadne.sim.cause;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Multimaps;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Explanation;
+import dev.ariadne.sim.story.Section;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -22,23 +22,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The history of a value that a run's failure singles out, such as the ID of a duplicated order: the requests and responses that contain it, the
  * writes that store it, and the loss or deletion of those writes.
- *
- * @param lines one for each activity, in order of time
  */
-public record ValueTrail(String value, List<String> lines) {
+final class ValueTrail {
     /** A longer trail shows this many activities at each end. */
     private static final int END_LENGTH = 4;
 
-    /** Returns the trail of the first disputed value that the programs have sent or written, unless a known pattern already shows that value. */
-    public static Optional<ValueTrail> of(Chronicle run, List<Cause> causes) {
+    private ValueTrail() {}
+
+    /** Returns the trail of the first disputed value that the programs have sent or written. */
+    static Optional<Section> of(Chronicle run) {
         DisputedValues disputed = DisputedValues.of(run);
-        if (causes.stream()
-                .limit(1)
-                .filter(cause -> !cause.kind().isOfExperiment())
-                .flatMap(cause -> cause.details().stream())
-                .anyMatch(line -> disputed.inData(line).isPresent())) {
-            return Optional.empty();
-        }
         long healed = lastHeal(run);
         // The messages after the last fault usually only report the final state to the test.
         List<Activity> effects = run.activities().stream()
@@ -65,7 +58,7 @@ public record ValueTrail(String value, List<String> lines) {
                 .orElse(Long.MAX_VALUE);
     }
 
-    private static ValueTrail trail(Chronicle run, String value, List<Activity> effects) {
+    private static Section trail(Chronicle run, String value, List<Activity> effects) {
         List<Activity> mentions =
                 effects.stream().filter(step -> contains(step, value)).toList();
         List<Activity> steps = new ArrayList<>(withoutRepetitions(mentions));
@@ -87,7 +80,7 @@ public record ValueTrail(String value, List<String> lines) {
         if (omitted > 1) {
             lines.add(END_LENGTH, "... " + omitted + " more");
         }
-        return new ValueTrail(value, lines);
+        return new Section(Section.Kind.VALUE, "History of \"" + value + "\":", lines, steps);
     }
 
     /** Keeps only the first and the last mention of each call, because a program may poll a value or rewrite it with every change of a file. */
@@ -122,7 +115,7 @@ public record ValueTrail(String value, List<String> lines) {
         return losses;
     }
 
-    private static boolean contains(Activity step, String value) {
+    static boolean contains(Activity step, String value) {
         return DisputedValues.containsWord(step.text().replace("\\n", " "), value);
     }
 

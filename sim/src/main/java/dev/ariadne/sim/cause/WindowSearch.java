@@ -4,50 +4,45 @@ import dev.ariadne.sim.world.Activity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Moves a fault earlier and later until the run passes. A position is an instant at which the program acts, and a trial begins the fault just after
+ * Moves a fault earlier and later until the run passes. A position is an instant at which the program acts, and a variant begins the fault just after
  * that instant.
  */
-public final class WindowSearch {
-    /** The steps of the search are single positions up to this distance, so that it does not jump into the window of the next request. */
+final class WindowSearch {
+    /** The search tries every position up to this distance, so that it does not jump into the window of the next request. */
     private static final int NEAR = 4;
 
     /** Runs the plan with the fault at another time. */
-    public interface Trial {
-        /**
-         * Returns whether the run fails, or nothing if that is unknown.
-         *
-         * @param isNear whether only a few positions lie between the time and that of the original fault
-         */
-        Optional<Boolean> fails(long time, boolean isNear);
+    interface Mover {
+        /** @param isNear whether only a few positions lie between the time and that of the original fault */
+        Reruns.Result moveTo(long time, boolean isNear);
     }
 
     private final List<List<Activity>> positions;
-    private final Trial trial;
-    private final Map<Integer, Optional<Boolean>> results = new TreeMap<>();
+    private final Mover mover;
+    private final Map<Integer, Reruns.Result> results = new TreeMap<>();
 
     /** The first position after the original fault. */
     private final int next;
 
-    private WindowSearch(List<Activity> activities, long time, Trial trial) {
+    private WindowSearch(List<Activity> activities, long time, Mover mover) {
         Map<Long, List<Activity>> byTime = new TreeMap<>();
         activities.forEach(activity -> byTime.computeIfAbsent(activity.time(), any -> new ArrayList<>())
                 .add(activity));
         positions = List.copyOf(byTime.values());
         next = (int) positions.stream().filter(at -> at.get(0).time() < time).count();
-        this.trial = trial;
+        this.mover = mover;
     }
 
     /**
      * @param activities those of the run without the fault
      * @param time a time at which the fault causes the failure
      */
-    public static HitWindow find(List<Activity> activities, long time, Trial trial) {
-        return new WindowSearch(activities, time, trial).find();
+    static HitWindow find(List<Activity> activities, long time, Mover mover) {
+        return new WindowSearch(activities, time, mover).find();
     }
 
     private HitWindow find() {
@@ -115,13 +110,13 @@ public final class WindowSearch {
     }
 
     private boolean isKnown(int position) {
-        return results.getOrDefault(position, Optional.empty()).isPresent();
+        return results.getOrDefault(position, Reruns.Result.UNKNOWN) != Reruns.Result.UNKNOWN;
     }
 
     private boolean failsAt(int position) {
         long time = positions.get(position).get(0).time() + 1;
-        return results.computeIfAbsent(position, any -> trial.fails(time, Math.abs(position - next) <= 2 * NEAR))
-                .orElse(false);
+        return results.computeIfAbsent(position, any -> mover.moveTo(time, Math.abs(position - next) <= 2 * NEAR))
+                == Reruns.Result.FAILS;
     }
 
     private Activity mainActivity(int position) {

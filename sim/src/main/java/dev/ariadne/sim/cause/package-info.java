@@ -1,13 +1,13 @@
 /**
- * Finds the cause of a failure. It compares the failing run with variants in which a fault or a thread switch is changed, and reports the
- * observations that only the failing runs share. {@link dev.ariadne.sim.cause.Conclusion} is the result.
+ * Collects the evidence for a failure, and tests its possible causes. {@link dev.ariadne.sim.cause.Investigation} is the entry point. It repeats the
+ * run only through {@link dev.ariadne.sim.cause.Reruns}, so its tests need no machine.
  *
- * <p>One fault can have several effects, most of which are harmless. A lost response, late request, timeout or pause is therefore reported
- * only if it involves a value that the failure is about. An effect that also occurs when the fault is just too short is never the cause.
- * Lost file data counts only if the program or the test accessed the file afterwards, or if the failure's message names it. A changed or
- * blocked call counts only if the user's code made it without a library, because libraries handle such calls themselves.
+ * <p><em>Evidence</em> is what happened: the stacks, the history of the failing operation or value, and the facts that a passing variant lacks. It
+ * needs no confirmation, because it claims nothing. A <em>cause</em> claims that one effect of a fault led to the failure. One fault has many effects,
+ * most of which are harmless, so removing the fault confirms none of them. {@code Patterns} only proposes hypotheses. {@code Interventions},
+ * {@code RestartedState} and {@code Races} then change that one effect, and the run must pass.
  *
- * <p>The observations have limits. Variables are guessed from the bytecode of each line, so a change inside a library's object is not seen.
+ * <p>The observations have limits.
  * Writes to a memory-mapped file are attributed to the line that called {@code map}. Only {@code BufferedOutputStream}, {@code
  * BufferedWriter} and {@code OutputStreamWriter} are recognized as buffers. Under TLS, a retry is recognized only by its length and source
  * line.

@@ -139,7 +139,7 @@ final class OnMachineRunner {
     }
 
     private SimFailure diagnose(RunResult failed) {
-        return FailureReport.publish(new Diagnoser(runner, Duration.ZERO, options).ofRun(failed), runner);
+        return FailureReport.publish(new Diagnoser(runner, 0, options).ofRun(failed), runner);
     }
 
     /** Repeats the run of a test factory with a trace, and returns a function that writes the report for a dynamic test's exception. */

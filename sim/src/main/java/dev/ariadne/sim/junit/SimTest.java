@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@code -Dsim.plan=FILE} runs a saved plan, such as {@code SEED.plan} in the test's folder.
  *   <li>{@code -Dsim.repeat=17} runs each of these seeds twice, and fails at the first difference.
  *   <li>{@code -Dsim.seeds=5000} or {@code 501..1000} replaces {@link #seeds}.
- *   <li>{@code -Dsim.shrink=600} shrinks each kind of failure for this number of seconds instead of 60; {@code 0} or {@code false} turns
+ *   <li>{@code -Dsim.shrink=600} gives shrinking and the experiments ten times their default budget; {@code 0} or {@code false} turns
  *       shrinking off. A replay is shrunk only if this property is set.
  *   <li>{@code -Dsim.keepGoing} runs all seeds, instead of stopping soon after a failure.
  *   <li>{@code -Dsim.failures=3} stops after this number of failures, and {@code -Dsim.time=10m} after this real time.

@@ -9,19 +9,23 @@ import dev.ariadne.sim.file.FileActivities;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.ActivityLog;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.KeptData;
 import dev.ariadne.sim.world.Origin;
 import dev.ariadne.sim.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Records what each power loss discards on one machine of a traced run. It compares the files after the power loss with the files as they would have
- * been if the process had only been killed. It is therefore independent of the disk model. It reads only copies of the disk.
+ * been if the process had only been killed. It is therefore independent of the disk model. It reads only copies of the disk, and leaves any change to the {@link DataKeeper}.
  */
 final class PowerLossComparison {
     private static final int PAGE = 4_096;
@@ -33,6 +37,12 @@ final class PowerLossComparison {
     private final int machine;
     private final SimDisk disk;
 
+    /** Null unless the run is an experiment that keeps data of this machine. */
+    private final @Nullable DataKeeper keeper;
+
+    /** The paths that the current comparison has found to differ. */
+    private final Set<String> changed = new TreeSet<>();
+
     /** The files as the last process left them; null while a process runs. */
     private @Nullable SimDisk before;
 
@@ -40,12 +50,21 @@ final class PowerLossComparison {
         this.world = world;
         this.machine = machine;
         this.disk = disk;
+        KeptData kept = world.trace().keptData();
+        keeper = kept != null && kept.machine() == machine ? new DataKeeper(kept, disk) : null;
     }
 
     static PowerLossComparison start(World world, int machine, SimDisk disk) {
         PowerLossComparison comparison = new PowerLossComparison(world, machine, disk);
         world.trace().watch(comparison::onEvent);
         return comparison;
+    }
+
+    /** Must be called before the buffers of an ending process are discarded. */
+    void processEnds(UnflushedBuffers buffers) {
+        if (keeper != null) {
+            keeper.save(buffers);
+        }
     }
 
     /** Must be called when a process has ended, before the disk crashes. */
@@ -66,10 +85,20 @@ final class PowerLossComparison {
             SimDisk left = disk.fork();
             before = left;
             try {
+                changed.clear();
                 compare(old.tree("/"), left.tree("/"));
+                if (keeper != null) {
+                    for (String path : changed) {
+                        keeper.restore(path, old);
+                    }
+                }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+        if (keeper != null && List.of("crash", "halt", "power-loss").contains(event.kind())) {
+            keeper.flush(old);
+            before = disk.fork();
         }
     }
 
@@ -147,6 +176,7 @@ final class PowerLossComparison {
     }
 
     private void record(Kind kind, String path, long id, long position, long bytes, String text) {
+        changed.add(path);
         world.trace()
                 .add(
                         world.now(),

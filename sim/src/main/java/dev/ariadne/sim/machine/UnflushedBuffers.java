@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Records, in a traced run, the data that a process still had in the JDK's buffered streams and writers when it ended. */
@@ -42,6 +43,14 @@ final class UnflushedBuffers {
             buffers.removeIf(other -> other.stream().get() == stream
                     || (other.file().isClosed() && !other.pending().hasRemaining()));
             buffers.add(new Buffer(new WeakReference<>(stream), file, creation.get()));
+        }
+    }
+
+    /** Passes the absolute path and the pending data of each buffer to a consumer, the oldest data first. */
+    void forEachPending(BiConsumer<String, ByteBuffer> consumer) {
+        for (Buffer buffer : buffers) {
+            String name = buffer.file().currentName();
+            consumer.accept(name.startsWith("/") ? name : "/" + name, buffer.pending());
         }
     }
 

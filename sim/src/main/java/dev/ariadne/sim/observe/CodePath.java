@@ -1,7 +1,6 @@
 package dev.ariadne.sim.observe;
 
 import dev.ariadne.sim.agent.SourceLine;
-import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,10 +9,16 @@ import org.jspecify.annotations.Nullable;
  * The path of one process through the user's code. It is an attachment of the run's chronicle. Times are nanoseconds of simulated time.
  *
  * @param steps in order of time; repetitions at the same instant may be missing
- * @param interruptions the threads that were in the user's code when the process was paused or ended
+ * @param branches the first execution of each pair of consecutive lines, even if the steps are incomplete
+ * @param interruptions the threads that were in the program's code when the process was paused, deadlocked or ended
  */
 public record CodePath(
-        int machine, long start, List<Step> steps, List<Thrown> exceptions, List<Interruption> interruptions) {
+        int machine,
+        long start,
+        List<Step> steps,
+        List<Step> branches,
+        List<Thrown> exceptions,
+        List<ThreadState> interruptions) {
     /** The capacity of {@link #steps}. A path with this many steps is incomplete. */
     public static final int STEPS_MAX = 200_000;
 
@@ -24,10 +29,8 @@ public record CodePath(
      */
     public record Step(long time, int thread, @Nullable SourceLine from, SourceLine line) {}
 
-    public record Interruption(long time, Origin origin) {}
-
     public CodePath(int machine, long start) {
-        this(machine, start, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        this(machine, start, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
     public boolean isComplete() {

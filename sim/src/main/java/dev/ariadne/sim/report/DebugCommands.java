@@ -63,13 +63,11 @@ final class DebugCommands {
                 + (events.size() >= names.size() ? "; more in " + name : "");
     }
 
-    /** Returns the activities that the causes refer to, those of the most likely cause first. */
+    /** Returns the activities that the report describes. */
     private static List<Activity> keyEvents(TracedRun traced, Diagnosis diagnosis) {
         List<Activity> all = traced.chronicle().activities();
-        return diagnosis.conclusion().causes().stream()
-                .flatMap(cause -> cause.activities().stream())
+        return diagnosis.keyActivities().stream()
                 .filter(event -> event.number() >= 1 && event.number() <= all.size())
-                .distinct()
                 .toList();
     }
 }

@@ -3,10 +3,12 @@ package dev.ariadne.sim.report;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Section;
+import dev.ariadne.sim.world.Activity;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,11 +73,14 @@ public record Diagnosis(
                 .filter(run -> run.result().sim() != null && run.result().failsLike(failed));
     }
 
-    /** Returns the cause if it is a race and the run has no fault that could also explain the failure. */
+    /** Returns the race or the delay that the failure needs, if the run has no fault or deadlock that could also explain it. */
     public Optional<Cause> race() {
-        return conclusion.causes().stream()
-                .findFirst()
-                .filter(cause -> cause.kind() == Cause.Kind.RACE
-                        && failed.faultsBeforeFailure().isEmpty());
+        return conclusion
+                .switches()
+                .filter(any -> failed.faultsBeforeFailure().isEmpty() && !FailureKind.isDeadlock(failure()));
+    }
+
+    public List<Activity> keyActivities() {
+        return Section.keyActivities(evidence, conclusion.cause());
     }
 }

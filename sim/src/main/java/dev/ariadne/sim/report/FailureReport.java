@@ -2,39 +2,28 @@ package dev.ariadne.sim.report;
 
 import com.google.common.base.Throwables;
 import dev.ariadne.sim.cause.Conclusion;
-import dev.ariadne.sim.cause.ValueTrail;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Abbreviation;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.story.Section;
 import dev.ariadne.sim.story.Sentences;
-import dev.ariadne.sim.story.SideBySide;
 import dev.ariadne.sim.story.Warnings;
-import dev.ariadne.sim.world.Activity;
-import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntPredicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Renders the text report of a failure: the failure, the evidence, the cause, and the commands and files. Build tools print it twice, so it must be short. */
 public final class FailureReport {
-    private static final int LOG_LINES_SHOWN = 5;
-    private static final Pattern TIMEOUT_AS_DIFFERENCE = Pattern.compile("first difference: (at .+?) timed out ");
+
     private static final int NOTES_SHOWN = 5;
     private static final int WIDTH = 200;
 
@@ -59,7 +48,7 @@ public final class FailureReport {
         FailureReport report = new FailureReport(diagnosis.failure());
         diagnosis.race().ifPresent(race -> report.lead.add(race.summary()));
         report.sections.addAll(diagnosis.evidence());
-        diagnosis.reproduced().ifPresent(run -> report.cause(run, diagnosis.conclusion()));
+        report.addCause(diagnosis.conclusion());
         report.sections.addAll(diagnosis.remarks());
         return report;
     }
@@ -83,6 +72,15 @@ public final class FailureReport {
         return report.with(diagnosis.fields()).save(runner.folder, diagnosis);
     }
 
+    /** Returns the line that announces a failure before its report is ready. */
+    public static String notice(RunResult failed, String test) {
+        String message = String.join(" ", Abbreviation.of(failed.violation().detail()))
+                .strip()
+                .replaceAll("\\s+", " ");
+        return test + ": seed " + failed.seed() + " failed, and its report follows. " + failed.headline() + ": "
+                + Abbreviation.middle(message, WIDTH);
+    }
+
     /** Formats one of the lines at the end of a report. */
     public static String field(String label, String value) {
         return String.format(Locale.ROOT, "%-8s%s", label + ":", value);
@@ -99,89 +97,15 @@ public final class FailureReport {
         return this;
     }
 
-    /** Adds the likely cause. If no cause is known, adds the results of the experiments or the last events. The violation of a scenario's oracle always gets the events. */
-    private void cause(TracedRun run, Conclusion conclusion) {
-        Chronicle chronicle = run.chronicle();
-        List<Cause> causes = conclusion.causes();
-        boolean isOfOracle = failure.where() instanceof FailureKind.NoStack;
-        if (!causes.isEmpty() && !isOfOracle) {
-            section("Likely cause:", causes.get(0).lines().stream());
-            causes.stream().skip(1).forEach(this::addOtherCause);
-            addExperiments(conclusion.facts(), causes.get(0));
-            addTrail(run, conclusion);
-        } else if (isOfOracle || chronicle.activities().isEmpty()) {
-            List<String> events = new Explanation(chronicle).eventLines();
-            if (!events.isEmpty()) {
-                section("Last events that led to the failure (times in ms):", events.stream());
-            }
-        } else if (conclusion.facts().size() > 1) {
-            section("No cause was confirmed. Experiments:", conclusion.facts().stream());
-            addTrail(run, conclusion);
-        } else {
-            addLog(chronicle);
+    private void addCause(Conclusion conclusion) {
+        if (conclusion.cause().isPresent()) {
+            sections.add(new Section(
+                    Section.Kind.CAUSE,
+                    "Likely cause:",
+                    conclusion.cause().get().lines()));
+        } else if (!conclusion.experiments().isEmpty()) {
+            sections.add(Section.remark("No cause was confirmed."));
         }
-    }
-
-    /** Adds the results that the cause does not already state. The saved report has all of them. */
-    private void addExperiments(List<String> results, Cause cause) {
-        List<String> others = new ArrayList<>(results);
-        others.removeIf(line -> cause.details().contains(line.strip()) || repeatsException(line, results));
-        // A fault needs no heading if nothing is left to say about it.
-        IntPredicate isResult =
-                index -> index < others.size() && others.get(index).startsWith(" ");
-        List<String> shown = IntStream.range(0, others.size())
-                .filter(index -> isResult.test(index) || isResult.test(index + 1))
-                .mapToObj(others::get)
-                .toList();
-        boolean hasSeveralFaults =
-                results.stream().filter(line -> !line.startsWith(" ")).count() > 1;
-        if (!shown.isEmpty() && (hasSeveralFaults || !cause.kind().isOfExperiment())) {
-            section("Experiments:", shown.stream());
-        }
-    }
-
-    /** Returns whether the line describes a timeout whose exception another line already shows. */
-    private static boolean repeatsException(String line, List<String> lines) {
-        Matcher timeout = TIMEOUT_AS_DIFFERENCE.matcher(line.strip());
-        return timeout.lookingAt()
-                && lines.stream().anyMatch(other -> other.strip().startsWith(timeout.group(1) + " got "));
-    }
-
-    private void addTrail(TracedRun run, Conclusion conclusion) {
-        if (!conclusion.facts().isEmpty()) {
-            ValueTrail.of(run.chronicle(), conclusion.causes())
-                    .ifPresent(trail -> section("History of \"" + trail.value() + "\":", trail.lines().stream()));
-        }
-    }
-
-    private void addOtherCause(Cause cause) {
-        SideBySide switches = cause.kind() == Cause.Kind.RACE ? cause.table() : null;
-        if (switches == null) {
-            sections.add(Section.remark("Also possible: " + cause.summary()));
-        } else {
-            section("Thread switches that led to it:", switches.lines().stream());
-        }
-    }
-
-    private void addLog(Chronicle chronicle) {
-        List<Activity> log = chronicle.activities().stream()
-                .filter(activity -> activity.kind() == Activity.Kind.LOG)
-                .toList();
-        List<String> lines = last(log, LOG_LINES_SHOWN)
-                .filter(line -> !failure.violation().detail().contains(line.text()))
-                .map(line -> Explanation.timed(line.time(), chronicle.nameOf(line.machine()) + ": " + line.text()))
-                .toList();
-        if (!lines.isEmpty()) {
-            section("Last log lines:", lines.stream());
-        }
-    }
-
-    private void section(String heading, Stream<String> lines) {
-        sections.add(new Section(Section.Kind.EVENTS, heading, lines.toList()));
-    }
-
-    private static <T> Stream<T> last(List<T> all, int count) {
-        return all.stream().skip(Math.max(0, all.size() - count));
     }
 
     /** Adds the run's episode, settings, warnings and last notes. */
@@ -206,7 +130,7 @@ public final class FailureReport {
             }
         }
         List<String> lines = lines();
-        List<String> experiments = diagnosis.conclusion().facts();
+        List<String> experiments = diagnosis.conclusion().experiments();
         folder.write(
                 name,
                 String.join("\n", lines)

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.report;
 
-import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
@@ -30,16 +29,20 @@ public final class PageFiles {
             return;
         }
         String stem = diagnosis.stem();
-        Conclusion conclusion = diagnosis.conclusion();
+
         String perfetto = stem + PERFETTO_SUFFIX;
         folder.write(
                 perfetto,
                 PerfettoTrace.of(
-                        run.chronicle(), conclusion.causes(), run.result().headline()));
+                        run.chronicle(), diagnosis.keyActivities(), run.result().headline()));
         Page page = run.page();
         page.withPerfettoFile(perfetto);
-        page.withCauses(conclusion.causes());
-        page.withExperiments(conclusion.facts());
+        page.withFindings(
+                diagnosis.evidence().stream()
+                        .filter(section -> !run.chronicle().activities().isEmpty()
+                                && !section.lines().isEmpty())
+                        .toList(),
+                diagnosis.conclusion().cause());
         page.withReplay(replay.text());
         page.withDebugCommands(activity -> DebugCommands.stopAt(activity, replay), DebugCommands.stopAtFailure(replay));
         page.withSources(ProjectSources.ofCurrentModule(), frames(run.result()));

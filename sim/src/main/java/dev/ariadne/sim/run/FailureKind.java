@@ -105,11 +105,13 @@ public record FailureKind(String title, String place) {
 
     /** Returns whether the innermost frame differs between seeds that have the same bug. */
     private static boolean hasArbitraryStack(SeedFailure failure) {
-        FailureType type = FailureType.of(failure.violation());
-        return type == FailureType.DEADLOCK
-                || type == FailureType.HANG
-                || failure.where() instanceof DeadlockError
+        return isDeadlock(failure)
+                || FailureType.of(failure.violation()) == FailureType.HANG
                 || failure.where() instanceof StackOverflowError;
+    }
+
+    public static boolean isDeadlock(SeedFailure failure) {
+        return FailureType.of(failure.violation()) == FailureType.DEADLOCK || failure.where() instanceof DeadlockError;
     }
 
     /** Returns whether a named check failed, so that Ariadne created the exception only to record a stack. */

@@ -34,6 +34,8 @@ public record RunResult(
         @Nullable Sim sim,
         @Nullable SeedFailure failure,
         Statistics counts) {
+    /** An event of a machine costs about as much as this number of events of a {@code Host} program. */
+    public static final int MACHINE_EVENT_COST = 50;
 
     public static RunResult of(Sim sim, @Nullable Plan given) {
         SeedFailure failure = failureOf(sim);
@@ -92,6 +94,11 @@ public record RunResult(
     /** Returns the faults that were planned up to the violation of a failed run, without its thread switches. */
     public List<TimedFault> faultsBeforeFailure() {
         return Switches.otherFaults(plan().upTo(violation().at()));
+    }
+
+    /** Returns the approximate cost of each event of this run, relative to an event of a {@code Host} program. */
+    public int eventCost() {
+        return sim != null && sim.hasMachines() ? MACHINE_EVENT_COST : 1;
     }
 
     public boolean hasPassed() {

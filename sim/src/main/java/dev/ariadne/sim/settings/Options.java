@@ -30,7 +30,7 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
     /** A time limit that is never reached. */
     public static final Duration UNLIMITED = Duration.ofDays(3_650);
 
-    private static final Duration SHRINK_DEFAULT = Duration.ofSeconds(60);
+    private static final long SHRINK_DEFAULT = 60;
     private static final int INEVITABILITY_RUNS = 160;
 
     /** The flags whose names do not follow from those of their properties. */
@@ -74,13 +74,13 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
                 .anyMatch(option -> get(option).isPresent());
     }
 
-    /** Returns the time for which a failure may be shrunk, which is zero if shrinking is off. */
-    public Duration shrinkTime(boolean isOnByDefault) {
+    /** Returns the budget for shrinking and examining a failure, which is zero if shrinking is off. */
+    public long shrinkBudget(boolean isOnByDefault) {
         String value = get(SimOption.SHRINK).orElse(String.valueOf(isOnByDefault));
         if (value.matches("\\d{1,15}")) {
-            return Duration.ofSeconds(Long.parseLong(value));
+            return Long.parseLong(value);
         }
-        return isTrue(SimOption.SHRINK, value, "a number of seconds, true or false") ? SHRINK_DEFAULT : Duration.ZERO;
+        return isTrue(SimOption.SHRINK, value, "a number, true or false") ? SHRINK_DEFAULT : 0;
     }
 
     /** Returns whether the search is guided. The argument is the test's own setting, which an option can override. */
@@ -133,7 +133,7 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
         return isTrue(SimOption.INEVITABLE, value, expected) ? INEVITABILITY_RUNS : 0;
     }
 
-    /** Returns the real time after which a batch starts no more runs. */
+    /** Returns the real time that a batch may take. */
     public Duration time() {
         return duration(SimOption.TIME, UNLIMITED);
     }

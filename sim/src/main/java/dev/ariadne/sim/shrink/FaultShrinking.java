@@ -3,27 +3,27 @@ package dev.ariadne.sim.shrink;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
-import java.time.Duration;
 import java.util.Objects;
 
 /** Applies the shrinkers of faults in order, the cheapest first. */
 public final class FaultShrinking {
     private FaultShrinking() {}
 
-    public static Shrunk shrink(Runner runner, RunResult whole, Duration limit, int threads) {
-        Variants variants = new Variants(runner, limit, Duration.ZERO);
-        Shrunk shrunk = PlanShrinker.shrink(runner, whole, limit, threads);
+    public static Shrunk shrink(Variants variants, RunResult whole, int threads) {
+        Runner runner = variants.runner;
+        Shrunk shrunk = PlanShrinker.shrink(variants, whole, threads);
+        // The further shrinkers often remove nothing, so they must leave most of the budget to the later stages.
         if (!runner.hasCompletePlans() && Objects.requireNonNull(whole.sim()).hasMachines()) {
-            shrunk = AnchoredShrinker.improve(variants, whole, shrunk);
+            shrunk = AnchoredShrinker.improve(variants.share(40), whole, shrunk);
         }
-        if (!runner.hasCompletePlans() && !limit.isZero() && whole.given() == null) {
-            shrunk = SweepShrinker.improve(runner, shrunk.run(), limit).orElse(shrunk);
+        if (!runner.hasCompletePlans() && whole.given() == null) {
+            shrunk = SweepShrinker.improve(variants.share(50), shrunk.run()).orElse(shrunk);
         }
-        return resolveSteps(runner, shrunk);
+        return shrunk;
     }
 
     /** The sweep's lines follow a role from machine to machine, which helps shrinking. A report needs the machines that they have hit. */
-    private static Shrunk resolveSteps(Runner runner, Shrunk shrunk) {
+    public static Shrunk resolveSteps(Runner runner, Shrunk shrunk) {
         RunResult run = shrunk.run();
         Plan resolved = Objects.requireNonNull(run.sim()).nemesis().history().resolve(run.plan());
         RunResult same = resolved.equals(run.plan()) ? run : runner.run(run.seed(), resolved);

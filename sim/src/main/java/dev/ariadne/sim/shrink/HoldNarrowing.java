@@ -2,23 +2,21 @@ package dev.ariadne.sim.shrink;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault.Hold;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.world.HoldProbe;
 import dev.ariadne.sim.world.HoldProbe.Step;
 import dev.ariadne.sim.world.Trace;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the two accesses of a race by experiment. A hold that a failure needs usually begins before the access that matters, and lasts longer than
@@ -38,27 +36,20 @@ final class HoldNarrowing {
     private static final int ENCLOSING_CALLS_MAX = 3;
     private static final int STRIDE_FACTOR = 4;
 
-    private final Runner runner;
-    private final Duration limit;
-    private final FairClock clock = new FairClock();
+    private final Variants variants;
     private RunResult failed;
 
     /** The index of the plan line that is being narrowed. */
     private int line;
 
-    private HoldNarrowing(Runner runner, RunResult failed, Duration limit) {
-        this.runner = runner;
+    private HoldNarrowing(Variants variants, RunResult failed) {
+        this.variants = variants;
         this.failed = failed;
-        this.limit = limit;
     }
 
-    /**
-     * Returns a run that fails in the same way, with narrower holds.
-     *
-     * @param limit the time after which no further run starts
-     */
-    static RunResult narrow(Runner runner, RunResult failed, Duration limit) {
-        HoldNarrowing narrowing = new HoldNarrowing(runner, failed, limit);
+    /** Returns a run that fails in the same way, with narrower holds. */
+    static RunResult narrow(Variants variants, RunResult failed) {
+        HoldNarrowing narrowing = new HoldNarrowing(variants, failed);
         if (!narrowing.lengthenOne()) {
             narrowing.narrowEach();
         }
@@ -66,8 +57,8 @@ final class HoldNarrowing {
     }
 
     /** Narrows only the last hold of a plan. Returns nothing if that hold has no conflicting access. */
-    static Optional<RunResult> narrowLast(Runner runner, RunResult failed, Duration limit) {
-        HoldNarrowing narrowing = new HoldNarrowing(runner, failed, limit);
+    static Optional<RunResult> narrowLast(Variants variants, RunResult failed) {
+        HoldNarrowing narrowing = new HoldNarrowing(variants, failed);
         return narrowing.narrow(failed.plan().faults().size() - 1) ? Optional.of(narrowing.failed) : Optional.empty();
     }
 
@@ -139,8 +130,8 @@ final class HoldNarrowing {
         List<TimedFault> others = new ArrayList<>(failed.plan().faults());
         others.remove(line);
         HoldProbe probe = newProbe();
-        RunResult without = isOver() ? null : run(failed.plan().withFaults(others), probe);
-        if (without == null || without.sim() == null) {
+        RunResult without = run(failed.plan().withFaults(others), probe);
+        if (without == null) {
             return false; // a run that hung may still be filling its probe
         }
         if (without.failsLike(failed)) {
@@ -153,10 +144,6 @@ final class HoldNarrowing {
         }
         int at = move(steps);
         return shorten() || tryEnclosingCalls(steps.subList(0, at + 1));
-    }
-
-    private boolean isOver() {
-        return Duration.ofNanos(clock.update()).compareTo(limit) >= 0;
     }
 
     private Hold hold() {
@@ -201,7 +188,7 @@ final class HoldNarrowing {
     private boolean shorten() {
         Hold hold = hold();
         HoldProbe probe = newProbe();
-        if (isOver() || run(failed.plan(), probe).sim() == null) {
+        if (run(failed.plan(), probe) == null) {
             return false;
         }
         List<Long> times = Lists.reverse(probe.conflictNanos());
@@ -249,8 +236,8 @@ final class HoldNarrowing {
         return new HoldProbe(hold.node(), hold.site(), hold.nth());
     }
 
-    private RunResult run(Plan plan, HoldProbe probe) {
-        return runner.runTraced(plan.seed(), plan, new Trace().withProbe(probe));
+    private @Nullable RunResult run(Plan plan, HoldProbe probe) {
+        return variants.perform(plan, new Trace().withProbe(probe));
     }
 
     private boolean failsAt(Step step) {
@@ -265,11 +252,11 @@ final class HoldNarrowing {
 
     /** Runs a plan, and keeps that run if it fails in the same way. */
     private boolean fails(Plan plan) {
-        RunResult trial = isOver() ? null : runner.run(failed.seed(), plan);
-        if (trial == null || trial.sim() == null || !trial.failsLike(failed)) {
+        RunResult run = variants.failingLike(failed, plan);
+        if (run == null) {
             return false;
         }
-        failed = trial;
+        failed = run;
         return true;
     }
 }

@@ -7,9 +7,8 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.schedule.SiteCoverage;
-import java.time.Duration;
+import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,20 +31,20 @@ final class LateThread {
      *
      * @param failed a failed run whose plan has no switches
      */
-    static Optional<RunResult> find(Runner runner, RunResult failed, Duration limit) {
+    static Optional<RunResult> find(Variants variants, RunResult failed) {
         for (SiteCoverage site :
                 Lists.reverse(ownSites(failed)).stream().limit(CANDIDATES_MAX).toList()) {
             TimedFault headStart = hold(site, site.passes(), HEAD_START_NANOS);
-            RunResult passing = runner.run(failed.seed(), Switches.withOnly(failed.plan(), List.of(headStart)));
-            if (passing.hasPassed()) {
-                return delayLateStep(runner, failed, headStart, passing, limit);
+            RunResult passing = variants.perform(Switches.withOnly(failed.plan(), List.of(headStart)), new Trace());
+            if (passing != null && passing.hasPassed()) {
+                return delayLateStep(variants, failed, headStart, passing);
             }
         }
         return Optional.empty();
     }
 
     private static Optional<RunResult> delayLateStep(
-            Runner runner, RunResult failed, TimedFault headStart, RunResult passing, Duration limit) {
+            Variants variants, RunResult failed, TimedFault headStart, RunResult passing) {
         Map<String, Long> reached = ownSites(failed).stream()
                 .collect(Collectors.toMap(SiteCoverage::site, SiteCoverage::passes, Math::max));
         List<SiteCoverage> late = ownSites(passing).stream()
@@ -56,9 +55,9 @@ final class LateThread {
             Plan plan = Switches.withOnly(
                     failed.plan(),
                     List.of(headStart, hold(site, reached.getOrDefault(site.site(), 0L) + 1, DELAY_NANOS)));
-            RunResult delayed = runner.run(failed.seed(), plan);
-            if (delayed.sim() != null && delayed.failsLike(failed)) {
-                return HoldNarrowing.narrowLast(runner, delayed, limit);
+            RunResult delayed = variants.failingLike(failed, plan);
+            if (delayed != null) {
+                return HoldNarrowing.narrowLast(variants, delayed);
             }
         }
         return Optional.empty();

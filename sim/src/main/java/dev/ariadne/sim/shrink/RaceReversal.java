@@ -1,10 +1,14 @@
 package dev.ariadne.sim.shrink;
 
 import dev.ariadne.sim.cause.Races;
+import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Fault.Hold;
+import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.HoldProbe;
+import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +25,12 @@ public final class RaceReversal implements Races.Reversal {
     public RaceReversal(Variants variants, RunResult failed) {
         this.variants = variants;
         this.failed = failed;
+    }
+
+    /** Traces a run with a planned schedule, and finds its race. Returns nothing if the budget is used up. */
+    public static Optional<Cause> examine(Variants variants, RunResult failed) {
+        return Optional.ofNullable(variants.run(failed.plan()))
+                .flatMap(run -> Races.find(run.chronicle(), new RaceReversal(variants, failed)));
     }
 
     @Override
@@ -46,6 +56,17 @@ public final class RaceReversal implements Races.Reversal {
                 && passesIfReleasedBefore(line, hold, otherNanos);
     }
 
+    @Override
+    public boolean passesWithoutWakeUps() {
+        Plan plan = failed.plan();
+        RunResult run = variants.perform(
+                plan.withFaults(plan.faults().stream()
+                        .filter(line -> !(line.fault() instanceof Fault.WakeUp))
+                        .toList()),
+                new Trace());
+        return run != null && Variants.passes(run, failed);
+    }
+
     /** A released thread waits behind the runnable ones, so the hold is shortened until the delayed access really comes first. */
     private boolean passesIfReleasedBefore(TimedFault line, Hold hold, long otherNanos) {
         for (long lead = FIRST_LEAD_NANOS; hold.nanos() > 0 && lead < otherNanos; lead *= 8) {
@@ -64,11 +85,11 @@ public final class RaceReversal implements Races.Reversal {
         return new HoldProbe(hold.node(), hold.site(), hold.nth());
     }
 
-    /** Returns whether the run ends without the failure if a line of its plan is replaced. */
+    /** Returns whether the run passes if a line of its plan is replaced. */
     private boolean passes(TimedFault line, List<Hold> replacement, HoldProbe probe) {
         List<TimedFault> lines =
                 replacement.stream().map(hold -> new TimedFault(0, hold)).toList();
-        Variants.Run run = variants.run(Variants.replace(failed.plan(), line, lines), trace -> trace.withProbe(probe));
-        return run != null && !run.result().failsLike(failed);
+        RunResult run = variants.perform(Variants.replace(failed.plan(), line, lines), new Trace().withProbe(probe));
+        return run != null && Variants.passes(run, failed);
     }
 }

@@ -1,15 +1,12 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Search;
 import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.Sweep;
 import dev.ariadne.sim.search.strategy.SweepingStrategy;
 import dev.ariadne.sim.world.Trace;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,23 +28,21 @@ public final class SweepShrinker implements Strategy {
         sweep = new Sweep(failed.seed(), 0, 1);
     }
 
-    /** Returns a shrunk run that fails like the given one with fewer faults, if the sweep finds one within the time. */
-    public static Optional<Shrunk> improve(Runner runner, RunResult failed, Duration limit) {
+    /** Returns a shrunk run that fails like the given one with fewer faults, if the sweep finds one within the budget. */
+    public static Optional<Shrunk> improve(Variants variants, RunResult failed) {
         int faults = failed.faultsBeforeFailure().size();
-        if (faults < 2 || !SweepingStrategy.suits(Objects.requireNonNull(failed.sim()))) {
+        if (faults < 2 || variants.isOver() || !SweepingStrategy.suits(Objects.requireNonNull(failed.sim()))) {
             return Optional.empty();
         }
-        FairClock clock = new FairClock();
         SweepShrinker search = new SweepShrinker(failed);
-        // Half of the time remains for shrinking the result.
-        new Search(
-                        runner,
-                        search,
-                        runner.hang,
-                        (branch, run) -> search.found == null && clock.update() < limit.toNanos() / 2)
+        RunBudget budget = variants.budget.share(80); // the rest is for shrinking the result
+        new Search(variants.runner, search, variants.runner.hang, (branch, run) -> {
+                    budget.charge(run);
+                    return search.found == null && !budget.isOver();
+                })
                 .run(1, () -> new Trace().withTimeouts(), planned -> {});
         return Optional.ofNullable(search.found)
-                .map(run -> PlanShrinker.shrink(runner, run, limit.dividedBy(2), 1))
+                .map(run -> PlanShrinker.shrink(variants, run, 1))
                 .filter(shrunk -> shrunk.run().faultsBeforeFailure().size() < faults)
                 .map(shrunk -> shrunk.from(Shrunk.Source.SWEEP));
     }

@@ -1,41 +1,60 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.harness.FairClock;
+import dev.ariadne.sim.cause.Reruns;
+import dev.ariadne.sim.harness.Fingerprint;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Performs traced runs of changed plans within a time limit. */
+/** Performs the runs of changed plans within a budget. */
 public final class Variants {
     /** A traced run without a page or an analysis. */
     record Run(RunResult result, Chronicle chronicle) {}
 
-    private final Runner runner;
-    private final FairClock clock = new FairClock();
-    private final long limitNanos;
-    private long latestNanos;
+    final Runner runner;
+    final RunBudget budget;
 
-    /** @param expected the expected duration of the first run */
-    public Variants(Runner runner, Duration limit, Duration expected) {
+    public Variants(Runner runner, RunBudget budget) {
         this.runner = runner;
-        limitNanos = limit.compareTo(Duration.ofDays(1)) > 0 ? Long.MAX_VALUE : limit.toNanos();
-        latestNanos = expected.toNanos();
+        this.budget = budget;
     }
 
-    /** Returns whether another run would probably end after the limit. */
+    /** See {@link RunBudget#share}. */
+    public Variants share(int percent) {
+        return new Variants(runner, budget.share(percent));
+    }
+
     boolean isOver() {
-        return clock.update() + latestNanos >= limitNanos;
+        return budget.isOver();
     }
 
-    /** Returns null if the time is over or the run hangs. */
+    /** Returns null if the budget is used up or the run hangs. So do the other methods that perform a run. */
+    @Nullable
+    RunResult perform(Plan plan, Trace trace) {
+        if (isOver()) {
+            return null;
+        }
+        RunResult result = runner.run(plan.seed(), plan, trace, runner.hang);
+        budget.charge(result);
+        return result.sim() == null ? null : result;
+    }
+
+    /** Returns the untraced run of a plan if it fails like the given run, and otherwise null. */
+    @Nullable
+    RunResult failingLike(RunResult failed, Plan plan) {
+        RunResult run = perform(plan, Trace.withCheckpoints(Fingerprint.EVERY));
+        return run != null && run.failsLike(failed) ? run : null;
+    }
+
     @Nullable
     Run run(Plan plan) {
         return run(plan, trace -> trace);
@@ -43,14 +62,43 @@ public final class Variants {
 
     @Nullable
     Run run(Plan plan, UnaryOperator<Trace> settings) {
-        if (isOver()) {
-            return null;
-        }
-        long start = clock.update();
         Chronicle chronicle = new Chronicle();
-        RunResult result = runner.run(plan.seed(), plan, settings.apply(new Trace(chronicle)), runner.hang);
-        latestNanos = clock.update() - start;
-        return result.sim() == null ? null : new Run(result, chronicle);
+        RunResult result = perform(plan, settings.apply(new Trace(chronicle)));
+        return result == null ? null : new Run(result, chronicle);
+    }
+
+    /** Returns whether a variant has reached its end without the failure. A finding that the batch reports separately does not count. */
+    static boolean passes(RunResult variant, RunResult failed) {
+        return variant.hasPassed()
+                || (!variant.failsLike(failed)
+                        && Simulator.of(Objects.requireNonNull(variant.sim()))
+                                .alarms()
+                                .hasOnlyKnownFindings());
+    }
+
+    /** Returns the means to repeat a failing run within this budget. */
+    public Reruns rerunsOf(RunResult failed) {
+        return new Reruns() {
+            @Override
+            public Rerun with(UnaryOperator<Trace> settings) {
+                return classify(run(failed.plan(), settings), List.of());
+            }
+
+            @Override
+            public Rerun replacing(TimedFault fault, List<TimedFault> replacement) {
+                return classify(run(replace(failed.plan(), fault, replacement)), replacement);
+            }
+
+            /** A run that has ended its faults before a new one says nothing about that fault. */
+            private Rerun classify(@Nullable Run run, List<TimedFault> added) {
+                if (run == null || !run.result.plan().faults().containsAll(added)) {
+                    return Rerun.unknown();
+                } else if (run.result.failsLike(failed)) {
+                    return new Rerun(Reruns.Result.FAILS, run.chronicle);
+                }
+                return passes(run.result, failed) ? new Rerun(Reruns.Result.PASSES, run.chronicle) : Rerun.unknown();
+            }
+        };
     }
 
     /** Returns a plan in which one fault is replaced with any number of others. */

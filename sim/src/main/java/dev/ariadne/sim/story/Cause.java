@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A likely cause of a failure, in the program's terms.
+ * A possible cause of a failure, in the program's terms. A report calls it the cause only after an intervention has confirmed it.
  *
  * @param machine the number of the machine on which it happened
  * @param time nanoseconds of simulated time
@@ -35,29 +35,15 @@ public record Cause(
         UNFLUSHED_BUFFER,
         LOST_RESPONSE,
         LATE_REQUEST,
-        TIMEOUT,
-        NO_RESPONSE,
         PAUSE,
-        PROCESS_DEATH,
-        THREAD_DEATH,
-        DEADLOCK,
         RACE,
         LOST_UPDATE,
         EXPIRED_LOCK,
         DUAL_WRITE,
         MIXED_VERSIONS,
 
-        // The following kinds are not patterns, but come from experiments alone.
         INTERRUPTION,
-        EXCEPTION,
-        CHANGED_CALL,
-        CHANGED_CLOCK,
-        LOST_STATE;
-
-        /** Returns whether the details of such a cause are themselves the results of an experiment. */
-        public boolean isOfExperiment() {
-            return compareTo(INTERRUPTION) >= 0;
-        }
+        LOST_STATE,
     }
 
     public Cause {
@@ -76,8 +62,10 @@ public record Cause(
         this(kind, machine, time, summary, details, activities, concernsFailure, null);
     }
 
-    public Cause withDetails(List<String> more) {
-        List<String> all = Stream.concat(details.stream(), more.stream()).toList();
+    /** Adds the intervention, which completes the words "the run passes if". */
+    public Cause confirmedBy(String intervention) {
+        List<String> all = Stream.concat(details.stream(), Stream.of("confirmed: the run passes if " + intervention))
+                .toList();
         return new Cause(kind, machine, time, summary, all, activities, concernsFailure, table);
     }
 

@@ -23,9 +23,13 @@ public final class Explanation {
     private static final int WHO_MAX = 20;
     private static final int TEXT_MAX = 200;
 
+    /** Aligns a line with the text that follows a time. */
+    private static final String INDENT = " ".repeat(10);
+
     private final Chronicle chronicle;
     private final Sentences sentences;
     private final Map<TimedFault, String> otherwise = new LinkedHashMap<>();
+    private Map<ListedFault, List<String>> notes = Map.of();
 
     /** @param chronicle the events of a run that ended with a violation */
     public Explanation(Chronicle chronicle) {
@@ -40,6 +44,12 @@ public final class Explanation {
      */
     public Explanation otherwise(TimedFault fault, String broken) {
         otherwise.put(fault, broken);
+        return this;
+    }
+
+    /** Adds lines below the faults. */
+    public Explanation withNotes(Map<ListedFault, List<String>> lines) {
+        notes = lines;
         return this;
     }
 
@@ -72,12 +82,12 @@ public final class Explanation {
     }
 
     private Stream<String> describe(ListedFault fault) {
-        if (fault.planned() == null) {
-            return Stream.of(timed(fault.time(), fault.description() + " (scripted)"));
-        }
+        Stream<String> without =
+                Stream.ofNullable(otherwise.get(fault.planned())).map(other -> "without it: " + other);
         return Stream.concat(
-                Stream.of(timed(fault.time(), fault.description())),
-                Stream.ofNullable(otherwise.get(fault.planned())).map(other -> "          without it: " + other));
+                Stream.of(timed(fault.time(), fault.description() + (fault.planned() == null ? " (scripted)" : ""))),
+                Stream.concat(notes.getOrDefault(fault, List.of()).stream(), without)
+                        .map(INDENT::concat));
     }
 
     public List<String> operationLines(Plan plan) {
@@ -94,6 +104,13 @@ public final class Explanation {
 
     public static String timed(long nanos, String text) {
         return String.format(Locale.ROOT, "%8s  %s", Sentences.seconds(nanos), Abbreviation.middle(text, TEXT_MAX));
+    }
+
+    /** Like {@link #timed}, for a text with several lines. */
+    public static Stream<String> timedLines(long nanos, String text) {
+        return Stream.concat(
+                text.lines().limit(1).map(first -> timed(nanos, first)),
+                text.lines().skip(1).map(INDENT::concat));
     }
 
     /** Returns one line for each event of the {@link #slice}, or nothing if the slice has only the violation. */

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.story;
 
-import dev.ariadne.sim.disk.DiskCall;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -19,18 +18,10 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  *
  * @param time the time at which it took effect, which is later than the time in the plan if the fault waited for a call or a code site
  * @param victims the machines that it hit; empty for a network fault
- * @param limitsWrites whether it can let a write transfer only a part of its data
  * @param subject begins a sentence, as in "The crash of db"
  */
 @Internal
-public record InjectedFault(
-        FaultVariants.Group group,
-        long time,
-        List<Integer> victims,
-        String subject,
-        boolean isPowerLoss,
-        boolean limitsWrites,
-        boolean isScripted) {
+public record InjectedFault(FaultVariants.Group group, long time, List<Integer> victims, String subject) {
     public static InjectedFault of(TimedFault line, Chronicle run) {
         Fault fault = FaultVariants.immediate(line.fault());
         FaultVariants.Group group = FaultVariants.groupOf(fault);
@@ -74,11 +65,7 @@ public record InjectedFault(
                 victims,
                 group == FaultVariants.Group.NETWORK
                         ? networkSubject(fault, run)
-                        : names.isEmpty() ? "The fault" : subject + names,
-                losesPower,
-                fault instanceof Fault.FillDisk
-                        || (fault instanceof Fault.ShortTransfers partial && partial.call() == DiskCall.WRITE),
-                false);
+                        : names.isEmpty() ? "The fault" : subject + names);
     }
 
     private static String networkSubject(Fault fault, Chronicle run) {
@@ -95,22 +82,7 @@ public record InjectedFault(
 
     public static InjectedFault of(ScriptedFault fault) {
         return new InjectedFault(
-                FaultVariants.Group.OTHER,
-                fault.time(),
-                List.of(fault.machine()),
-                "The scripted fault",
-                false,
-                false,
-                true);
-    }
-
-    /** Returns this fault at another time. */
-    public InjectedFault at(long other) {
-        return new InjectedFault(group, other, victims, subject, isPowerLoss, limitsWrites, isScripted);
-    }
-
-    public boolean isOfDisk() {
-        return group == FaultVariants.Group.DISK;
+                FaultVariants.Group.OTHER, fault.time(), List.of(fault.machine()), "The scripted fault");
     }
 
     public boolean endsProcess() {

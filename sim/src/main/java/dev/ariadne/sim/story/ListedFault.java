@@ -25,7 +25,7 @@ public record ListedFault(
     public static List<ListedFault> allOf(List<TimedFault> faults, Chronicle run) {
         return Stream.concat(
                         faults.stream().map(fault -> of(fault, run)),
-                        scriptedIn(run).stream().map(fault -> new ListedFault(fault.time(), fault.description(), null)))
+                        scriptedIn(run).stream().map(ListedFault::of))
                 .sorted(Comparator.comparingLong(ListedFault::time))
                 .toList();
     }
@@ -41,7 +41,11 @@ public record ListedFault(
                 .toList();
     }
 
-    private static ListedFault of(TimedFault fault, Chronicle run) {
+    public static ListedFault of(ScriptedFault fault) {
+        return new ListedFault(fault.time(), fault.description(), null);
+    }
+
+    public static ListedFault of(TimedFault fault, Chronicle run) {
         long time = FaultVariants.isAtStep(fault.fault())
                 ? InjectedFault.of(fault, run).time()
                 : fault.at();

@@ -23,7 +23,7 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders a run as a self-contained HTML file. The page has the failure and its likely cause at the top, and a lane for each process or
+ * Renders a run as a self-contained HTML file. The page has the failure, its evidence and its cause at the top, and a lane for each process or
  * client. The same run always gives the same bytes.
  */
 public final class Page {
@@ -46,9 +46,9 @@ public final class Page {
     private List<StackTraceElement> failureStack = List.of();
     private String history = "";
     private String inevitability = "";
-    private List<String> experiments = List.of();
+    private List<Section> evidence = List.of();
     private List<String> warnings = List.of();
-    private List<Cause> causes = List.of();
+    private Optional<Cause> cause = Optional.empty();
 
     private record Comparison(String name, String nameOfOther, Chronicle other) {}
 
@@ -108,14 +108,10 @@ public final class Page {
         warnings = Warnings.ofRun(all);
     }
 
-    /** Shows the likely cause, followed by other possible causes. */
-    public void withCauses(List<Cause> found) {
-        causes = List.copyOf(found);
-    }
-
-    /** Shows the results of experiments with the run's faults. They are collapsed if the page has a likely cause. */
-    public void withExperiments(List<String> lines) {
-        experiments = List.copyOf(lines);
+    /** Shows the sections and the cause of the report. Their activities become the key events. */
+    public void withFindings(List<Section> sections, Optional<Cause> confirmed) {
+        evidence = List.copyOf(sections);
+        cause = confirmed;
     }
 
     /** Shows when the failure became inevitable. */
@@ -143,14 +139,10 @@ public final class Page {
     private String header() {
         StringBuilder out = new StringBuilder("<header>\n<h1>" + escape(title) + "</h1>\n");
         out.append(promise.isEmpty() ? "" : paragraph("soft", promise));
-        out.append("<div id=\"top\"><div id=\"findings\">\n").append(causes(causes));
+        out.append("<div id=\"top\"><div id=\"findings\">\n");
         run.violation().ifPresent(end -> out.append(paragraph("broken", violation(end))));
-        if (!experiments.isEmpty()) {
-            out.append("<details id=\"experiments\"" + (causes.isEmpty() ? " open" : "")
-                    + "><summary>Experiments</summary>\n");
-            experiments.forEach(line -> out.append(paragraph("detail", line)));
-            out.append("</details>\n");
-        }
+        evidence.forEach(section -> out.append(section(section)));
+        cause.ifPresent(confirmed -> out.append(cause(confirmed)));
         warnings.forEach(warning -> out.append(paragraph("warning", warning)));
         out.append("</div><section id=\"excerpts\" aria-label=\"Source\" hidden></section></div>\n");
         if (!replay.isEmpty()) {
@@ -182,23 +174,24 @@ public final class Page {
         return String.join("\n", Abbreviation.of(text));
     }
 
-    private static String causes(List<Cause> causes) {
-        if (causes.isEmpty()) {
-            return "";
-        }
+    /** The evidence is collapsed if the page has a cause, so that the timeline stays on the first screen. */
+    private String section(Section section) {
+        String text = String.join("\n", section.lines());
+        return section.heading().isEmpty()
+                ? paragraph("detail", text)
+                : "<details class=\"evidence\"" + (cause.isEmpty() ? " open" : "") + "><summary>"
+                        + escape(section.heading().replaceFirst(":$", "")) + "</summary>\n" + paragraph("lines", text)
+                        + "</details>\n";
+    }
+
+    private static String cause(Cause cause) {
         StringBuilder out = new StringBuilder("<section id=\"cause\"><h2>Likely cause</h2>\n");
-        out.append(paragraph("summary", causes.get(0).summary()));
-        causes.get(0).details().forEach(detail -> out.append(paragraph("detail", detail)));
-        SideBySide table = causes.get(0).table();
-        out.append(table == null ? "" : table(table));
-        for (Cause other : causes.subList(1, causes.size())) {
-            SideBySide switches = other.kind() == Cause.Kind.RACE ? other.table() : null;
-            out.append(
-                    switches == null
-                            ? paragraph("soft", "Also possible: " + other.summary())
-                            : paragraph("detail", "Thread switches that led to it:") + table(switches));
-        }
-        return out.append("</section>\n").toString();
+        out.append(paragraph("summary", cause.summary()));
+        cause.details().forEach(detail -> out.append(paragraph("detail", detail)));
+        SideBySide table = cause.table();
+        return out.append(table == null ? "" : table(table))
+                .append("</section>\n")
+                .toString();
     }
 
     private static String table(SideBySide table) {
@@ -245,7 +238,7 @@ public final class Page {
     /** Returns the script elements with the data. The other run has its own element, which the page parses only when it shows that run. */
     private String data(String header) {
         Divergence divergence = comparison == null ? Divergence.NONE : Divergence.of(run, comparison.other);
-        Timeline timeline = Timeline.of(run, causes, title, divergence.first());
+        Timeline timeline = Timeline.of(run, Section.keyActivities(evidence, cause), title, divergence.first());
         RunData columns = new RunData(run, timeline);
         List<Timeline> timelines = new ArrayList<>(List.of(timeline));
         Map<String, Object> data = new LinkedHashMap<>();

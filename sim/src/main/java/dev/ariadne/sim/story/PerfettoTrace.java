@@ -2,6 +2,7 @@ package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.story.Timeline.Entry;
+import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -54,8 +55,8 @@ public final class PerfettoTrace {
      *
      * @param title describes the violation
      */
-    public static String of(Chronicle chronicle, List<Cause> causes, String title) {
-        PerfettoTrace trace = new PerfettoTrace(chronicle, Timeline.of(chronicle, causes, title, 0));
+    public static String of(Chronicle chronicle, List<Activity> reported, String title) {
+        PerfettoTrace trace = new PerfettoTrace(chronicle, Timeline.of(chronicle, reported, title, 0));
         trace.addFaults();
         trace.addStates();
         trace.addEntries();

@@ -52,9 +52,9 @@ final class ProgramTimeline {
     }
 
     /** See {@link Timeline#of}. */
-    static Timeline of(Chronicle chronicle, List<Cause> causes, String title, int keptKey) {
+    static Timeline of(Chronicle chronicle, List<Activity> reported, String title, int keptKey) {
         ProgramTimeline timeline = new ProgramTimeline(chronicle);
-        List<Activity> key = timeline.keyActivities(causes);
+        List<Activity> key = timeline.keyActivities(reported);
         Set<Integer> kept = new TreeSet<>(List.of(-keptKey));
         key.forEach(activity -> kept.add(activity.number()));
         List<Activity> shown = Timeline.limit(chronicle.activities(), activity -> kept.contains(activity.number()));
@@ -126,15 +126,18 @@ final class ProgramTimeline {
                         && (event.isOfMessage() || Chronicle.isChange(event)));
     }
 
-    /** Returns the evidence for the likely cause, or else the last activities of a failed run. */
-    private List<Activity> keyActivities(List<Cause> causes) {
-        List<Activity> all = chronicle.activities();
+    /** Returns the activities that the report describes, or else the last activities of a failed run other than its reads of files. */
+    private List<Activity> keyActivities(List<Activity> reported) {
         if (chronicle.violation().isEmpty()) {
             return List.of();
+        } else if (!reported.isEmpty()) {
+            return reported.stream().limit(Timeline.STEPS_MAX - FAULTS_MAX - 1).toList();
         }
-        return causes.isEmpty() || causes.get(0).activities().isEmpty()
-                ? last(all, LAST_ACTIVITIES)
-                : last(causes.get(0).activities(), Timeline.STEPS_MAX - FAULTS_MAX - 1);
+        return last(
+                chronicle.activities().stream()
+                        .filter(each -> each.kind() != Activity.Kind.READ && each.kind() != Activity.Kind.STAT)
+                        .toList(),
+                LAST_ACTIVITIES);
     }
 
     /** Returns the last faults and the violation. */

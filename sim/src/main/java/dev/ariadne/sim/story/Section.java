@@ -2,6 +2,7 @@ package dev.ariadne.sim.story;
 
 import dev.ariadne.sim.world.Activity;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,15 @@ public record Section(Kind kind, String heading, List<String> lines, List<Activi
         FAULTS,
         OPERATIONS,
         EVENTS,
+        STACK,
+        /** The calls of one operation. */
+        HISTORY,
+        /** The activities that involve a disputed value. */
+        VALUE,
+        DIFFERENCES,
+        ANOMALY,
+        SWITCHES,
+        CAUSE,
         /** Advice, or a limit of the report. */
         REMARK
     }
@@ -36,6 +46,15 @@ public record Section(Kind kind, String heading, List<String> lines, List<Activi
 
     public static Section remark(String line) {
         return remark(List.of(line));
+    }
+
+    /** Returns the activities that a report describes, those of its cause first. */
+    public static List<Activity> keyActivities(List<Section> evidence, Optional<Cause> cause) {
+        return Stream.concat(
+                        cause.stream().map(Cause::activities), evidence.stream().map(Section::activities))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     /** Returns the heading followed by the indented lines, or only the lines if there is no heading. */

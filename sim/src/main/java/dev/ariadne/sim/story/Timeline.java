@@ -1,6 +1,7 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableSet;
+import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import java.util.LinkedHashMap;
@@ -62,10 +63,10 @@ record Timeline(List<Entry> entries, Map<Integer, List<Integer>> steps) {
      * @param title describes the violation of a run with machines
      * @param keptKey the key of an entry that must not be omitted, or zero
      */
-    static Timeline of(Chronicle chronicle, List<Cause> causes, String title, int keptKey) {
+    static Timeline of(Chronicle chronicle, List<Activity> reported, String title, int keptKey) {
         return chronicle.activities().isEmpty()
                 ? ofEvents(chronicle)
-                : ProgramTimeline.of(chronicle, causes, title, keptKey);
+                : ProgramTimeline.of(chronicle, reported, title, keptKey);
     }
 
     /** Returns a timeline of the simulator's own events. A run without machines has no other entries. */

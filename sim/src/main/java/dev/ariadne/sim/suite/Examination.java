@@ -49,7 +49,6 @@ final class Examination {
     /** The lines for {@code -Dsim.hashes}, by the first class of their runs. */
     private final Map<String, StringBuilder> hashes = new TreeMap<>();
 
-    private final long deadline;
     private long runs;
     private long latestPasses;
 
@@ -57,7 +56,6 @@ final class Examination {
         this.settings = settings;
         ofBuild = new Setup(tests, settings.conditions, settings.intensity);
         tests.forEach(test -> evidence.put(test.id(), new Evidence(test)));
-        deadline = System.nanoTime() + settings.options.time().toNanos();
     }
 
     void run() {
@@ -93,7 +91,7 @@ final class Examination {
     }
 
     boolean isLate() {
-        return System.nanoTime() - deadline > 0;
+        return settings.deadline.hasPassed();
     }
 
     /** Runs all tests in one process, as the build does. If a test ends the run, the remaining tests continue in a new process. */

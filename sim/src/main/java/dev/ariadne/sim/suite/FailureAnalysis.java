@@ -169,7 +169,8 @@ final class FailureAnalysis {
         Attempt failed = Objects.requireNonNull(sample.failed);
         SimulatedTests simulation = new SimulatedTests(sample.setup, test, settings);
         FailureRate rate = new FailureRate(sample.failures, sample.runs);
-        Diagnoser diagnoser = new Diagnoser(simulation.runner, settings.options.shrinkTime(true), settings.options);
+        Diagnoser diagnoser = new Diagnoser(simulation.runner, settings.options.shrinkBudget(true), settings.options)
+                .until(settings.deadline);
         if (failed.execution().isConcurrent && !failed.endedRun()) {
             diagnoser.ofFlakyTest();
         }
@@ -183,11 +184,13 @@ final class FailureAnalysis {
                 .withField("Verify", simulation.command(SimOption.SEEDS, rate.seedsToConfirmFix()));
         SimFailure report = FailureReport.publish(diagnosis, simulation.runner);
         TracedRun shown = diagnosis.shown();
-        if (shown == null || shown.result().failure() == null || !passesAgain(Objects.requireNonNull(sample.passed))) {
+        if ((shown == null ? !settings.deadline.hasPassed() : shown.result().failure() == null)
+                || !passesAgain(Objects.requireNonNull(sample.passed))) {
             return Optional.empty();
         }
-        boolean isRace = !Switches.of(shown.result().plan()).isEmpty();
-        long delay = isRace ? NeededDelay.millis(simulation.runner, shown.result()) : 0;
+        boolean isRace =
+                shown != null && !Switches.of(diagnosis.failed().plan()).isEmpty();
+        long delay = isRace ? NeededDelay.millis(simulation.runner, diagnosis.failed()) : 0;
         Optional<String> race = diagnosis.race().map(Cause::summary);
         String reason = failed.headline();
         Outcome outcome = isRace ? Outcome.RACE : Outcome.SEED;
@@ -205,8 +208,9 @@ final class FailureAnalysis {
             report = report.withLine(0, cause);
         } else {
             reason += "."
-                    + diagnosis.conclusion().causes().stream()
-                            .findFirst()
+                    + diagnosis
+                            .conclusion()
+                            .cause()
                             .map(cause -> " " + cause.summary())
                             .orElse("");
         }
@@ -286,7 +290,7 @@ final class FailureAnalysis {
         if (run.failure() == null) {
             return withoutExperiments();
         }
-        Diagnosis diagnosis = new Diagnoser(simulation.runner, Duration.ZERO, settings.options).ofBatch(run);
+        Diagnosis diagnosis = new Diagnoser(simulation.runner, 0, settings.options).ofBatch(run);
         SimFailure report = FailureReport.publish(diagnosis, simulation.runner).withLine(0, cause);
         return verdict(outcome, cause + " " + first.headline() + ".", first, simulation, diagnosis, report);
     }

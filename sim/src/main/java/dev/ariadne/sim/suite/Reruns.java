@@ -1,10 +1,10 @@
 package dev.ariadne.sim.suite;
 
 import com.google.common.collect.Iterables;
-import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.settings.Intensity;
 import dev.ariadne.sim.settings.Seeds;
+import dev.ariadne.sim.shrink.RunBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,31 +45,28 @@ final class Reruns {
     private final Attempt original;
     private final SelectedTest test;
     private final SuiteSettings settings;
-    private final FairClock clock = new FairClock();
-    private long deadline;
+    private RunBudget budget;
 
     Reruns(Attempt original, SuiteSettings settings) {
         this.original = original;
         this.settings = settings;
         test = original.test();
+        budget = newBudget(settings);
     }
 
-    private void startClock() {
-        deadline = clock.update() + settings.options.shrinkTime(true).toNanos();
-    }
-
-    private boolean isLate() {
-        return clock.update() >= deadline;
+    private static RunBudget newBudget(SuiteSettings settings) {
+        return RunBudget.of(settings.options.shrinkBudget(true), settings.deadline);
     }
 
     /** Runs seeds, and passes the test's attempts to a listener until it returns false. Runs that do not reach the test are left out. */
     private void run(Setup setup, List<Long> seeds, Predicate<Attempt> listener) {
         SimulatedTests simulation = new SimulatedTests(setup, null, settings);
-        simulation.runSeeds(
-                seeds,
-                run -> simulation.attemptsOf(run).stream()
-                        .filter(attempt -> attempt.test().id().equals(test.id()))
-                        .allMatch(listener));
+        simulation.runSeeds(seeds, run -> {
+            budget.charge(run);
+            return simulation.attemptsOf(run).stream()
+                    .filter(attempt -> attempt.test().id().equals(test.id()))
+                    .allMatch(listener);
+        });
     }
 
     /** Returns the test's attempt with the original seed, or null if the run does not reach the test. */
@@ -92,7 +89,7 @@ final class Reruns {
 
     /** Runs the original seed and further seeds, until it is clear whether the failure depends on the seed. */
     Sample sample(Setup setup, int seedsMax) {
-        startClock();
+        budget = newBudget(settings);
         Sample sample = new Sample(setup);
         Predicate<Attempt> count = attempt -> {
             sample.runs++;
@@ -104,7 +101,7 @@ final class Reruns {
             if (sample.passed == null) {
                 return sample.runs < Examination.FAILURES_FOR_EVERY_SEED;
             }
-            return !isLate() && (sample.failed == null || sample.runs < SEEDS);
+            return !budget.isOver() && (sample.failed == null || sample.runs < SEEDS);
         };
         run(setup, Seeds.range(original.seed(), seedsMax), count);
         for (Intensity milder : List.of(Intensity.CALM, Intensity.WITHOUT_PREEMPTIONS)) {
@@ -139,9 +136,9 @@ final class Reruns {
         }
     }
 
-    /** Returns a setup with as few other tests as keep a condition true, within the time for shrinking. */
+    /** Returns a setup with as few other tests as keep a condition true, within the budget for shrinking. */
     Setup shrink(Setup setup, Predicate<Setup> condition) {
-        startClock();
+        budget = newBudget(settings);
         List<SelectedTest> kept = setup.tests;
         int end = kept.indexOf(test) + 1;
         if (end < kept.size() && condition.test(setup.with(kept.subList(0, end)))) {
@@ -151,7 +148,7 @@ final class Reruns {
         for (int size = (kept.size() / 2);
                 size > 0 && kept.size() > 2;
                 size = size == 1 ? 0 : Math.min((size + 1) / 2, kept.size() / 2)) {
-            for (int from = 0; from < kept.size() && kept.size() > 2 && !isLate(); ) {
+            for (int from = 0; from < kept.size() && kept.size() > 2 && !budget.isOver(); ) {
                 List<SelectedTest> rest = new ArrayList<>(kept);
                 List<SelectedTest> part = rest.subList(from, Math.min(from + size, rest.size()));
                 boolean removesAny = part.removeIf(other -> !other.equals(test));

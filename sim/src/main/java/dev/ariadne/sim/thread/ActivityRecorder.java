@@ -1,6 +1,8 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.observe.OperationSpan;
+import dev.ariadne.sim.observe.ThreadState;
 import dev.ariadne.sim.observe.Thrown;
 import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.world.Activity;
@@ -75,14 +77,46 @@ public final class ActivityRecorder implements ActivityLog {
         }
     }
 
-    /** Records the stacks of the threads that are in the user's code. */
+    /** Records the states of the threads that are in the program's code. */
     void interrupted(List<SimThread> threads) {
         if (isOn) {
             SimThread.simulate(() -> threads.stream()
-                    .map(thread -> origins.of(thread, Stacks.of(thread.thread())))
-                    .filter(origins::isOfUser)
+                    .map(this::stateOf)
+                    .filter(state -> !state.origin().frames().isEmpty())
                     .forEach(path()::interrupted));
         }
+    }
+
+    private ThreadState stateOf(SimThread thread) {
+        StackTraceElement[] stack = Stacks.of(thread.thread());
+        Monitors.Holding holding = Monitors.holding(thread);
+        ThreadState.HeldLock lock = null;
+        if (holding != null) {
+            SimThread owner = holding.owner();
+            Acquisition acquisition = holding.acquisition();
+            StackTraceElement[] taken = acquisition == null ? new StackTraceElement[0] : acquisition.stack(owner);
+            lock = new ThreadState.HeldLock(holding.name(), origins.of(owner, taken), !owner.isAlive());
+        }
+        return new ThreadState(
+                host.id(),
+                host.worldNow(),
+                origins.of(thread, stack),
+                List.of(stack),
+                thread.waits.untimedNanos(),
+                lock);
+    }
+
+    /** Records that a thread begins an operation. Returns null if the run is not traced. */
+    @Nullable
+    OperationSpan beginOperation(SimThread thread, String id) {
+        if (!isOn) {
+            return null;
+        }
+        return SimThread.simulate(() -> {
+            OperationSpan span = new OperationSpan(host.id(), thread.name(), id, host.worldNow());
+            host.trace().attach(span);
+            return span;
+        });
     }
 
     /** Records a reading by the user's code if a fault has changed the clock since the last reading at that line. */
@@ -209,17 +243,20 @@ public final class ActivityRecorder implements ActivityLog {
         }
         SimThread.simulate(() -> {
             for (SimThread thread : threads) {
-                Origin waiting = origins.of(thread, Stacks.of(thread.thread()));
-                Monitors.Holding holding = Monitors.holding(thread);
-                if (holding == null) {
-                    add(waiting, Kind.LOCK_WAIT, "", 0, "");
-                    continue;
+                ThreadState state = stateOf(thread);
+                path().interrupted(state);
+                ThreadState.HeldLock lock = state.lock();
+                if (lock == null) {
+                    add(state.origin(), Kind.LOCK_WAIT, "", 0, "");
+                } else {
+                    add(
+                            state.origin(),
+                            Kind.LOCK_WAIT,
+                            lock.name(),
+                            0,
+                            lock.taken().thread());
+                    add(lock.taken(), Kind.LOCK_HELD, lock.name(), 0, lock.hasHolderEnded() ? "ended" : "");
                 }
-                SimThread owner = holding.owner();
-                Acquisition acquisition = holding.acquisition();
-                StackTraceElement[] taken = acquisition == null ? new StackTraceElement[0] : acquisition.stack(owner);
-                add(waiting, Kind.LOCK_WAIT, holding.name(), 0, owner.name());
-                add(origins.of(owner, taken), Kind.LOCK_HELD, holding.name(), 0, owner.isAlive() ? "" : "ended");
             }
         });
     }

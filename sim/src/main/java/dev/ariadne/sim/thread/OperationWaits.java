@@ -1,13 +1,15 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.observe.OperationSpan;
 import dev.ariadne.sim.schedule.Timeouts;
 import java.util.concurrent.TimeUnit;
 import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects a wait without a timeout inside an operation whose other waits have one, such as a connect before a read with a timeout. A long operation
- * is not enough, because it may be retrying.
+ * is not enough, because it may be retrying. A traced run also records the span of each outermost operation.
  */
 @Internal
 public final class OperationWaits {
@@ -19,16 +21,28 @@ public final class OperationWaits {
     /** The number of operations in progress, which can be nested. */
     private int depth;
 
+    private @Nullable OperationSpan span;
+
     OperationWaits(SimThread thread) {
         this.thread = thread;
     }
 
-    public void enter() {
-        depth++;
+    /** @param id is empty if the operation has no ID */
+    public void enter(String id) {
+        if (depth++ == 0) {
+            span = thread.threads.activities().beginOperation(thread, id);
+        }
     }
 
-    public void leave() {
-        depth--;
+    /** @param thrown null if the operation has succeeded */
+    public void leave(@Nullable Throwable thrown) {
+        OperationSpan ended = span;
+        if (--depth == 0 && ended != null && !thread.isKilled()) {
+            ended.end = thread.threads.host.worldNow();
+            if (thrown != null) {
+                SimThread.simulate(() -> ended.failed(thrown, PathRecorder.describe(thrown)));
+            }
+        }
     }
 
     /** @param timeout {@link Long#MAX_VALUE} for none */

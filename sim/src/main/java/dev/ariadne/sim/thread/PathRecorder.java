@@ -4,6 +4,7 @@ import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.observe.CodePath;
+import dev.ariadne.sim.observe.ThreadState;
 import dev.ariadne.sim.observe.Thrown;
 import dev.ariadne.sim.observe.Thrown.Fate;
 import dev.ariadne.sim.process.ThreadedHost;
@@ -11,8 +12,10 @@ import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,7 @@ final class PathRecorder {
     private final ArrayDeque<Tracked> tracked = new ArrayDeque<>();
 
     private final Map<Integer, Integer> activitiesByLine = new HashMap<>();
+    private final Set<Long> branches = new HashSet<>();
 
     /** The current line of each method that one thread is executing. */
     static final class Position {
@@ -65,7 +69,19 @@ final class PathRecorder {
         if (last == null || last.line() != line || last.from() != from || last.time() != now) {
             CodePath.Step step = new CodePath.Step(now, thread, from, line);
             recent[slot] = step;
-            SimThread.simulate(() -> path.isComplete() && path.steps().add(step));
+            SimThread.simulate(() -> add(step));
+        }
+    }
+
+    private void add(CodePath.Step step) {
+        if (path.isComplete()) {
+            path.steps().add(step);
+        }
+        SourceLine from = step.from();
+        // The odd factor spreads the hash codes of neighbouring lines.
+        if (branches.add((from == null ? -1 : from.index()) * 0x1_9e37_79b9L
+                + step.line().index())) {
+            path.branches().add(step);
         }
     }
 
@@ -89,9 +105,7 @@ final class PathRecorder {
     }
 
     private Thrown begin(SimThread thread, Throwable thrown, SourceLine line) {
-        String message = TraceHooks.messageOf(thrown);
-        String type = thrown.getClass().getName().replaceFirst(".*[.$]", "");
-        String description = message == null ? type : type + ": " + message;
+        String description = describe(thrown);
         int activity = 0;
         if (activitiesByLine.merge(line.index(), 1, Integer::sum) <= ACTIVITIES_PER_LINE) {
             Origin origin = new Origin(thread.name(), List.of(line.frame()), false);
@@ -106,6 +120,13 @@ final class PathRecorder {
             tracked.removeLast();
         }
         return record;
+    }
+
+    /** Returns the simple name of an exception's class and its message, without running the program's code. */
+    static String describe(Throwable thrown) {
+        String message = TraceHooks.messageOf(thrown);
+        String type = thrown.getClass().getName().replaceFirst(".*[.$]", "");
+        return message == null ? type : type + ": " + message;
     }
 
     /** Returns the record of an exception or of one of its causes. */
@@ -130,8 +151,8 @@ final class PathRecorder {
         }
     }
 
-    void interrupted(Origin thread) {
-        path.interruptions().add(new CodePath.Interruption(host.worldNow(), thread));
+    void interrupted(ThreadState thread) {
+        path.interruptions().add(thread);
     }
 
     /** Drops the references to the program's objects. */

@@ -2,6 +2,7 @@ package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.hook.Guest;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 
 /** Inspects stack traces as the program sees them, without the simulator's frames. */
@@ -12,6 +13,9 @@ public final class Stacks {
             "java.util.concurrent.ForkJoinPool.awaitWork",
             "java.util.concurrent.ForkJoinPool.runWorker",
             "java.util.TimerThread.mainLoop");
+
+    /** The JDK methods in which a healthy thread waits for work or for a peer. */
+    private static final Set<String> WAITS_FOR_WORK = Set.of("take", "takeFirst", "accept", "select", "receive");
 
     private Stacks() {}
 
@@ -85,6 +89,13 @@ public final class Stacks {
                 .or(() -> Arrays.stream(stack).findFirst())
                 .map(StackTraceElement::toString)
                 .orElse("no known place");
+    }
+
+    /** Returns whether the program's innermost frame has called a method of the JDK that waits for work. */
+    public static boolean waitsForWork(List<StackTraceElement> stack) {
+        return stack.stream()
+                .takeWhile(frame -> !isOfProgram(frame))
+                .anyMatch(frame -> WAITS_FOR_WORK.contains(frame.getMethodName()));
     }
 
     /** Returns whether a pool thread is waiting for work. */

@@ -41,7 +41,7 @@ class DiagnosisTest {
                 failure,
                 run.result().counts());
         TracedRun ofOracle = new TracedRun(failed, run.chronicle(), run.page(), run.files());
-        Diagnoser diagnoser = new Diagnoser(runner, Duration.ZERO, new Options(name -> Optional.empty()));
+        Diagnoser diagnoser = new Diagnoser(runner, 0, new Options(name -> Optional.empty()));
         assertThat(FailureReport.of(diagnoser.describe(ofOracle)).lines())
                 .anyMatch(line -> line.contains("BROKEN few starts"));
     }

@@ -11,7 +11,11 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.settings.BuildTool;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -33,6 +37,28 @@ class FailureReportTest {
                         first -> assertThat(first).contains("(seed 7,", "failed: 7, 14, 21, 28;", "1 other failure"),
                         second -> assertThat(second).contains("(seed 10,", "failed: 10, 20, 30;"))
                 .allSatisfy(message -> assertThat(message).startsWith("Assertion failed at FailureReportTest.java:"));
+    }
+
+    @Test
+    void each_kind_of_failure_is_printed_before_the_search_continues() {
+        List<String> printed = new ArrayList<>();
+        PrintStream original = System.out;
+        System.setOut(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8) {
+            @Override
+            public void println(String line) {
+                printed.add(RUNS.get() + " runs: " + line);
+            }
+        });
+        try {
+            messages("fails_often", "threads=1", "keepGoing=");
+        } finally {
+            System.setOut(original);
+        }
+        assertThat(printed)
+                .filteredOn(line -> line.contains("its report follows") || line.contains("To replay"))
+                .satisfiesExactly(
+                        failure -> assertThat(failure).startsWith("3 runs: ").contains("seed 3 failed"),
+                        replay -> assertThat(replay).startsWith("3 runs: ").contains("-Dsim.seed=3"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Explanation;
@@ -44,6 +45,7 @@ class PlanShrinkerTest {
             List.of(new TimedOperation(2, "write"), new TimedOperation(7, "read")));
 
     private final AtomicInteger failures = new AtomicInteger();
+    private final AtomicInteger runs = new AtomicInteger();
 
     /** Fails the check that a function names for a plan, and passes if the name is empty. */
     private final class Toy extends Runner {
@@ -59,6 +61,7 @@ class PlanShrinkerTest {
         @Override
         protected RunResult play(Branch branch, Trace trace) {
             Simulation test = sim -> {
+                runs.incrementAndGet();
                 sim.planned(branch.given());
                 sim.runFor(Duration.ofNanos(10));
                 String failed = check.apply(branch.given());
@@ -73,8 +76,10 @@ class PlanShrinkerTest {
             return isComplete;
         }
 
-        Shrunk shrink(BooleanSupplier isOver, int threads) {
-            return new PlanShrinker(this, run(1, WHOLE), isOver).shrink(threads);
+        Shrunk shrink(BooleanSupplier isLate, int threads) {
+            RunResult failed = run(1, WHOLE);
+            Deadline deadline = new Deadline(() -> isLate.getAsBoolean() ? 1 : 0, Duration.ofNanos(1));
+            return PlanShrinker.shrink(new Variants(this, RunBudget.of(60, deadline)), failed, threads);
         }
     }
 
@@ -108,11 +113,55 @@ class PlanShrinkerTest {
         assertThat(shrunk.isMinimal()).isFalse();
     }
 
+    @Test
+    void exhausted_budget_gives_the_same_plan_for_any_number_of_threads() {
+        Toy toy = new Toy(true, plan -> wipes(plan, 3) && wipes(plan, 6) ? "both" : "");
+        List<Shrunk> results = IntStream.of(1, 4)
+                .mapToObj(threads -> PlanShrinker.shrink(
+                        new Variants(toy, RunBudget.of(1, Deadline.none()).share(1)), toy.run(1, WHOLE), threads))
+                .toList();
+        assertThat(results).noneMatch(Shrunk::isMinimal);
+        assertThat(results.get(0).run().plan())
+                .isEqualTo(results.get(1).run().plan())
+                .isNotEqualTo(WHOLE);
+    }
+
+    @Test
+    void stage_spends_the_shared_budget_but_only_its_share() {
+        RunResult run = new Toy(true, plan -> "").run(1, WHOLE);
+        int all = spend(RunBudget.of(1, Deadline.none()), run);
+        RunBudget shared = RunBudget.of(1, Deadline.none());
+        int ofStage = spend(shared.share(25), run);
+        assertThat(ofStage).isBetween(all / 4, all / 4 + 1);
+        assertThat(spend(shared, run)).isEqualTo(all - ofStage);
+    }
+
+    private static int spend(RunBudget budget, RunResult run) {
+        int count = 0;
+        for (; !budget.isOver(); count++) {
+            budget.charge(run);
+        }
+        return count;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 5})
+    void no_run_begins_after_the_deadline_and_the_report_still_has_a_replay(int seconds) {
+        Toy toy = new Toy(false, plan -> wipes(plan, 3) && wipes(plan, 6) ? "both" : "");
+        RunResult failed = toy.run(1, WHOLE);
+        runs.set(0);
+        Deadline deadline = new Deadline(() -> runs.get() * 1_000_000_000L, Duration.ofSeconds(seconds));
+        Diagnoser diagnoser = new Diagnoser(toy, 600, new Options(name -> Optional.empty())).until(deadline);
+        assertThat(FailureReport.publish(diagnoser.ofBatch(failed), toy).getMessage())
+                .contains("Check \"both\" failed", "The deadline of -Dsim.time", "Replay: ");
+        assertThat(runs).hasValue(seconds);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void report_names_the_other_failure_that_occurs_without_a_fault(boolean isComplete) {
         Toy toy = new Toy(isComplete, plan -> !wipes(plan, 3) ? "" : wipes(plan, 6) ? "both" : "third");
-        Diagnoser diagnoser = new Diagnoser(toy, Duration.ofMinutes(10), new Options(name -> Optional.empty()));
+        Diagnoser diagnoser = new Diagnoser(toy, 600, new Options(name -> Optional.empty()));
         assertThat(FailureReport.publish(diagnoser.ofRun(toy.run(1, WHOLE)), toy)
                         .getMessage())
                 .containsPattern(

@@ -96,18 +96,19 @@ class PageContentsTest {
         trace.tell(9, "violation", 0, 0, "Test: failed");
         Page page = new Page("", "", chronicle);
         List<Activity> key = chronicle.activities().subList(1, 2);
-        page.withCauses(List.of(new Cause(Cause.Kind.TIMEOUT, 1, 1, "", List.of(), key, true)));
+        page.withFindings(List.of(new Section(Section.Kind.HISTORY, "History:", List.of("x"), key)), Optional.empty());
         page.withDebugCommands(activity -> "stop " + activity.number(), "stop last");
         assertThat(element(page, "data").get("debug").toString()).isEqualTo("{\"1\":\"stop 2\",\"3\":\"stop last\"}");
     }
 
     @Test
-    void experiments_are_collapsed_only_if_there_is_a_cause() {
+    void evidence_precedes_the_cause_and_is_collapsed_only_if_there_is_one() {
         Page page = new Page("", "", chronicle);
-        page.withExperiments(List.of("passes <without> the crash"));
-        assertThat(page.html()).contains("id=\"experiments\" open>", "passes &lt;without&gt; the crash");
-        page.withCauses(List.of(new Cause(Cause.Kind.TIMEOUT, 1, 1, "", List.of(), List.of(), true)));
-        assertThat(page.html()).contains("id=\"experiments\">");
+        List<Section> evidence = List.of(new Section(Section.Kind.STACK, "Stack:", List.of("at Cart.<init>")));
+        page.withFindings(evidence, Optional.empty());
+        assertThat(page.html()).contains("class=\"evidence\" open>", "at Cart.&lt;init&gt;");
+        page.withFindings(evidence, Optional.of(new Cause(Cause.Kind.RACE, 1, 1, "", List.of(), List.of(), true)));
+        assertThat(page.html()).containsSubsequence("class=\"evidence\">", "id=\"cause\"");
     }
 
     @Test
@@ -118,7 +119,6 @@ class PageContentsTest {
         trace.tell(5, "crash", 1, 1, "");
         trace.tell(9, "violation", 0, 0, "Test: failed");
         Page page = new Page("", "", chronicle);
-        page.withCauses(List.of());
         assertThat(element(page, "data").at("/run/slice").toString()).isEqualTo("[0,2,3]");
     }
 

@@ -91,8 +91,9 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
             names = "--shrink-seconds",
             paramLabel = "SECONDS",
             defaultValue = "20",
-            description = "Time limit for shrinking a failing plan. Time spent waiting for a processor that other"
-                    + " programs use does not count. A limit of 0 disables shrinking (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Budget for shrinking a failing plan, in approximate seconds. It counts simulated events, so"
+                            + " the result is the same on every computer. A budget of 0 disables shrinking (default: ${DEFAULT-VALUE}).")
     private long shrinkSeconds;
 
     @Option(

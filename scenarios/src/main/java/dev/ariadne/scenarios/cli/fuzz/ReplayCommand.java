@@ -23,16 +23,18 @@ import dev.ariadne.sim.run.DebuggedJvm;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.search.Inevitability;
+import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.FaultSelection;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.shrink.PlanShrinker;
+import dev.ariadne.sim.shrink.RunBudget;
+import dev.ariadne.sim.shrink.Variants;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -93,7 +95,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
             names = "--shrink-seconds",
             paramLabel = "SECONDS",
             defaultValue = "600",
-            description = "Time limit for --shrink (default: ${DEFAULT-VALUE}).")
+            description = "Budget for --shrink, in approximate seconds (default: ${DEFAULT-VALUE}).")
     private long shrinkSeconds;
 
     @Option(
@@ -177,7 +179,10 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
         if (shrink) {
             RunResult failed = checked(runner.run(chosen.seed(), chosen));
             Arguments.require(failed.failure() != null, "--shrink needs a run that fails, but this run passes");
-            chosen = PlanShrinker.shrink(runner, failed, Duration.ofSeconds(shrinkSeconds), options.threads())
+            chosen = PlanShrinker.shrink(
+                            new Variants(runner, RunBudget.of(shrinkSeconds, Deadline.none())),
+                            failed,
+                            options.threads())
                     .run()
                     .plan();
         }
@@ -201,7 +206,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
             Arguments.require(inevitableRuns == null, "--inevitable needs a run that fails, but this run passes");
             printPassed(out, run);
         } else {
-            FailureReport.of(new Diagnoser(runner, Duration.ZERO, options).describe(traced))
+            FailureReport.of(new Diagnoser(runner, 0, options).describe(traced))
                     .lines()
                     .forEach(out::println);
             Path kept = savePlan == null && chosen.equals(whole) ? plan : savePlan;

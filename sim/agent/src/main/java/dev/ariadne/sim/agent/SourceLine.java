@@ -4,26 +4,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
-/** A line of the user's code, with the variables that it uses. Rewritten code refers to a line by its {@link #index}, which differs between JVMs. */
+/** A line of the user's code. Rewritten code refers to a line by its {@link #index}, which differs between JVMs. */
 @Internal
 public final class SourceLine {
-    /** The ways in which a line can use a variable. */
-    public enum Use {
-        READS,
-        /** Changes the variable or the collection, array or atomic that it refers to. */
-        CHANGES,
-        /** Gives a local variable a new value. */
-        ASSIGNS,
-    }
-
-    /** One use of a field or local variable. */
-    public record Variable(String name, Use use) {}
 
     private static final Map<String, SourceLine> KNOWN = new HashMap<>();
     private static volatile SourceLine[] all = new SourceLine[1024];
@@ -32,9 +18,6 @@ public final class SourceLine {
     private final StackTraceElement frame;
     private final SourceLine first;
     private volatile boolean isHandler;
-    private final CopyOnWriteArrayList<Variable> variables = new CopyOnWriteArrayList<>();
-    private final Set<String> locals = ConcurrentHashMap.newKeySet();
-    private final Map<String, String> owners = new ConcurrentHashMap<>();
 
     private SourceLine(int index, StackTraceElement frame, @Nullable SourceLine first) {
         this.index = index;
@@ -89,36 +72,6 @@ public final class SourceLine {
     /** Returns the first line of this line's method. */
     public SourceLine first() {
         return first;
-    }
-
-    public void addInstanceField(String name, String owner) {
-        owners.put(name, owner);
-    }
-
-    /** Returns the name of the class through which this line accesses an instance field, or null for any other variable. */
-    public @Nullable String ownerOf(String variable) {
-        return owners.get(variable);
-    }
-
-    public void addLocal(String name) {
-        locals.add(name);
-    }
-
-    /** Returns whether a variable of this line is a local variable or a parameter. */
-    public boolean isLocal(String variable) {
-        return locals.contains(variable);
-    }
-
-    public void add(String variable, Use use) {
-        variables.addIfAbsent(new Variable(variable, use));
-    }
-
-    /** Returns the names of the variables that this line uses in the given way. */
-    public List<String> variables(Use use) {
-        return variables.stream()
-                .filter(variable -> variable.use == use)
-                .map(Variable::name)
-                .toList();
     }
 
     /** Returns text such as {@code Ledger.java:21}. */

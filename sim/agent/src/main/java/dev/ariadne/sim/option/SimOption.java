@@ -20,7 +20,12 @@ import java.util.Optional;
 /** An option of the simulator. Each option is a system property such as {@code sim.keepGoing}, and an environment variable such as {@code SIM_KEEP_GOING}. */
 public enum SimOption {
     SEEDS("sim.seeds", TEXT, BATCH, "5000 501..1000", "Chooses the number or the range of seeds."),
-    TIME("sim.time", DURATION, BATCH, "10m", "Starts no more seeds after this real time."),
+    TIME(
+            "sim.time",
+            DURATION,
+            BATCH,
+            "10m",
+            "Sets a [deadline](failures.md#the-budget) in real time for the search and its reports."),
     THREADS(
             "sim.threads",
             NUMBER,
@@ -32,7 +37,7 @@ public enum SimOption {
             TEXT,
             BATCH,
             "600 0",
-            "Sets the seconds for each stage of shrinking and of the experiments. Zero turns both off. The default is 60, but 20 in a `-Dsim.all` search other than `reproduce`. A replay is shrunk only if this option is set."),
+            "Sets the [budget](failures.md#the-budget) that shrinking and the experiments share. Zero turns both off. The default is 60, but 20 in a `-Dsim.all` search other than `reproduce`. A replay is shrunk only if this option is set."),
     INEVITABLE(
             "sim.inevitable",
             TEXT,

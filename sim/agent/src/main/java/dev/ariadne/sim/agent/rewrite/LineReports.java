@@ -1,7 +1,6 @@
 package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.SourceLine;
-import dev.ariadne.sim.agent.SourceLine.Use;
 import dev.ariadne.sim.agent.rules.Rules;
 import java.util.HashSet;
 import java.util.Set;
@@ -20,7 +19,6 @@ final class LineReports extends MethodVisitor {
     private final String className;
     private final String name;
     private final @Nullable String source;
-    private final LineVariables variables;
 
     private final Set<Label> catchClauses = new HashSet<>();
 
@@ -36,7 +34,6 @@ final class LineReports extends MethodVisitor {
         this.className = className.replace('/', '.');
         this.name = name;
         this.source = source;
-        variables = new LineVariables(name);
     }
 
     @Override
@@ -68,7 +65,6 @@ final class LineReports extends MethodVisitor {
     @Override
     public void visitLabel(Label label) {
         super.visitLabel(label);
-        variables.atLabel(label);
         isCatchDue |= catchClauses.contains(label);
     }
 
@@ -81,7 +77,6 @@ final class LineReports extends MethodVisitor {
             line.markAsHandler();
         }
         isLineDue = true;
-        variables.atLine(line);
     }
 
     /** Emits the reports that are due. This happens only now, because the stack map frame of a label follows its line number. */
@@ -106,39 +101,30 @@ final class LineReports extends MethodVisitor {
     @Override
     public void visitInsn(int opcode) {
         beforeInstruction();
-        if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
-            variables.arrayStore();
-        }
         super.visitInsn(opcode);
     }
 
     @Override
     public void visitVarInsn(int opcode, int slot) {
         beforeInstruction();
-        variables.local(slot, opcode >= Opcodes.ISTORE ? Use.ASSIGNS : Use.READS);
         super.visitVarInsn(opcode, slot);
     }
 
     @Override
     public void visitIincInsn(int slot, int increment) {
         beforeInstruction();
-        variables.local(slot, Use.ASSIGNS);
         super.visitIincInsn(slot, increment);
     }
 
     @Override
     public void visitFieldInsn(int opcode, String type, String field, String descriptor) {
         beforeInstruction();
-        variables.field(opcode, type, field, descriptor);
         super.visitFieldInsn(opcode, type, field, descriptor);
     }
 
     @Override
     public void visitMethodInsn(int opcode, String type, String called, String descriptor, boolean isInterface) {
         beforeInstruction();
-        if (opcode != Opcodes.INVOKESTATIC) {
-            variables.call(type, called);
-        }
         super.visitMethodInsn(opcode, type, called, descriptor, isInterface);
     }
 
@@ -174,18 +160,5 @@ final class LineReports extends MethodVisitor {
     public void visitInvokeDynamicInsn(String called, String descriptor, Handle bootstrap, Object... arguments) {
         beforeInstruction();
         super.visitInvokeDynamicInsn(called, descriptor, bootstrap, arguments);
-    }
-
-    @Override
-    public void visitLocalVariable(
-            String variable, String descriptor, @Nullable String signature, Label start, Label end, int slot) {
-        variables.declares(variable, descriptor, start, end, slot);
-        super.visitLocalVariable(variable, descriptor, signature, start, end, slot);
-    }
-
-    @Override
-    public void visitEnd() {
-        variables.endOfMethod();
-        super.visitEnd();
     }
 }

@@ -6,14 +6,11 @@ import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A traced run and its failure, with the queries that all analyses of {@link Patterns} share. */
-final class Evidence {
-    /** A failure that comes this soon after an activity is probably connected with it. */
-    private static final long SOON_NANOS = 100_000_000;
+final class RunQueries {
 
     final Disruptions disruptions;
     final DisputedValues disputed;
@@ -21,12 +18,11 @@ final class Evidence {
     private final Chronicle chronicle;
     private final List<Activity> activities;
     private final String failure;
-    private final long failureTime;
 
-    Evidence(Chronicle chronicle) {
+    RunQueries(Chronicle chronicle) {
         this.chronicle = chronicle;
         failure = chronicle.violation().map(Event::text).orElse("");
-        failureTime = chronicle.violation().map(Event::time).orElse(Long.MAX_VALUE);
+
         activities = chronicle.activities();
         disruptions = new Disruptions(chronicle);
         places = new Places(chronicle);
@@ -39,10 +35,6 @@ final class Evidence {
 
     String name(long machine) {
         return chronicle.nameOf(machine);
-    }
-
-    long failureTime() {
-        return failureTime;
     }
 
     /** Returns the later activities of all machines, the earliest first. */
@@ -60,14 +52,6 @@ final class Evidence {
         return IntStream.range(1, activity.number())
                 .mapToObj(back -> activities.get(activity.number() - 1 - back))
                 .filter(other -> other.machine() == activity.machine());
-    }
-
-    boolean failsSoonAfter(Activity activity) {
-        return failureTime >= activity.time() && failureTime - activity.time() <= SOON_NANOS;
-    }
-
-    boolean failureMatches(Pattern pattern) {
-        return pattern.matcher(failure).find();
     }
 
     /** Returns whether the failure's message contains the given text, other than as part of a longer word or number. */
