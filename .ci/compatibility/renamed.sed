@@ -3,3 +3,4 @@ s/\bsim\.story\.Causes;/sim.cause.Patterns;/
 s/\bCauses\.of\((.*), true\)/Patterns.of(\1)/
 s/\bCauses\.of\(/Patterns.of(/
 s/\b((\w+(\(\))?\.)*\w+(\(\))?)\.lowLevel\(\)/dev.ariadne.sim.harness.Simulator.of(\1)/g
+s/\.withCauses\(List\.of\((\w+)\)\)/.withFindings(List.of(), java.util.Optional.of(\1))/

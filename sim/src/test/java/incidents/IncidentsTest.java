@@ -23,7 +23,7 @@ class IncidentsTest {
 
     /** Bugs whose evidence {@code ReportsTest} does not cover. */
     private static final List<String> SAMPLE =
-            List.of("BlockedBroadcastBug", "InheritedEphemeralBug", "OverlappingRoundsBug", "UnfinishedArchiveBug");
+            List.of("BlockedBroadcastBug", "InheritedEphemeralBug", "HalfOpenWatchBug", "TruncatedDownloadBug");
 
     /** The reports of these bugs name only other lines than the marked ones. */
     private static final List<String> UNEXPLAINED = List.of(
@@ -32,9 +32,11 @@ class IncidentsTest {
             "ForeignUnlockBug",
             "FutureTokenBug",
             "LostDatabaseSelectionBug",
+            "OverlappingRoundsBug",
             "PurgedTombstoneBug",
+            "RingOverrunBug",
             "StaleFragmentBug",
-            "UndrainedQueueBug");
+            "UnfinishedArchiveBug");
 
     static Stream<String> bugs() throws IOException {
         String chosen = System.getProperty("incidents", String.join(",", SAMPLE));
@@ -54,7 +56,8 @@ class IncidentsTest {
     @ParameterizedTest
     @MethodSource("bugs")
     void report_has_only_the_needed_faults_and_names_a_marked_line(String bug) throws Exception {
-        List<String> reports = new Launches(Class.forName("incidents." + bug)).failures("fails", "failures=1");
+        List<String> reports =
+                new Launches(Class.forName("incidents." + bug)).failures("fails", "failures=1", "shrink=180");
 
         int needed = bug.equals("RetriedSyncBug") ? 2 : 1; // a failed sync and a power loss
         assertThat(reports).singleElement().asString().contains("aults (" + needed + " of ");

@@ -130,7 +130,7 @@ class RacesTest {
     void deadlock_shows_the_switch_that_led_to_it() {
         String report = SAMPLES.report("locks_in_opposite_order");
 
-        assertThat(report).contains("took that lock at", "Thread switches that led to it:");
-        assertThat(report.substring(report.indexOf("Thread switches"))).contains("locks outer", line("inner lock"));
+        assertThat(report).contains("took that lock at", "reverses the two accesses");
+        assertThat(report.substring(report.indexOf("Likely cause"))).contains("locks outer", line("inner lock"));
     }
 }

@@ -3,7 +3,7 @@ package dev.ariadne.sim.cause;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
-import dev.ariadne.sim.cause.FactFinder.Key;
+import dev.ariadne.sim.cause.FactFinder.FactKey;
 import dev.ariadne.sim.cause.FactFinder.Occurrence;
 import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.story.Section;
@@ -27,12 +27,12 @@ final class Differences {
     private static final double BRANCH_MISMATCH_MAX = 0.35;
 
     private final SourceFile.Finder sources;
-    private final Map<Key, Occurrence> facts;
-    private final Multiset<Key> inPassing = LinkedHashMultiset.create();
-    private final Multiset<Key> inFailing = LinkedHashMultiset.create();
+    private final Map<FactKey, Occurrence> facts;
+    private final Multiset<FactKey> inPassing = LinkedHashMultiset.create();
+    private final Multiset<FactKey> inFailing = LinkedHashMultiset.create();
 
     /** The facts that disappear together with one of the faults or thread switches. */
-    private final Set<Key> effects = new LinkedHashSet<>();
+    private final Set<FactKey> effects = new LinkedHashSet<>();
 
     /** The lines that a passing run has reached. A branch from any other line only follows from an earlier difference. */
     private final Set<String> reached = new TreeSet<>();
@@ -60,8 +60,8 @@ final class Differences {
         }
     }
 
-    private Set<Key> addPassing(Chronicle run) {
-        Set<Key> keys = FactFinder.find(run, sources).keySet();
+    private Set<FactKey> addPassing(Chronicle run) {
+        Set<FactKey> keys = FactFinder.find(run, sources).keySet();
         passing++;
         inPassing.addAll(keys);
         keys.stream().filter(key -> key.type() == Fact.Type.BRANCH).forEach(key -> reached.add(key.place()));
@@ -70,9 +70,10 @@ final class Differences {
 
     /** Returns the few facts that agree best with the results of the variants. Without a passing run, returns the latest ones. */
     private Stream<Fact> select(Fact.Type type) {
-        Comparator<Map.Entry<Key, Occurrence>> byTime =
+        Comparator<Map.Entry<FactKey, Occurrence>> byTime =
                 Comparator.comparingLong(each -> each.getValue().time());
-        Comparator<Map.Entry<Key, Occurrence>> byMismatch = Comparator.comparingDouble(each -> mismatch(each.getKey()));
+        Comparator<Map.Entry<FactKey, Occurrence>> byMismatch =
+                Comparator.comparingDouble(each -> mismatch(each.getKey()));
         return facts.entrySet().stream()
                 .filter(each -> each.getKey().type() == type && isRelevant(each.getKey()))
                 .sorted(passing == 0 ? byTime.reversed() : byMismatch.thenComparing(byTime))
@@ -112,14 +113,14 @@ final class Differences {
                 shown.stream().flatMap(fact -> fact.activities().stream()).toList());
     }
 
-    private boolean isRelevant(Key key) {
+    private boolean isRelevant(FactKey key) {
         return key.type() == Fact.Type.BRANCH
                 ? effects.contains(key) && reached.contains(key.place()) && mismatch(key) <= BRANCH_MISMATCH_MAX
                 : passing == 0 || effects.contains(key);
     }
 
     /** Returns the share of the passing variants that have a fact, plus the share of the failing variants that lack it. */
-    private double mismatch(Key key) {
+    private double mismatch(FactKey key) {
         return (double) inPassing.count(key) / Math.max(1, passing)
                 + (double) (failing - inFailing.count(key)) / Math.max(1, failing);
     }

@@ -35,7 +35,7 @@ final class FactFinder {
     private static final Pattern VALUES = Pattern.compile("\\S*\\d\\S*");
 
     /** @param variant distinguishes the facts of one place, such as the branches that leave a line */
-    record Key(Fact.Type type, String place, String variant) {}
+    record FactKey(Fact.Type type, String place, String variant) {}
 
     /** The text of a fact is built only if a report shows it. */
     record Occurrence(long time, Supplier<Fact> fact) {}
@@ -43,7 +43,7 @@ final class FactFinder {
     final Chronicle run;
     private final SourceFile.Finder sources;
     private final IntPredicate isChecker;
-    private final Map<Key, Occurrence> facts = new LinkedHashMap<>();
+    private final Map<FactKey, Occurrence> facts = new LinkedHashMap<>();
 
     private FactFinder(Chronicle run, SourceFile.Finder sources) {
         this.run = run;
@@ -52,7 +52,7 @@ final class FactFinder {
     }
 
     /** Returns the first occurrence of each fact. */
-    static Map<Key, Occurrence> find(Chronicle run, SourceFile.Finder sources) {
+    static Map<FactKey, Occurrence> find(Chronicle run, SourceFile.Finder sources) {
         FactFinder finder = new FactFinder(run, sources);
         for (CodePath path : run.attachments(CodePath.class)) {
             path.exceptions().forEach(thrown -> finder.addException(path, thrown));
@@ -63,7 +63,7 @@ final class FactFinder {
         return finder.facts;
     }
 
-    private void add(Key key, int machine, long time, Supplier<String> predicate, List<Activity> activities) {
+    private void add(FactKey key, int machine, long time, Supplier<String> predicate, List<Activity> activities) {
         if (!isChecker.test(machine)) {
             facts.merge(
                     key,
@@ -82,7 +82,7 @@ final class FactFinder {
         Origin origin = call.origin();
         if (!origin.frames().isEmpty()) {
             add(
-                    new Key(Fact.Type.CHANGED_CALL, Places.stack(origin), variant),
+                    new FactKey(Fact.Type.CHANGED_CALL, Places.stack(origin), variant),
                     call.machine(),
                     call.time(),
                     () -> predicate.get() + " at " + Places.stack(origin),
@@ -106,8 +106,22 @@ final class FactFinder {
                         activity,
                         () -> "had waited " + Sentences.duration(activity.position()) + " for its disk");
             case EXIT -> addCall(activity.target(), activity, () -> "exited with status " + activity.target());
+            case DISCONNECT -> addSilentEnd(activity);
             case LOG -> addLogLine(activity);
             default -> {}
+        }
+    }
+
+    /** Adds the end of a stream unless an exception reports it. */
+    private void addSilentEnd(Activity end) {
+        boolean isThrown = run
+                .activities()
+                .subList(end.number(), run.activities().size())
+                .stream()
+                .takeWhile(next -> next.time() == end.time())
+                .anyMatch(next -> next.kind() == Activity.Kind.EXCEPTION);
+        if (end.text().equals("end of stream") && !isThrown) {
+            addCall("end", end, () -> "read the end of the stream from " + run.nameOf(end.peer()));
         }
     }
 
@@ -119,7 +133,7 @@ final class FactFinder {
                         && !ROUTINE.matcher(log.text()).find()
                         && !log.text().startsWith("operation failed: "))) {
             add(
-                    new Key(
+                    new FactKey(
                             Fact.Type.LOG_LINE,
                             log.origin().line(),
                             VALUES.matcher(log.text()).replaceAll("")),
@@ -144,7 +158,7 @@ final class FactFinder {
                         ? List.of()
                         : List.of(run.activities().get(thrown.activity - 1));
         add(
-                new Key(Fact.Type.EXCEPTION, thrown.lines.toString(), fate),
+                new FactKey(Fact.Type.EXCEPTION, thrown.lines.toString(), fate),
                 path.machine(),
                 thrown.time,
                 () -> "got " + Excerpts.clip(thrown.description, TEXT_LENGTH_MAX) + "\nat " + stack(thrown.lines)
@@ -167,7 +181,7 @@ final class FactFinder {
         SourceLine from = step.from();
         if (from != null && from != step.line()) {
             add(
-                    new Key(Fact.Type.BRANCH, from.toString(), step.line().toString()),
+                    new FactKey(Fact.Type.BRANCH, from.toString(), step.line().toString()),
                     path.machine(),
                     step.time(),
                     () -> "continued from " + from + " to " + step.line() + code(step),
@@ -177,7 +191,7 @@ final class FactFinder {
                     && !method.getMethodName().startsWith("<")
                     && !method.getMethodName().startsWith("$")) {
                 add(
-                        new Key(Fact.Type.METHOD, from.first().toString(), ""),
+                        new FactKey(Fact.Type.METHOD, from.first().toString(), ""),
                         path.machine(),
                         step.time(),
                         () -> Places.method(method),

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.cause;
 
 import com.google.common.collect.EnumMultiset;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Files;
@@ -74,7 +73,8 @@ final class Interventions {
 
     private Optional<Cause> withEachFault(
             Cause hypothesis, BiPredicate<Cause, Experiment> confirms, String intervention) {
-        long end = Iterables.getLast(hypothesis.activities()).time();
+        long end =
+                hypothesis.activities().get(hypothesis.activities().size() - 1).time();
         boolean isConfirmed = experiments.stream()
                 .filter(each -> each.listed.planned() != null && each.fault.time() <= end)
                 .anyMatch(each -> confirms.test(hypothesis, each));

@@ -139,7 +139,7 @@ public final class Investigation {
         }
         ThreadStacks stacks = new ThreadStacks(run, failure, isShown);
         List<Section> evidence = new ArrayList<>(stacks.sections(passing.map(Conclusion.PassingRun::chronicle)));
-        evidence.addAll(history(failure, stacks.failingThread(), confirmed.isPresent()));
+        evidence.addAll(history(failure, stacks.failingThread(), confirmed));
         evidence.removeIf(section -> section.lines().isEmpty());
         return new Conclusion(notes, evidence, confirmed, switches, results, passing.orElse(null));
     }
@@ -147,7 +147,7 @@ public final class Investigation {
     private Optional<Conclusion.PassingRun> removeLastSwitch() {
         Reruns.Rerun without = switchLines.isEmpty()
                 ? Reruns.Rerun.unknown()
-                : reruns.replacing(Iterables.getLast(switchLines), List.of());
+                : reruns.replacing(switchLines.get(switchLines.size() - 1), List.of());
         if (!without.passes()) {
             return Optional.empty();
         }
@@ -156,16 +156,16 @@ public final class Investigation {
     }
 
     /** Returns the sections about the events before the failure. */
-    private List<Section> history(Throwable failure, Optional<ThreadState> failingThread, boolean hasCause) {
+    private List<Section> history(Throwable failure, Optional<ThreadState> failingThread, Optional<Cause> confirmed) {
         List<Section> sections = new ArrayList<>(new OperationHistory(run).sections(failure, failingThread));
         if (!(failure instanceof Alarm)) { // the message of a generic check disputes no data
-            ValueTrail.of(run).ifPresent(sections::add);
+            ValueTrail.of(run, confirmed).ifPresent(sections::add);
         }
         sections.add(differences.events());
-        if (!hasCause) {
+        if (confirmed.isEmpty()) {
             sections.add(differences.methods());
         }
-        if (!hasCause && !experiments.isEmpty()) {
+        if (confirmed.isEmpty() && !experiments.isEmpty()) {
             Experiment last = experiments.get(0);
             // A crash can undo a call that both runs have recorded, so that they show no difference.
             FirstDifference.find(run, last.nearest().chronicle(), last.fault)

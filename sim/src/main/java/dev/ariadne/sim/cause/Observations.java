@@ -56,7 +56,8 @@ final class Observations {
         return Lists.reverse(fault.affectedIn(run)).stream()
                 .filter(call -> call.time() <= fault.time()
                         && call.kind().category() != Activity.Category.LOG
-                        && call.kind() != Kind.CLOSE)
+                        && call.kind() != Kind.CLOSE
+                        && call.kind() != Kind.DISCONNECT)
                 .findFirst()
                 .map(call -> "it began " + Sentences.duration(fault.time() - call.time()) + " after "
                         + run.nameOf(call.machine()) + " " + new Places(run).describe(call));

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.cause;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
@@ -102,7 +101,7 @@ final class OperationHistory {
             lines.subList(END_LENGTH, END_LENGTH + omitted).clear();
             lines.add(END_LENGTH, new Line(time, "... " + omitted + " more", null));
         }
-        lines.addAll(faults(attempts.get(0).start, Iterables.getLast(attempts).end));
+        lines.addAll(faults(attempts.get(0).start, attempts.get(attempts.size() - 1).end));
         lines.sort(Comparator.comparingLong(Line::time));
         return new Section(
                 Section.Kind.HISTORY,

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.cause;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.check.Alarm;
@@ -84,7 +83,7 @@ final class ThreadStacks {
                 .findFirst();
     }
 
-    /** @param passing a passing run, which shows the places where it is normal to wait */
+    /** @param passing a passing run, which shows the places where a long wait is normal */
     List<Section> sections(Optional<Chronicle> passing) {
         Set<ThreadState> shown = new LinkedHashSet<>();
         Stream.concat(
@@ -96,15 +95,25 @@ final class ThreadStacks {
         if (shown.isEmpty()) {
             sections.add(thrownStack());
         }
-        Set<List<String>> known = Stream.concat(shown.stream(), passing.stream().flatMap(ThreadStacks::statesOf))
+        Set<List<String>> known = shown.stream()
                 .map(thread -> frames(thread.stack()))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         threads.stream()
-                .filter(thread -> isStuck(thread) && known.add(frames(thread.stack())))
+                .filter(thread -> isStuck(thread)
+                        && passing.stream().noneMatch(other -> alsoWaitsIn(other, thread))
+                        && known.add(frames(thread.stack())))
                 .limit(THREADS_MAX / 2)
                 .forEach(thread -> addWithHolders(thread, shown));
         shown.stream().limit(THREADS_MAX).map(this::describe).forEach(sections::add);
         return sections;
+    }
+
+    /** Returns whether a thread of another run stops at the same place, and not much later. */
+    private boolean alsoWaitsIn(Chronicle other, ThreadState thread) {
+        return statesOf(other)
+                .anyMatch(twin -> twin.waitStart() < thread.waitStart() + STUCK_NANOS
+                        && frames(twin.stack()).equals(frames(thread.stack()))
+                        && twin.machine() == thread.machine());
     }
 
     private List<Activity> lockActivities(ThreadState thread) {
@@ -176,9 +185,8 @@ final class ThreadStacks {
                 activities.add(call);
             });
         }
-        String since = thread.waitedNanos() == 0
-                ? ""
-                : ", without a timeout since " + Sentences.seconds(thread.time() - thread.waitedNanos());
+        String since =
+                thread.waitedNanos() == 0 ? "" : ", without a timeout since " + Sentences.seconds(thread.waitStart());
         return new Section(
                 Section.Kind.STACK,
                 "Thread \"" + thread.name() + "\" on " + run.nameOf(thread.machine()) + " waits" + awaited + since
@@ -191,7 +199,7 @@ final class ThreadStacks {
     private Section thrownStack() {
         List<String> outer = frames(List.of(failure.getStackTrace()));
         List<String> lines = new ArrayList<>(limited(outer));
-        Throwable root = Iterables.getLast(chainOf(failure));
+        Throwable root = Lists.reverse(chainOf(failure)).get(0);
         List<String> inner = frames(List.of(root.getStackTrace())).stream()
                 .takeWhile(frame -> !outer.contains(frame))
                 .toList();

@@ -2,6 +2,7 @@ package dev.ariadne.sim.cause;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Multimaps;
+import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Explanation;
 import dev.ariadne.sim.story.Section;
 import dev.ariadne.sim.world.Activity;
@@ -29,9 +30,14 @@ final class ValueTrail {
 
     private ValueTrail() {}
 
-    /** Returns the trail of the first disputed value that the programs have sent or written. */
-    static Optional<Section> of(Chronicle run) {
+    /** Returns the trail of the first disputed value that the programs have sent or written, unless the cause already shows that value. */
+    static Optional<Section> of(Chronicle run, Optional<Cause> cause) {
         DisputedValues disputed = DisputedValues.of(run);
+        if (cause.stream()
+                .flatMap(confirmed -> confirmed.details().stream())
+                .anyMatch(line -> disputed.inData(line).isPresent())) {
+            return Optional.empty();
+        }
         long healed = lastHeal(run);
         // The messages after the last fault usually only report the final state to the test.
         List<Activity> effects = run.activities().stream()

@@ -24,4 +24,8 @@ public record ThreadState(
     public String name() {
         return origin.thread();
     }
+
+    public long waitStart() {
+        return time - waitedNanos;
+    }
 }

@@ -743,7 +743,8 @@ function selectEnd() {
   if (axis.run.violation >= 0) select(charts[0], axis.run.violation); else selectTime(charts[0], axis.run.end);
 }
 
-sources.annotate([$('findings'), document.querySelector('h1')], $('excerpts'));
+// The panel shows the source of the cause first.
+sources.annotate([...document.querySelectorAll('#cause'), ...document.querySelectorAll('#findings > :not(#cause)'), document.querySelector('h1')], $('excerpts'));
 $('replay')?.append(copyButton('Copy', $('replay').querySelector('code').textContent));
 $('perfetto').hidden = !data.perfetto;
 $('perfetto').href = encodeURIComponent(data.perfetto);
