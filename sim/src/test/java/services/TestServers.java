@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -99,6 +100,18 @@ public final class TestServers {
             Files.writeString(file, "formatted\n", UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             System.out.println("format ends with " + arguments[0]);
             System.exit(Integer.parseInt(arguments[0]));
+        }
+    }
+
+    /** Keeps its only row in a buffer. */
+    public static final class Unflushed {
+        private Unflushed() {}
+
+        public static void main(String[] arguments) throws IOException, InterruptedException {
+            try (Writer rows = Files.newBufferedWriter(Path.of("rows.db"))) {
+                rows.write("row-1");
+                Thread.sleep(60_000);
+            }
         }
     }
 }

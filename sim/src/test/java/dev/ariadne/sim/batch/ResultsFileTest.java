@@ -127,7 +127,22 @@ class ResultsFileTest {
     }
 
     @Test
-    void diagnosis_has_the_likely_cause_and_the_logs_of_machines() throws IOException {
+    void diagnosis_has_the_confirmed_cause() throws IOException {
+        SeedBatch batch = batch(Map.of("sim.seeds", "1"), sim -> {
+            Machine store = sim.server("store", TestServers.Unflushed.class);
+            sim.runFor(Duration.ofMillis(20));
+            store.kill();
+            sim.always("saved", store.read("rows.db").equals("row-1"), () -> "row-1 is missing");
+        });
+        assertThatThrownBy(batch::check).hasMessageContaining("confirmed: ");
+        JsonNode cause = read("out/results.json").at("/failures/0/diagnosis/causes/0");
+        assertThat(cause.get("kind").asText()).isEqualTo("unflushed-buffer");
+        assertThat(cause.get("machine").asText()).isEqualTo("store");
+        assertThat(cause.at("/sourceLines/0").asText()).startsWith("TestServers.java:");
+    }
+
+    @Test
+    void diagnosis_has_the_evidence_and_the_logs_of_machines() throws IOException {
         SeedBatch batch = batch(Map.of("sim.seeds", "1"), sim -> {
             Machine echo = sim.server("echo", TestServers.Echo.class);
             echo.write("poison", "");
@@ -136,9 +151,9 @@ class ResultsFileTest {
         });
         assertThatThrownBy(batch::check).hasMessageContaining("echo is down");
         JsonNode diagnosis = read("out/results.json").at("/failures/0/diagnosis");
-        assertThat(diagnosis.at("/causes/0/kind").asText()).isEqualTo("process-death");
-        assertThat(diagnosis.at("/causes/0/machine").asText()).isEqualTo("echo");
-        assertThat(diagnosis.at("/causes/0/sourceLines/0").asText()).startsWith("TestServers.java:");
+        assertThat(diagnosis.get("causes")).isEmpty();
+        assertThat(diagnosis.get("evidence").toString())
+                .contains("\"differences\"", "echo got IllegalStateException", "TestServers.java:");
         assertThat(diagnosis.at("/files/logs").toString()).isEqualTo("[\"out/1.echo.log\"]");
         assertThat(top.resolve("out/1.html")).content().contains("throw new IllegalStateException(");
     }

@@ -211,7 +211,7 @@ class SimTestTest {
                     .doesNotContain("-Dsim.faults");
         }
         assertThat(onlyResult("breaks_by_a_crash", "shrink=soon"))
-                .contains("-Dsim.shrink must be a number of seconds, true or false, but is 'soon'");
+                .contains("-Dsim.shrink must be a number, true or false, but is 'soon'");
     }
 
     @Test
