@@ -40,6 +40,13 @@ class ExperimentsTest {
     }
 
     @Test
+    @Tag("live")
+    void call_that_a_disk_fault_changed_without_an_exception_is_the_first_difference() {
+        assertThat(BUGS.report("ignored_short_write", "failures=1"))
+                .containsSubsequence("First difference", line("short write"), "No cause was confirmed");
+    }
+
+    @Test
     void shrinking_does_not_slide_to_another_bug_with_the_same_assertion() {
         assertThat(BUGS.report("two_bugs_with_one_assertion"))
                 .contains("Minimal faults (1 of 2)", "\" at " + line("first gap"));

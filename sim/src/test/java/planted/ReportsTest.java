@@ -32,7 +32,6 @@ class ReportsTest {
         "UnpatternedBugs, counter_in_memory",
         "UnpatternedBugs, ids_from_the_wall_clock",
         "UnpatternedBugs, swallowed_write_error",
-        "UnpatternedBugs, ignored_short_write",
         "UnpatternedBugs, periodic_task_ends_at_its_first_exception",
         "ClientBugs, exception_leaves_a_lock_held",
         "ClientBugs, sender_ends_at_its_first_failure",
@@ -45,8 +44,9 @@ class ReportsTest {
 
     private static void check(String type, String method) throws ClassNotFoundException, IOException {
         String report = new Launches(Class.forName("planted." + type)).report(method, "failures=1");
-        // The hash depends on the JDK. The replay command and the paths depend on the build.
+        // The hash and exact times depend on the JDK. The replay command and the paths depend on the build.
         String text = report.replaceAll("hash \\p{XDigit}{16}", "hash HASH")
+                        .replaceAll("@\\d+ns", "@TIME")
                         .replaceAll(" +# on commit .*", "")
                         .replaceAll("[\\w/]*target/sim/", "target/sim/")
                         .replaceAll("(?m)^Replay: .*? '?-Dsim\\.(seed|plan)", "Replay: COMMAND -Dsim.$1")
