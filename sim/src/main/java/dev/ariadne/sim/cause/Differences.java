@@ -50,6 +50,11 @@ final class Differences {
         effects.addAll(Sets.difference(facts.keySet(), addPassing(run)));
     }
 
+    /** Omits the operations that merely failed. They add nothing to a confirmed cause. */
+    void omitFailedOperations() {
+        effects.removeIf(FactKey::isFailedOperation);
+    }
+
     /** Adds a run in which a fault is moved or shortened. */
     void add(Reruns.Rerun variant) {
         if (variant.passes()) {

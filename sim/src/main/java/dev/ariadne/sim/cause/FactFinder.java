@@ -26,6 +26,7 @@ final class FactFinder {
     private static final int TEXT_LENGTH_MAX = 140;
     private static final int CODE_LENGTH_MAX = 70;
     private static final int FRAMES_MAX = 5;
+    private static final String ESCAPED_FATE = "was caught outside your code";
 
     /** Matches the lines of a stack trace, and the lines of the routine log levels. */
     private static final Pattern ROUTINE =
@@ -35,7 +36,12 @@ final class FactFinder {
     private static final Pattern VALUES = Pattern.compile("\\S*\\d\\S*");
 
     /** @param variant distinguishes the facts of one place, such as the branches that leave a line */
-    record FactKey(Fact.Type type, String place, String variant) {}
+    record FactKey(Fact.Type type, String place, String variant) {
+        /** Returns whether an exception failed a whole operation, which is the usual effect of any fault. */
+        boolean isFailedOperation() {
+            return type == Fact.Type.EXCEPTION && variant.equals(ESCAPED_FATE);
+        }
+    }
 
     /** The text of a fact is built only if a report shows it. */
     record Occurrence(long time, Supplier<Fact> fact) {}
@@ -150,7 +156,7 @@ final class FactFinder {
                 ? "was left in a future that the program never read"
                 : switch (thrown.fate) {
                     case CAUGHT -> "was caught at " + thrown.handler;
-                    case ESCAPED -> "was caught outside your code";
+                    case ESCAPED -> ESCAPED_FATE;
                     case UNCAUGHT -> "ended its thread";
                 };
         List<Activity> activities =

@@ -161,6 +161,7 @@ public final class Investigation {
         if (!(failure instanceof Alarm)) { // the message of a generic check disputes no data
             ValueTrail.of(run, confirmed).ifPresent(sections::add);
         }
+        confirmed.ifPresent(any -> differences.omitFailedOperations());
         sections.add(differences.events());
         if (confirmed.isEmpty()) {
             sections.add(differences.methods());
