@@ -1,5 +1,6 @@
 package dev.ariadne.sim.cause;
 
+import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.ListedFault;
 import dev.ariadne.sim.story.Section;
@@ -27,7 +28,7 @@ public record Conclusion(
         List<String> experiments,
         @Nullable PassingRun passing) {
     public static final Conclusion NONE =
-            new Conclusion(Map.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), null);
+            new Conclusion(ImmutableMap.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), null);
 
     /** A passing variant, with a title such as "Without the fault". */
     public record PassingRun(String title, Chronicle chronicle) {}

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.cause;
 
+import com.google.common.collect.ImmutableSet;
 import dev.ariadne.sim.debug.StateLoss;
 import dev.ariadne.sim.debug.StateWatch;
 import dev.ariadne.sim.story.Abbreviation;
@@ -29,12 +30,12 @@ public final class RestartedState {
         if (!hasRestartedProgram(failing)) {
             return Optional.empty();
         }
-        StateWatch survey = new StateWatch(failing, Set.of());
+        StateWatch survey = new StateWatch(failing, ImmutableSet.of());
         if (!survey.perform(reruns::with).fails()) {
             return Optional.empty();
         }
         for (StateLoss loss : candidates(survey.losses())) {
-            StateWatch keeping = new StateWatch(failing, Set.of(loss.variable()));
+            StateWatch keeping = new StateWatch(failing, ImmutableSet.of(loss.variable()));
             if (keeping.perform(reruns::with).passes() && !keeping.carried().isEmpty()) {
                 return Optional.of(describe(loss, failing.nameOf(loss.variable().machine())));
             }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.story;
 
+import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Chronicle;
@@ -29,7 +30,7 @@ public final class Explanation {
     private final Chronicle chronicle;
     private final Sentences sentences;
     private final Map<TimedFault, String> otherwise = new LinkedHashMap<>();
-    private Map<ListedFault, List<String>> notes = Map.of();
+    private Map<ListedFault, List<String>> notes = ImmutableMap.of();
 
     /** @param chronicle the events of a run that ended with a violation */
     public Explanation(Chronicle chronicle) {
