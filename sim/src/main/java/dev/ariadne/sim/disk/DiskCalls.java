@@ -9,6 +9,7 @@ import dev.ariadne.sim.world.World;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -184,6 +185,15 @@ final class DiskCalls {
         unsettled.put(file.id, file);
         touch(file, end);
         reportChanges(file);
+    }
+
+    /** Gives a file that has only holes the given pages of an image, as if they had been written and synced. */
+    void attach(SimFile file, FileImage image, BitSet pages) {
+        settle();
+        file.attach(image, pages);
+        if (linux != null) {
+            linux.attach(file.id, image, pages);
+        }
     }
 
     private void reportChanges(SimFile file) {

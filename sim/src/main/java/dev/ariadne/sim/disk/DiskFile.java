@@ -78,6 +78,12 @@ public final class DiskFile implements Closeable {
         return end + write(end, from);
     }
 
+    /** Gives a new file the contents of an image. Call this in {@link SimDisk#aside}, and sync the file before simulated time passes. */
+    @Internal
+    public void install(FileImage image) throws IOException {
+        calls.transfers.install(file(), name, image);
+    }
+
     /** Sets the length. Bytes beyond it are discarded, and added bytes are zero. */
     public void truncate(long size) throws IOException {
         checkArgument(size <= bytesMax, "length %s of %s", size, name);

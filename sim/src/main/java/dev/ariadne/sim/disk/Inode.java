@@ -2,6 +2,7 @@ package dev.ariadne.sim.disk;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -45,6 +46,11 @@ final class Inode {
     private final TreeMap<Long, Page> pages = new TreeMap<>();
     private final TreeSet<Long> dirty = new TreeSet<>();
 
+    private FileImage base = FileImage.EMPTY;
+
+    /** The durable pages that are still only in {@link #base}. A page moves to {@link #pages} before its first change. */
+    private final BitSet inBase = new BitSet(0);
+
     /** The pages that the device is writing, with the contents that were submitted. */
     private final TreeMap<Long, byte[]> inFlight = new TreeMap<>();
 
@@ -84,6 +90,7 @@ final class Inode {
     Inode copy() {
         Inode copy = new Inode(id);
         pages.forEach((index, page) -> copy.pages.put(index, page.copy()));
+        copy.attach(base, inBase);
         copy.dirty.addAll(dirty);
         copy.inFlight.putAll(inFlight);
         copy.remapped.addAll(remapped);
@@ -121,7 +128,7 @@ final class Inode {
 
     boolean hasBlock(long index) {
         Page page = pages.get(index);
-        return page != null && page.stored != null;
+        return page == null ? isInBase(index) : page.stored != null;
     }
 
     /** Returns whether a page has a block, or is being written to a new one. */
@@ -134,6 +141,29 @@ final class Inode {
         return dirty.stream().anyMatch(index -> !isAllocated(index));
     }
 
+    // Pages from an image.
+
+    /** Gives a file that has only holes the given pages of an image, as if they had been written and synced. */
+    void attach(FileImage image, BitSet indexes) {
+        base = image;
+        inBase.or(indexes);
+    }
+
+    private boolean isInBase(long index) {
+        return index < inBase.length() && inBase.get((int) index);
+    }
+
+    private void loadFromBase(long index) {
+        if (isInBase(index)) {
+            inBase.clear((int) index);
+            Page page = new Page();
+            page.cached = trimmed(base.page((int) index), PAGE);
+            page.stored = page.cached;
+            page.recovered = page.cached;
+            pages.put(index, page);
+        }
+    }
+
     // The page cache.
 
     void write(long offset, byte[] bytes) {
@@ -141,6 +171,7 @@ final class Inode {
             long index = (offset + done) / PAGE;
             int from = (int) ((offset + done) % PAGE);
             int count = Math.min(bytes.length - done, PAGE - from);
+            loadFromBase(index);
             Page page = pages.computeIfAbsent(index, any -> new Page());
             byte[] next = bytes;
             if (count != PAGE || bytes.length != PAGE) {
@@ -169,6 +200,9 @@ final class Inode {
 
     /** Sets the length, frees the blocks beyond it, and zeroes the rest of the last page in the cache. No page may be in flight. */
     void truncate(long newSize) {
+        for (long index = newSize / PAGE; index < inBase.length(); index++) {
+            loadFromBase(index);
+        }
         long limit = (newSize + PAGE - 1) / PAGE;
         dirty.tailSet(limit).clear();
         pages.tailMap(limit).forEach((index, page) -> {
@@ -324,7 +358,7 @@ final class Inode {
 
     /** Returns the contents of the file in the page cache. */
     SparseBytes contents() {
-        SparseBytes contents = new SparseBytes();
+        SparseBytes contents = SparseBytes.backedBy(base, inBase);
         pages.forEach((index, page) -> contents.setPage(index, page.cached));
         return contents;
     }

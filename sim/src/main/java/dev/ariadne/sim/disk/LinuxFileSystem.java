@@ -2,6 +2,7 @@ package dev.ariadne.sim.disk;
 
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -161,6 +162,18 @@ abstract class LinuxFileSystem {
         }
     }
 
+    /** Gives a file the given pages of an image. No call may be ahead of the world's clock. */
+    void attach(long file, FileImage image, BitSet pages) {
+        // Each page counts as much as its write, because the time of a sweep decides whether deleted files are flushed.
+        for (int left = pages.cardinality(); left > 0; left--) {
+            advance(world.now());
+            workUntilSweep -= 2;
+        }
+        Inode inode = inode(file);
+        inode.attach(image, pages);
+        updateModificationTime(inode);
+    }
+
     /**
      * Queues a directory operation.
      *
@@ -310,13 +323,17 @@ abstract class LinuxFileSystem {
         return inodes.computeIfAbsent(id, Inode::new);
     }
 
-    private void write(Inode inode, long offset, byte[] bytes) {
-        long oldSize = inode.size();
+    private void updateModificationTime(Inode inode) {
         long tick = (now + tickOffset) / TICK_NANOS;
         if (inode.modifiedTick != tick) {
             inode.modifiedTick = tick;
             log(inode.id, false);
         }
+    }
+
+    private void write(Inode inode, long offset, byte[] bytes) {
+        long oldSize = inode.size();
+        updateModificationTime(inode);
         inode.write(offset, bytes);
         if (inode.isInFlight(offset, offset + bytes.length)
                 && draws(inode, "race").chance(0.5)) {

@@ -5,6 +5,7 @@ import static com.google.common.base.Verify.verify;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
@@ -132,6 +133,12 @@ final class SimFile extends Node {
 
     void truncate(long start, long end, long newSize) {
         add(new Change.OfFile(start, end, newSize, Math.max(0, size - newSize), null, size, newSize, true));
+    }
+
+    /** Gives a file that has only holes the given pages of an image, as if they had been written and synced. */
+    void attach(FileImage image, BitSet pages) {
+        certain = SparseBytes.backedBy(image, pages);
+        visible = certain.copy();
     }
 
     private void add(Change.OfFile change) {

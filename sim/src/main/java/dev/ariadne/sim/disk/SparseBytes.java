@@ -3,6 +3,7 @@ package dev.ariadne.sim.disk;
 import dev.ariadne.sim.world.Mixer;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
@@ -30,6 +31,11 @@ final class SparseBytes {
     /** A shared array that stands in for every chunk of zeros, so that preallocated files need little memory. It is never modified. */
     private static final byte[] FULL_OF_ZEROS = new byte[CHUNK];
 
+    /** Marks a chunk whose bytes are in {@link #base}. */
+    private static final byte[] IN_BASE = new byte[CHUNK];
+
+    private FileImage base = FileImage.EMPTY;
+
     /** Chunks of up to {@link #CHUNK} bytes. The bytes beyond the end of a short chunk are zero. */
     private byte[][] chunks = {};
 
@@ -39,10 +45,23 @@ final class SparseBytes {
     /** The chunks beyond {@link #NEAR_BYTES}, by index. Copies do not share them. */
     private final TreeMap<Long, byte[]> far = new TreeMap<>();
 
+    /** Returns an array that reads the given whole pages from a file image. They must be below {@link #NEAR_BYTES}. */
+    static SparseBytes backedBy(FileImage base, BitSet pages) {
+        SparseBytes bytes = new SparseBytes();
+        bytes.base = base;
+        bytes.growTo(pages.length() - 1);
+        for (int index = pages.nextSetBit(0); index >= 0; index = pages.nextSetBit(index + 1)) {
+            bytes.chunks[index] = IN_BASE;
+            bytes.shared[index] = true;
+        }
+        return bytes;
+    }
+
     private byte[] chunk(long index) {
-        return index < chunks.length
-                ? chunks[(int) index]
-                : index < NEAR_CHUNKS ? ZEROS : far.getOrDefault(index, ZEROS);
+        if (index < chunks.length) {
+            return chunks[(int) index] == IN_BASE ? base.page((int) index) : chunks[(int) index];
+        }
+        return index < NEAR_CHUNKS ? ZEROS : far.getOrDefault(index, ZEROS);
     }
 
     /** Returns true if nothing was written in the chunk that contains a position. */
@@ -63,6 +82,7 @@ final class SparseBytes {
     SparseBytes copy() {
         Arrays.fill(shared, true);
         SparseBytes copy = new SparseBytes();
+        copy.base = base;
         copy.chunks = chunks.clone();
         copy.shared = shared.clone();
         far.forEach((index, chunk) -> copy.far.put(index, chunk == FULL_OF_ZEROS ? chunk : chunk.clone()));
@@ -169,7 +189,7 @@ final class SparseBytes {
             int index = (int) (at >> CHUNK_BITS);
             int inChunk = (int) (at & (CHUNK - 1));
             int limit = inChunk + (int) Math.min(to - at, CHUNK - inChunk);
-            if (inChunk == 0 && isZeroFrom(chunks[index], Math.min(limit, chunks[index].length))) {
+            if (inChunk == 0 && isZeroFrom(chunk(index), Math.min(limit, chunks[index].length))) {
                 chunks[index] = ZEROS;
             } else if (inChunk < chunks[index].length) {
                 Arrays.fill(own(index, 0), inChunk, Math.min(limit, chunks[index].length), (byte) 0);
@@ -201,7 +221,7 @@ final class SparseBytes {
     long hash(long size) {
         if (size <= HASHED_WHOLE_MAX) {
             boolean isWhole = chunks.length > 0 && chunks[0].length >= size;
-            return Mixer.hash(isWhole ? chunks[0] : read(0, (int) size), 0, (int) size);
+            return Mixer.hash(isWhole ? chunk(0) : read(0, (int) size), 0, (int) size);
         }
         long hash = size;
         for (int index = 0; index < chunks.length; index++) {
@@ -235,7 +255,7 @@ final class SparseBytes {
         }
         int index = (int) number;
         growTo(index);
-        byte[] chunk = chunks[index];
+        byte[] chunk = chunk(index);
         if (length > chunk.length) {
             chunk = Arrays.copyOf(chunk, Math.max(length, Math.min(CHUNK, 2 * chunk.length)));
         } else if (shared[index]) {

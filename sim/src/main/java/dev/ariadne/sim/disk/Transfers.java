@@ -7,6 +7,7 @@ import dev.ariadne.sim.world.Mixer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.Predicate;
 
 /** The calls that read and change the contents of files, including the effects of faults on them. */
@@ -81,6 +82,21 @@ final class Transfers {
             throw new IOException("write to " + name + " failed after " + count + " bytes (injected)");
         }
         return count;
+    }
+
+    /** Implements {@link DiskFile#install}. It shares the image's whole pages where that is possible, and writes the other pages. */
+    void install(SimFile file, String name, FileImage image) throws IOException {
+        checkArgument(file.size() == 0 && !file.isUnsettled(), "%s is not a new file", name);
+        truncate(file, name, image.size());
+        boolean crashCanUndo = clock.earliest() > calls.world.now();
+        int sharedLimit = crashCanUndo ? 0 : (int) (Math.min(image.size(), SparseBytes.NEAR_BYTES) / Inode.PAGE);
+        BitSet shared = image.dataPagesBelow(sharedLimit);
+        if (!shared.isEmpty()) {
+            calls.attach(file, image, shared);
+        }
+        for (int page = image.nextDataPage(sharedLimit); page >= 0; page = image.nextDataPage(page + 1)) {
+            write(file, name, (long) page * Inode.PAGE, ByteBuffer.wrap(image.page(page)));
+        }
     }
 
     /** Returns how many bytes of a write fit on the disk. The result is at least one. */

@@ -1,27 +1,25 @@
 package dev.ariadne.sim.machine;
 
 import dev.ariadne.sim.disk.Attributes;
+import dev.ariadne.sim.disk.Attributes.Kind;
+import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.DiskFile;
+import dev.ariadne.sim.disk.FileImage;
+import dev.ariadne.sim.disk.FileImage.SegmentStore;
 import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.FileTree.Opening;
 import dev.ariadne.sim.disk.SimDisk;
+import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** An immutable copy of a directory of a machine. Other runs install it, so that they need not repeat the work that created it. */
 @Internal
 public final class DiskImage {
-    private static final int PAGE_BYTES = 4096;
-    private static final byte[] ZEROS = new byte[PAGE_BYTES];
-
-    /** @param pages the pages of a file that are not all zero, by their positions */
-    private record Entry(String path, Attributes attributes, Map<Long, byte[]> pages, String linkTarget) {}
+    private record Entry(String path, Kind kind, Stamps stamps, FileImage contents, String linkTarget) {}
 
     /** A directory precedes its contents. */
     private final List<Entry> entries = new ArrayList<>();
@@ -43,31 +41,58 @@ public final class DiskImage {
 
     private void add(FileTree tree, String path) throws IOException {
         Attributes attributes = tree.attributes(path, false);
-        switch (attributes.kind()) {
-            case FILE -> entries.add(new Entry(path, attributes, pages(tree, path), ""));
-            case DIRECTORY -> {
-                entries.add(new Entry(path, attributes, Map.of(), ""));
-                for (String name : tree.list(path)) {
-                    add(tree, path + "/" + name);
-                }
+        Kind kind = attributes.kind();
+        FileImage contents = kind == Kind.FILE ? contents(tree, path) : FileImage.EMPTY;
+        String linkTarget = kind == Kind.SYMBOLIC_LINK ? tree.readLink(path) : "";
+        entries.add(new Entry(path, kind, attributes.stamps(), contents, linkTarget));
+        if (kind == Kind.DIRECTORY) {
+            for (String name : tree.list(path)) {
+                add(tree, path + "/" + name);
             }
-            default -> entries.add(new Entry(path, attributes, Map.of(), tree.readLink(path)));
         }
     }
 
-    private static Map<Long, byte[]> pages(FileTree tree, String path) throws IOException {
-        Map<Long, byte[]> pages = new TreeMap<>();
+    private static FileImage contents(FileTree tree, String path) throws IOException {
         try (DiskFile file = tree.open(path, 0)) {
-            long size = file.size();
-            for (long position = 0; position < size; position += PAGE_BYTES) {
-                byte[] page = new byte[(int) Math.min(PAGE_BYTES, size - position)];
-                file.peek(position, ByteBuffer.wrap(page));
-                if (!Arrays.equals(page, 0, page.length, ZEROS, 0, page.length)) {
-                    pages.put(position, page);
-                }
-            }
+            return FileImage.of(file);
         }
-        return pages;
+    }
+
+    /** Writes the names and attributes to the output, and the files' data to the store. */
+    public void encode(DataOutput out, SegmentStore store) throws IOException {
+        out.writeInt(entries.size());
+        for (Entry entry : entries) {
+            out.writeUTF(entry.path);
+            out.writeUTF(entry.kind.name());
+            out.writeLong(entry.stamps.createdMillis());
+            out.writeLong(entry.stamps.modifiedMillis());
+            out.writeLong(entry.stamps.accessedMillis());
+            out.writeInt(entry.stamps.permissions());
+            out.writeLong(entry.stamps.changedMillis());
+            out.writeInt(entry.stamps.modifiedExtraNanos());
+            out.writeInt(entry.stamps.accessedExtraNanos());
+            entry.contents.encode(out, store);
+            out.writeUTF(entry.linkTarget);
+        }
+    }
+
+    /** Reads the output of {@link #encode}. */
+    public static DiskImage decode(DataInput in, SegmentStore store) throws IOException {
+        DiskImage image = new DiskImage();
+        for (int left = in.readInt(); left > 0; left--) {
+            String path = in.readUTF();
+            Kind kind = Kind.valueOf(in.readUTF());
+            Stamps stamps = new Stamps(
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong(),
+                    in.readInt(),
+                    in.readLong(),
+                    in.readInt(),
+                    in.readInt());
+            image.entries.add(new Entry(path, kind, stamps, FileImage.decode(in, store), in.readUTF()));
+        }
+        return image;
     }
 
     /** Writes the directory durably to a machine that does not have it yet. */
@@ -84,14 +109,11 @@ public final class DiskImage {
     }
 
     private static void create(FileTree tree, Entry entry) throws IOException {
-        Attributes.Stamps stamps = entry.attributes.stamps();
-        switch (entry.attributes.kind()) {
+        Stamps stamps = entry.stamps;
+        switch (entry.kind) {
             case FILE -> {
                 try (DiskFile file = tree.open(entry.path, stamps.permissions(), Opening.CREATE, Opening.WRITE)) {
-                    file.truncate(entry.attributes.size());
-                    for (Map.Entry<Long, byte[]> page : entry.pages.entrySet()) {
-                        file.write(page.getKey(), ByteBuffer.wrap(page.getValue()));
-                    }
+                    file.install(entry.contents);
                 }
             }
             case DIRECTORY -> tree.createDirectory(entry.path, stamps.permissions());

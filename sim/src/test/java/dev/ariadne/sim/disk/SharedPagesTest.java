@@ -46,6 +46,27 @@ class SharedPagesTest {
         assertThat(bytesIn(rig.disk)).isBetween((long) SIZE, SIZE * 11L / 10);
     }
 
+    @ParameterizedTest
+    @EnumSource(DiskModel.class)
+    void installed_file_copies_only_the_pages_that_change(DiskModel model) throws Exception {
+        FileImage image = FileImage.of(new DiskRig().file("data", DiskRig.filled(SIZE, 'x')));
+        DiskRig rig = new DiskRig();
+        rig.disk.use(model);
+        DiskFile file = rig.disk.aside(() -> {
+            DiskFile created = rig.file("data", new byte[0]);
+            created.install(image);
+            created.sync();
+            return created;
+        });
+
+        write(file, SIZE / 2, new Random(1));
+        sync(rig, file);
+        rig.crash(rig.now(), Crash.POWER_FAILURE);
+
+        assertThat(DiskRig.contents(rig.disk, "data")).hasSize(SIZE);
+        assertThat(bytesIn(rig.disk)).isLessThan(SIZE / 50);
+    }
+
     private static void write(DiskFile file, int position, Random random) throws IOException {
         byte[] bytes = new byte[1_000];
         random.nextBytes(bytes);
