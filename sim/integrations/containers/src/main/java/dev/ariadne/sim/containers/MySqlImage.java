@@ -132,7 +132,8 @@ final class MySqlImage {
                 .map(String::valueOf)
                 .toList();
         boolean hasZones = variable("INITDB_SKIP_TZINFO").isEmpty();
-        return Images.of(user, List.of(MySqlImage.class, product.program.path(), permanent, hasZones), sim -> {
+        List<Object> key = List.of(MySqlImage.class, Product.class, product.program.path(), permanent, hasZones);
+        return Images.of(user, key, sim -> {
                     MySqlServer server = new MySqlServer(sim, "db", product, product.initialized(sim, permanent));
                     permanent.forEach(server::addOption);
                     server.createAccounts("root");

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +53,10 @@ final class InstalledFiles {
     private final List<String> roots = new ArrayList<>(SYSTEM);
     private final Map<Object, Long> numbers = new HashMap<>();
     private final Set<RandomAccessFile> openFiles = new HashSet<>();
+    private final Consumer<FileAccess> recorder;
 
-    InstalledFiles(Path program) throws IOException {
+    InstalledFiles(Path program, Consumer<FileAccess> recorder) throws IOException {
+        this.recorder = recorder;
         for (Path file : List.of(program, program.toRealPath())) {
             Path folder = Objects.requireNonNull(file.getParent());
             boolean isInstallation = folder.getNameCount() > 1 && (folder.endsWith("bin") || folder.endsWith("sbin"));
@@ -85,6 +88,7 @@ final class InstalledFiles {
 
     /** Returns the inode that shows a real file at a path of the machine, or null if there is no such file. */
     private @Nullable RealInode find(String path, Path real) throws IOException {
+        recorder.accept(new FileAccess(FileAccess.Kind.LOOKUP, real));
         try {
             BasicFileAttributes attributes =
                     Files.readAttributes(real, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
@@ -106,6 +110,14 @@ final class InstalledFiles {
         String target =
                 real.resolveSibling(Files.readSymbolicLink(real)).normalize().toString();
         return isWithinAny(target, OF_MACHINE) || (path.equals(real.toString()) && isWithinAny(target, roots));
+    }
+
+    static List<String> namesIn(Path directory) throws IOException {
+        try (Stream<Path> all = Files.list(directory)) {
+            return all.map(entry -> String.valueOf(entry.getFileName()))
+                    .sorted()
+                    .toList();
+        }
     }
 
     private long numberOf(BasicFileAttributes attributes) {
@@ -170,11 +182,8 @@ final class InstalledFiles {
 
         @Override
         public List<String> list() throws IOException {
-            try (Stream<Path> all = Files.list(real)) {
-                return all.map(entry -> String.valueOf(entry.getFileName()))
-                        .sorted()
-                        .toList();
-            }
+            recorder.accept(new FileAccess(FileAccess.Kind.READ, real));
+            return namesIn(real);
         }
 
         @Override
@@ -191,6 +200,7 @@ final class InstalledFiles {
         OpenFile(RealInode inode, int flags) throws IOException {
             super(inode, flags);
             real = inode.real;
+            recorder.accept(new FileAccess(FileAccess.Kind.READ, real));
             content = new RandomAccessFile(real.toFile(), "r");
             openFiles.add(content);
         }

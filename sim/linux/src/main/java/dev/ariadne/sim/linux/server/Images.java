@@ -4,6 +4,9 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.linux.Linux;
+import dev.ariadne.sim.linux.file.AccessRecorder;
+import dev.ariadne.sim.linux.file.FileAccess;
+import dev.ariadne.sim.linux.server.ImageCache.Prepared;
 import dev.ariadne.sim.machine.DiskImage;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
@@ -14,39 +17,55 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Prepares the data directories from which servers start. Each is prepared once in a JVM, in a simulation of its own. */
+/** Prepares the data directories from which servers start. Each is prepared in a simulation of its own, unless the {@link ImageCache} has it. */
 public final class Images {
     /** The directory that an image holds. */
     public static final String DIRECTORY = "/data";
 
     private static final String FAILURE = "The server's data could not be prepared. ";
 
-    /** Each value is a list of images, or the message of a failure, which is not repeated for every seed. */
-    private static final Map<Object, Object> prepared = new HashMap<>();
+    private static final Images SHARED = new Images(ImageCache.open());
 
-    private Images() {}
+    /** Each value is a {@link Prepared}, or the message of a failure, which is not repeated for every seed. */
+    private final Map<Object, Object> prepared = new HashMap<>();
+
+    private final ImageCache cache;
+
+    Images(ImageCache cache) {
+        this.cache = cache;
+    }
 
     /**
      * Returns the data directory of each server that a recipe returns, after a graceful stop. It fails the given run if the recipe fails.
      *
-     * @param key identifies the recipe and all of its inputs
+     * @param key identifies the recipe and all of its inputs, except the installed files that its programs access. Other JVMs reuse the result
+     *     only if the key consists of lists, strings, booleans, paths, {@link FileAccess}es and classes. A class stands for all code in its jar
+     *     or folder, so the key must name a class from each module of the recipe.
      */
-    public static synchronized List<DiskImage> of(Sim user, Object key, Function<Sim, List<Machine>> recipe) {
+    public static List<DiskImage> of(Sim user, List<?> key, Function<Sim, List<Machine>> recipe) {
+        return SHARED.get(user, key, recipe);
+    }
+
+    synchronized List<DiskImage> get(Sim user, List<?> key, Function<Sim, List<Machine>> recipe) {
         Object result = prepared.get(key);
         if (result == null) {
-            result = prepare(recipe);
+            OptionalLong cacheKey = RecipeKey.of(key);
+            Prepared cached = cache.read(cacheKey);
+            result = cached != null ? cached : prepare(cacheKey, recipe);
             prepared.put(key, result);
         }
-        if (result instanceof List<?> images) {
-            return images.stream().map(DiskImage.class::cast).toList();
+        if (result instanceof Prepared data) {
+            data.accesses().forEach(AccessRecorder.of(user.world().trace())); // the user may be another recipe
+            return data.images();
         }
         throw user.fail(result.toString());
     }
 
-    private static Object prepare(Function<Sim, List<Machine>> recipe) {
+    private Object prepare(OptionalLong cacheKey, Function<Sim, List<Machine>> recipe) {
         List<DiskImage> images = new ArrayList<>();
         Simulation simulation = sim -> {
             List<Machine> servers = recipe.apply(sim);
@@ -62,10 +81,13 @@ public final class Images {
                 images.add(DiskImage.of(server, DIRECTORY));
             }
         };
-        var violation = Sim.play(simulation, 0, Budget.USUAL, new Trace()).violation();
-        return violation == null
-                ? images
-                : FAILURE + violation.detail().replace(FAILURE, ""); // a recipe may use other images
+        Trace trace = new Trace();
+        try (AccessRecorder recorder = AccessRecorder.start(trace)) {
+            var violation = Sim.play(simulation, 0, Budget.USUAL, trace).violation();
+            return violation == null
+                    ? cache.write(cacheKey, new Prepared(images, recorder.accesses()))
+                    : FAILURE + violation.detail().replace(FAILURE, ""); // a recipe may use other images
+        }
     }
 
     /** Runs a program that creates the data directory and exits, and returns the directory. */
@@ -76,7 +98,7 @@ public final class Images {
 
     /** @param preparation writes the files that the program needs */
     public static DiskImage initialized(
-            Sim user, Object key, JavaProgram program, List<String> arguments, Consumer<Machine> preparation) {
+            Sim user, List<?> key, JavaProgram program, List<String> arguments, Consumer<Machine> preparation) {
         return of(user, key, sim -> {
                     Machine machine = inThePast(sim.server("init", program, arguments.toArray(String[]::new)), 3);
                     preparation.accept(machine);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.bson.BsonDocument;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -131,7 +132,7 @@ public final class MongoDb {
         });
         List<DiskImage> images = Images.of(
                 sim,
-                List.of(MONGOD.path(), hosts, isReplicaSet, commands),
+                List.of(MongoDb.class, BsonDocument.class, MONGOD.path(), hosts, isReplicaSet, commands),
                 preparation -> new MongoDb(preparation, hosts, isReplicaSet).prepare(commands));
         MongoDb db = new MongoDb(sim, hosts, isReplicaSet);
         for (int index = 0; index < hosts.size(); index++) {

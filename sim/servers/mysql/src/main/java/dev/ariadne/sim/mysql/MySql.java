@@ -79,7 +79,8 @@ public final class MySql {
 
     private static DiskImage image(Sim user, Schema schema) {
         boolean isEmpty = schema.scripts.isEmpty() && schema.migrations.isEmpty();
-        return Images.of(user, List.of(Product.MYSQL.program.path(), schema.scripts, schema.migrations), sim -> {
+        List<Object> key = List.of(MySql.class, Product.MYSQL.program.path(), schema.scripts, schema.migrations);
+        return Images.of(user, key, sim -> {
                     MySql db = new MySql(
                             sim, "db", isEmpty ? Product.MYSQL.initialized(sim, List.of()) : image(sim, Schema.sql()));
                     Images.inThePast(db.machine(), isEmpty ? 2 : 1);

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.linux.Linux;
+import dev.ariadne.sim.linux.file.FileAccess;
 import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
@@ -39,31 +40,50 @@ public record Initdb(String superuser, List<String> arguments, Map<String, Strin
     /** Returns a program for a machine, with the environment of this cluster. */
     JavaProgram program(String path) {
         JavaProgram program = Linux.program(path).withEnvironment("TZ", "UTC");
-        for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
-            program = program.withEnvironment(
-                    variable.getKey(), variable.getKey().equals(LOCALE_PATH) ? LOCALES : variable.getValue());
+        for (Map.Entry<String, String> variable : machineEnvironment().entrySet()) {
+            program = program.withEnvironment(variable.getKey(), variable.getValue());
         }
         return program;
     }
 
+    private Map<String, String> machineEnvironment() {
+        Map<String, String> variables = new TreeMap<>(environment);
+        variables.replace(LOCALE_PATH, LOCALES);
+        return variables;
+    }
+
+    /** Identifies these options in the cache of data directories. */
+    List<Object> key() {
+        List<Object> key = new ArrayList<>(List.of(superuser, arguments, hostRules));
+        machineEnvironment().forEach((name, value) -> key.add(List.of(name, value)));
+        localeFiles().forEach((path, real) -> key.add(List.of(path, new FileAccess(FileAccess.Kind.READ, real))));
+        return key;
+    }
+
     void installLocales(Machine machine) {
+        localeFiles().forEach((path, real) -> {
+            try {
+                Services.write(machine, path, ByteBuffer.wrap(Files.readAllBytes(real)), false);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    /** Returns the real files of the compiled locales, by their paths on a machine. */
+    private Map<String, Path> localeFiles() {
+        Map<String, Path> found = new TreeMap<>();
         if (environment.containsKey(LOCALE_PATH)) {
             Path folder = Path.of(environment.get(LOCALE_PATH));
             try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.filter(path -> Files.isRegularFile(path)
-                                && folder.relativize(path).getNameCount() > 1)
-                        .sorted()
-                        .toList()) {
-                    Services.write(
-                            machine,
-                            LOCALES + "/" + folder.relativize(file),
-                            ByteBuffer.wrap(Files.readAllBytes(file)),
-                            false);
-                }
+                files.filter(file -> Files.isRegularFile(file)
+                                && folder.relativize(file).getNameCount() > 1)
+                        .forEach(file -> found.put(LOCALES + "/" + folder.relativize(file), file));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
+        return found;
     }
 
     /** Returns the statements that add the database "app" to a new cluster. A container has only the roles of its image. */
