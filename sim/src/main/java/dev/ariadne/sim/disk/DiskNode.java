@@ -1,6 +1,5 @@
 package dev.ariadne.sim.disk;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.Attributes.Stamps;
@@ -23,8 +22,10 @@ public final class DiskNode {
 
     static @Nullable Node find(DirectoryTree names, String path) {
         Node node = names.root;
-        for (String name : Splitter.on('/').omitEmptyStrings().split(path)) {
-            node = node instanceof Folder folder ? folder.visible.get(name) : null;
+        for (String name : path.split("/", -1)) {
+            if (!name.isEmpty()) {
+                node = node instanceof Folder folder ? folder.visible.get(name) : null;
+            }
         }
         return node;
     }

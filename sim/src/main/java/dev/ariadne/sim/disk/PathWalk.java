@@ -1,7 +1,5 @@
 package dev.ariadne.sim.disk;
 
-import com.google.common.base.Splitter;
-import com.google.common.collect.Lists;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -9,7 +7,6 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,7 +121,10 @@ final class PathWalk {
 
     /** Prepends the names of a path to the remaining names. */
     private void push(String more) {
-        for (String name : Lists.reverse(Splitter.on('/').splitToList(more))) {
+        for (int end = more.length(); end > 0; ) {
+            int slash = more.lastIndexOf('/', end - 1);
+            String name = more.substring(slash + 1, end);
+            end = slash;
             if (!name.isEmpty() && !name.equals(".")) {
                 left.addFirst(name);
             }
@@ -136,7 +136,10 @@ final class PathWalk {
     }
 
     private String pathOf(String name) {
-        return trail.stream().skip(1).map(component -> "/" + component.name()).collect(Collectors.joining()) + "/"
-                + name;
+        StringBuilder absolute = new StringBuilder();
+        for (Component component : trail) {
+            absolute.append(component.name()).append('/');
+        }
+        return absolute.append(name).toString();
     }
 }

@@ -4,7 +4,6 @@ import dev.ariadne.sim.linux.abi.Signal;
 import dev.ariadne.sim.linux.tracer.Memory;
 import dev.ariadne.sim.linux.tracer.Resumption;
 import java.nio.ByteBuffer;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of the {@code sigaction} structures of a process. The real kernel has them too, because it calls the handlers. */
@@ -24,9 +23,15 @@ public final class SignalActions {
 
     private final ByteBuffer table = Memory.struct(BYTES * (Signal.LAST + 1));
 
+    // Every system call needs these masks, so they are not computed from the table each time.
+    private long handled;
+    private long oneShot;
+
     public SignalActions copy() {
         SignalActions copy = new SignalActions();
         copy.table.put(0, table.array());
+        copy.handled = handled;
+        copy.oneShot = oneShot;
         return copy;
     }
 
@@ -36,6 +41,9 @@ public final class SignalActions {
 
     public void set(int signal, ByteBuffer action) {
         table.put(BYTES * signal, action.array());
+        long bit = Signal.bit(signal);
+        handled = isHandled(signal) ? handled | bit : handled & ~bit;
+        oneShot = has(signal, SA_RESETHAND) ? oneShot | bit : oneShot & ~bit;
     }
 
     private long handler(int signal) {
@@ -69,7 +77,7 @@ public final class SignalActions {
         for (long rest = signals; rest != 0; rest &= rest - 1) {
             int signal = Long.numberOfTrailingZeros(rest) + 1;
             if (has(signal, SA_RESETHAND)) {
-                table.putLong(BYTES * signal, SIG_DFL);
+                set(signal, get(signal).putLong(0, SIG_DFL));
             }
         }
     }
@@ -89,8 +97,8 @@ public final class SignalActions {
 
     /** Gives the tracer the actions that it needs for the faults and traps of a running thread. */
     void describeTo(Resumption next) {
-        next.handledSignals = handled();
-        next.oneShotSignals = mask(signal -> has(signal, SA_RESETHAND));
+        next.handledSignals = handled;
+        next.oneShotSignals = oneShot;
         next.segvHandler = isHandled(Signal.SIGSEGV) ? handler(Signal.SIGSEGV) : 0;
         next.trapHandler = isHandled(Signal.SIGTRAP) ? handler(Signal.SIGTRAP) : 0;
     }
@@ -108,18 +116,14 @@ public final class SignalActions {
 
     /** Returns the mask of the signals that have handlers. */
     long handled() {
-        return mask(this::isHandled);
+        return handled;
     }
 
     /** Returns the mask of the signals that the program has chosen to ignore. */
     long ignored() {
-        return mask(signal -> handler(signal) == SIG_IGN);
-    }
-
-    private static long mask(IntPredicate isIncluded) {
         long mask = 0;
         for (int signal = 1; signal <= Signal.LAST; signal++) {
-            mask |= isIncluded.test(signal) ? Signal.bit(signal) : 0;
+            mask |= handler(signal) == SIG_IGN ? Signal.bit(signal) : 0;
         }
         return mask;
     }
