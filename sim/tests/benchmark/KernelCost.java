@@ -3,7 +3,6 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,8 +12,7 @@ import java.util.Map;
 /** Prints the CPU time of a few programs on the real kernel and on a machine. .ci/linux-speed starts it in its own namespace of processes. */
 public final class KernelCost {
     private static final int CALLS = 200_000;
-    private static final int WARM_UP_SEEDS = 10;
-    private static final int MEASURED_SEEDS = 20;
+    private static final String RABBITMQ = "/usr/lib/rabbitmq/bin/rabbitmq-server";
     private static final double TICKS_PER_SECOND = 100;
 
     /** The positions of utime and cstime in /proc/PID/stat, counted from the field after the command. */
@@ -26,46 +24,33 @@ public final class KernelCost {
 
     /** The argument is an empty folder for the data of the real programs. */
     public static void main(String[] arguments) throws Exception {
-        comparePostgres();
+        PostgresCost.print();
         String copy = "dd if=/dev/zero of=/dev/null bs=1 count=" + CALLS / 2 + " && echo finished";
         onMachine(copy, "finished"); // warms up the JVM
         System.out.printf("%-28s %10s %10s %7s%n", "CPU time", "Linux", "machine", "ratio");
         print("one read or write", "us", 1e6 / CALLS * onLinux(copy, "finished", arguments[0]), 1e6 / CALLS * onMachine(copy, "finished"));
 
-        String rabbit = """
-                export RABBITMQ_NODENAME=rabbit@localhost RABBITMQ_MNESIA_BASE=$HOME/data RABBITMQ_LOG_BASE=$HOME/log
-                export RABBITMQ_ENABLED_PLUGINS_FILE=$HOME/plugins
-                exec /usr/lib/rabbitmq/bin/rabbitmq-server
-                """;
-        String ready = "completed with";
-        double linux = onLinux(rabbit, ready, arguments[0]);
-        print("RabbitMQ's boot, cold JVM", "s", linux, onMachine(rabbit, ready));
-        print("RabbitMQ's boot, warm JVM", "s", linux, onMachine(rabbit, ready));
+        if (Files.isExecutable(Path.of(RABBITMQ))) {
+            compareRabbitMq(arguments[0]);
+        } else {
+            System.out.println("RabbitMQ's boot was not measured; run 'apt-get install rabbitmq-server' as root.");
+        }
         System.exit(0);
     }
 
-    /** Runs the same seeds in turns, and omits the first ones, which prepare the data directory and warm up the JVM. */
-    private static void comparePostgres() throws IOException {
-        double[] seconds = new double[2];
-        for (int seed = 0; seed < WARM_UP_SEEDS + MEASURED_SEEDS; seed++) {
-            for (int mode = 0; mode < seconds.length; mode++) {
-                System.setProperty("sim.servers.fallback", Boolean.toString(mode == 0));
-                double cost = cpuSecondsOf(KernelCost::runStatements, seed);
-                seconds[mode] += seed < WARM_UP_SEEDS ? 0 : cost / MEASURED_SEEDS;
-            }
-        }
-        System.out.printf("%-28s %10s %10s %7s%n", "CPU time", "fallback", "machine", "ratio");
-        print("PostgreSQL, one warm seed", "ms", 1e3 * seconds[0], 1e3 * seconds[1]);
+    private static void compareRabbitMq(String home) throws IOException {
+        String rabbit = """
+                export RABBITMQ_NODENAME=rabbit@localhost RABBITMQ_MNESIA_BASE=$HOME/data RABBITMQ_LOG_BASE=$HOME/log
+                export RABBITMQ_ENABLED_PLUGINS_FILE=$HOME/plugins
+                exec %s
+                """.formatted(RABBITMQ);
+        String ready = "completed with";
+        double linux = onLinux(rabbit, ready, home);
+        print("RabbitMQ's boot, cold JVM", "s", linux, onMachine(rabbit, ready));
+        print("RabbitMQ's boot, warm JVM", "s", linux, onMachine(rabbit, ready));
     }
 
-    /** Machines run only test code that was loaded for the simulation. */
-    private static void runStatements(Sim sim) throws Exception {
-        TestClasses classes = TestClasses.of(Statements.class);
-        sim.atEnd(classes::close);
-        ((Simulation) classes.find(Statements.class).getConstructor().newInstance()).run(sim);
-    }
-
-    private static void print(String subject, String unit, double linux, double machine) {
+    static void print(String subject, String unit, double linux, double machine) {
         System.out.printf("%-28s %7.1f %-2s %7.1f %-2s %7.1f%n", subject, linux, unit, machine, unit, machine / linux);
     }
 
@@ -95,7 +80,7 @@ public final class KernelCost {
                 1);
     }
 
-    private static double cpuSecondsOf(Simulation simulation, long seed) throws IOException {
+    static double cpuSecondsOf(Simulation simulation, long seed) throws IOException {
         double before = cpuSeconds();
         Sim run = Sim.play(simulation, seed, Budget.USUAL, new Trace());
         if (run.violation() != null) {
@@ -105,7 +90,7 @@ public final class KernelCost {
     }
 
     /** Returns the CPU time of all processes in this namespace, including those that have ended. */
-    private static double cpuSeconds() throws IOException {
+    static double cpuSeconds() throws IOException {
         long ticks = 0;
         for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
             Path file = Path.of("/proc/" + process.pid() + "/stat");
