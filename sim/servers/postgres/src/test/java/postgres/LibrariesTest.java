@@ -55,6 +55,20 @@ class LibrariesTest {
     }
 
     @SimTest(seeds = 2)
+    void the_service_finds_nothing_to_migrate_in_a_prepared_schema(Sim sim) {
+        Postgres db = Postgres.on(sim, "shop", Schema.migration(Migrate.class));
+
+        int executed = sim.call(() -> Flyway.configure()
+                .dataSource(db.url(), "service", "secret")
+                .load()
+                .migrate()
+                .migrationsExecuted);
+
+        assertThat(executed).isZero();
+        assertThat(db.queryLong("select count(*) from flyway_schema_history")).isEqualTo(2);
+    }
+
+    @SimTest(seeds = 2)
     void a_migration_is_prepared_before_the_run(Sim sim) {
         Postgres db = Postgres.on(sim, "db", Schema.migration(Migrate.class));
         assertThat(db.queryColumn("select version || ' ' || installed_on::date from flyway_schema_history order by 1"))
