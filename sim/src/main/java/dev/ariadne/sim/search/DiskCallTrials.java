@@ -59,11 +59,11 @@ public final class DiskCallTrials {
     /**
      * Returns a random sample of the crashes that the test has requested.
      *
-     * @param calls the calls of one machine in the stage's window
+     * @param calls the calls of one machine in the phase's window
      * @param seed the seed of the run that has made the calls
      */
-    static List<Trial> sample(Stage stage, List<DiskCallLog.Call> calls, long seed, Draws draws) {
-        FaultSpace space = stage.space();
+    static List<Trial> sample(Phase phase, List<DiskCallLog.Call> calls, long seed, Draws draws) {
+        FaultSpace space = phase.space();
         Optional<FaultKind> kind = Stream.of(FaultKind.CRASH_IN_CALL, FaultKind.CRASH, FaultKind.KILL)
                 .filter(space::has)
                 .findFirst();
@@ -78,7 +78,7 @@ public final class DiskCallTrials {
                     kind.get() == FaultKind.KILL ? List.of(Crash.PROCESS_KILL) : List.of(Crash.values()));
             Fault crash = crashes.get(draws.nextInt(crashes.size())).fault();
             List<Line> lines = List.of(new Line(0, kind.get().name(), crash));
-            Group group = Group.of(stage, call.node(), "crash at a disk call");
+            Group group = Group.of(phase, call.node(), "crash at a disk call");
             int rank = Ranks.EARLY + trials.size() / Ranks.DISK_CALLS_PER_RANK;
             trials.add(Trial.inExactRun(group, rank, lines, DOWN_NANOS, new Exact(seed, lines)));
         }

@@ -24,7 +24,7 @@ final class Pack {
             Line first = lines.get(0);
             // The times of a short workload differ too much between seeds, and each outage postpones them. The numbers
             // of the passes stay the same.
-            if (trial.group().stage().endsEarly()
+            if (trial.group().phase().endsEarly()
                     && !trial.times().isEmpty()
                     && first.fault() instanceof Fault.AtSite aimed) {
                 long pass = 1
@@ -66,8 +66,8 @@ final class Pack {
 
     /** Steps that the program soon stops passing come first. The longest fault comes last, because it may outlast the window. */
     private @Nullable List<Placed> layOut(List<Trial> trials) {
-        Stage stage = group.stage();
-        FaultSpace.Timing timing = stage.space().timing();
+        Phase phase = group.phase();
+        FaultSpace.Timing timing = phase.space().timing();
         trials.sort(Comparator.comparingLong(Trial::lastTime));
         Trial longest =
                 Collections.max(trials, Comparator.comparingLong(Trial::span).thenComparingLong(Trial::lastTime));
@@ -83,9 +83,9 @@ final class Pack {
             }
             layout.add(new Placed(trial, offset));
             // Each restart repeats the earlier steps of a start, so its faults can all wait from the beginning.
-            if (!stage.space().isStartup()) {
-                postponed += stage.endsEarly() ? trial.span() : 0;
-                offset = effect + stage.gap() + (stage.endsEarly() ? 0 : trial.span());
+            if (!phase.space().isStartup()) {
+                postponed += phase.endsEarly() ? trial.span() : 0;
+                offset = effect + phase.gap() + (phase.endsEarly() ? 0 : trial.span());
             }
         }
         return layout;
@@ -98,7 +98,7 @@ final class Pack {
     void crashAgain(Draws draws) {
         if (group.label().equals(StepFaults.KILL) || group.label().equals(StepFaults.POWER_LOSS)) {
             secondCrashNanos = 1
-                    + draws.nextLong(Math.max(1, group.stage().space().timing().window() / 8));
+                    + draws.nextLong(Math.max(1, group.phase().space().timing().window() / 8));
         }
     }
 
@@ -113,10 +113,10 @@ final class Pack {
     List<Line> lines() {
         List<Line> lines = new ArrayList<>();
         placed.forEach(each -> lines.addAll(each.lines()));
-        Stage stage = group.stage();
-        long last = stage.space().timing().window() - 1;
+        Phase phase = group.phase();
+        long last = phase.space().timing().window() - 1;
         Fault fault = FaultVariants.immediate(lines.get(lines.size() - 1).fault());
-        if (stage.endsEarly()) {
+        if (phase.endsEarly()) {
             return lines;
         } else if (FaultVariants.groupOf(fault) == FaultVariants.Group.DISK) {
             // The damage of a disk error often stays hidden while the process has its data in memory.
@@ -126,7 +126,7 @@ final class Pack {
             long offset =
                     first.trial().effectAfter(first.offset()) + first.trial().span() + secondCrashNanos;
             int machine = group.machine() == Trial.Group.ANY_MACHINE
-                    ? stage.space().victims().get(0)
+                    ? phase.space().victims().get(0)
                     : group.machine();
             crash(machine, StepFaults.POWER_LOSS, Math.min(offset, last)).ifPresent(lines::add);
         }
@@ -135,9 +135,9 @@ final class Pack {
 
     /** Returns a crash of the preferred kind, or else of the other kind if the test has requested only that one. */
     private Optional<Line> crash(int machine, String preferred, long offset) {
-        Stage stage = group.stage();
+        Phase phase = group.phase();
         return StepFaults.instantFaultsOf(
-                        machine, stage.space(), stage.durations().usual())
+                        machine, phase.space(), phase.durations().usual())
                 .stream()
                 .filter(choice -> !choice.label().equals(StepFaults.CLOCK_BACK))
                 .min(Comparator.comparing(choice -> !choice.label().equals(preferred)))

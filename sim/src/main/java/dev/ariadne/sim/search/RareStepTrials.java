@@ -24,25 +24,25 @@ final class RareStepTrials {
     /** Each pair needs a run of its own, so a round tries only this many steps. */
     private static final int STEPS_MAX = 6;
 
-    private final Stage stage;
+    private final Phase phase;
     private final FaultSpace space;
     private final long seed;
     private final long usual;
     private final List<Trial> trials = new ArrayList<>();
 
-    private RareStepTrials(Stage stage, long seed) {
-        this.stage = stage;
+    private RareStepTrials(Phase phase, long seed) {
+        this.phase = phase;
         this.seed = seed;
-        space = stage.space();
-        usual = stage.durations().usual();
+        space = phase.space();
+        usual = phase.durations().usual();
     }
 
     /**
-     * @param steps the steps of the stage's window in the run without faults
+     * @param steps the steps of the phase's window in the run without faults
      * @param from the time at which that window opened
      */
-    static List<Trial> of(Stage stage, List<StepVisits> steps, long from, long seed) {
-        RareStepTrials all = new RareStepTrials(stage, seed);
+    static List<Trial> of(Phase phase, List<StepVisits> steps, long from, long seed) {
+        RareStepTrials all = new RareStepTrials(phase, seed);
         Set<List<StackTraceElement>> lines = new LinkedHashSet<>();
         for (StepVisits visits : steps) {
             long offset = visits.times().get(0) - from;
@@ -51,9 +51,9 @@ final class RareStepTrials {
                             && other.times().size() >= RARITY * visits.times().size());
             // The first requests pass many steps only once, because they open connections and files.
             if (isRare
-                    && offset >= stage.warmUp()
-                    && offset < stage.space().timing().window()
-                    && stage.space().canCrash(visits.machine())
+                    && offset >= phase.warmUp()
+                    && offset < phase.space().timing().window()
+                    && phase.space().canCrash(visits.machine())
                     && lines.size() < STEPS_MAX
                     && lines.add(visits.step().lines())) {
                 all.addPairs(visits, offset);
@@ -99,7 +99,7 @@ final class RareStepTrials {
     }
 
     private void add(int machine, Line first, Line second) {
-        Group group = Group.of(stage, machine, "pair at a rare step");
+        Group group = Group.of(phase, machine, "pair at a rare step");
         List<Line> placed = List.of(first, second);
         List<Line> lines =
                 placed.stream().map(line -> line.shiftedBy(-first.offset())).toList();

@@ -20,7 +20,7 @@ final class TimedTrials {
     /** The final power loss precedes the end of the window by this time. */
     private static final long FINAL_LEAD_NANOS = 1_000;
 
-    private final Stage stage;
+    private final Phase phase;
     private final FaultSpace space;
     private final long seed;
     private final long usual;
@@ -29,20 +29,20 @@ final class TimedTrials {
     /** A power loss of all machines is the same fault for each victim. */
     private final Set<List<Line>> known = new LinkedHashSet<>();
 
-    private TimedTrials(Stage stage, long seed) {
+    private TimedTrials(Phase phase, long seed) {
         this.seed = seed;
-        this.stage = stage;
-        space = stage.space();
-        usual = stage.durations().usual();
+        this.phase = phase;
+        space = phase.space();
+        usual = phase.durations().usual();
     }
 
     /**
      * @param sends the steps of the window that send a message
      * @param seed the seed of the run without faults
      */
-    static List<Trial> of(Stage stage, List<StepVisits> sends, long seed) {
-        TimedTrials all = new TimedTrials(stage, seed);
-        for (int victim : stage.space().victims()) {
+    static List<Trial> of(Phase phase, List<StepVisits> sends, long seed) {
+        TimedTrials all = new TimedTrials(phase, seed);
+        for (int victim : phase.space().victims()) {
             all.addOutages(
                     victim,
                     sends.stream()
@@ -56,7 +56,7 @@ final class TimedTrials {
 
     /** A machine that sends nothing, or whose code the simulator cannot see, gets only these outages. */
     private void addOutages(int victim, boolean hasSteps) {
-        Durations durations = stage.durations();
+        Durations durations = phase.durations();
         for (Choice choice : StepFaults.outagesOf(victim, space, usual)) {
             boolean keepsRunning = choice.fault() instanceof Fault.Pause || choice.fault() instanceof Fault.Partition;
             if (!hasSteps || !keepsRunning) {
@@ -73,9 +73,9 @@ final class TimedTrials {
     /** A test that checks only the final state misses the data that an earlier power loss destroys and later work replaces. */
     private void addFinalPowerLoss(int victim) {
         for (Choice choice : StepFaults.instantFaultsOf(victim, space, usual)) {
-            List<Line> lines = List.of(choice.at(Math.max(0, stage.length() - FINAL_LEAD_NANOS)));
+            List<Line> lines = List.of(choice.at(Math.max(0, phase.length() - FINAL_LEAD_NANOS)));
             if (choice.label().equals(StepFaults.POWER_LOSS) && known.add(lines)) {
-                Group group = Group.of(stage, Group.ANY_MACHINE, "final power loss");
+                Group group = Group.of(phase, Group.ANY_MACHINE, "final power loss");
                 trials.add(Trial.inExactRun(group, Ranks.COMBINATION, lines, /* span= */ 0, new Exact(seed, lines)));
             }
         }
@@ -111,7 +111,7 @@ final class TimedTrials {
     private void addPairs(int victim, int peer, Choice first) {
         // A partition moves roles, and another seed may assign them differently. Only the recorded seed gives every
         // role its turn.
-        boolean isAlone = stage.endsEarly() || first.fault() instanceof Fault.Partition;
+        boolean isAlone = phase.endsEarly() || first.fault() instanceof Fault.Partition;
         List<Line> others = space.victims().stream()
                 .filter(other -> other != victim && other != peer)
                 .flatMap(other -> StepFaults.instantFaultsOf(other, space, usual).stream())
@@ -139,15 +139,15 @@ final class TimedTrials {
 
     /** The times of a short workload differ too much between seeds, so its trials repeat the run without faults. */
     private Group group(int victim, String label) {
-        Group group = Group.of(stage, victim, label);
-        return stage.endsEarly() ? group.alone() : group;
+        Group group = Group.of(phase, victim, label);
+        return phase.endsEarly() ? group.alone() : group;
     }
 
     private void add(Group group, int rank, List<Line> lines, long span) {
         if (known.add(lines)) {
             List<Line> placed = lines.stream()
                     .map(line -> line.shiftedBy(
-                            Math.min(stage.length(), space.timing().window()) / 3))
+                            Math.min(phase.length(), space.timing().window()) / 3))
                     .toList();
             trials.add(
                     group.isAlone()

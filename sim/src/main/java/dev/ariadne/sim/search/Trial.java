@@ -31,24 +31,24 @@ record Trial(
      * @param followsFault whether only another fault leads to the trials
      * @param isAlone whether each trial needs a run of its own
      */
-    record Group(Stage stage, int machine, String label, int peer, boolean followsFault, boolean isAlone) {
+    record Group(Phase phase, int machine, String label, int peer, boolean followsFault, boolean isAlone) {
         /** The machine of a fault that hits all machines, or whichever machine has a role. Machines are numbered from 1. */
         static final int ANY_MACHINE = 0;
 
-        static Group of(Stage stage, int machine, String label) {
-            return new Group(stage, machine, label, Step.NO_PEER, /* followsFault= */ false, /* isAlone= */ false);
+        static Group of(Phase phase, int machine, String label) {
+            return new Group(phase, machine, label, Step.NO_PEER, /* followsFault= */ false, /* isAlone= */ false);
         }
 
         Group toward(int other) {
-            return new Group(stage, machine, label, other, followsFault, isAlone);
+            return new Group(phase, machine, label, other, followsFault, isAlone);
         }
 
         Group afterFault() {
-            return new Group(stage, machine, label, peer, /* followsFault= */ true, isAlone);
+            return new Group(phase, machine, label, peer, /* followsFault= */ true, isAlone);
         }
 
         Group alone() {
-            return new Group(stage, machine, label, peer, followsFault, /* isAlone= */ true);
+            return new Group(phase, machine, label, peer, followsFault, /* isAlone= */ true);
         }
     }
 

@@ -62,7 +62,7 @@ final class TrialFinder {
      * @param cause the latest fault before the step's first pass, or null
      */
     private record Sighting(
-            Stage stage,
+            Phase phase,
             StepVisits visits,
             long from,
             Exact before,
@@ -76,7 +76,7 @@ final class TrialFinder {
                     .map(time -> time - from)
                     // A scenario also records the steps before its window.
                     .filter(time -> time >= 0
-                            && (cause != null || time < stage.space().timing().window()))
+                            && (cause != null || time < phase.space().timing().window()))
                     .toList();
         }
     }
@@ -90,12 +90,12 @@ final class TrialFinder {
     /** Finds the trials of a run without faults. */
     void learnFromCalmRun(long seed, Survey run) {
         List<Window> windows = run.faults().windows();
-        List<Stage> stages = new ArrayList<>();
+        List<Phase> phases = new ArrayList<>();
         for (Window window : windows) {
             FaultSpace.Timing timing = window.space().timing();
             long usual = round.isRandom() ? 1 + draws.nextLong(timing.outage()) : timing.outage();
-            stages.add(new Stage(
-                    stages.size(),
+            phases.add(new Phase(
+                    phases.size(),
                     window.space(),
                     run.faults().healAfter(window.from(), run.end()) - window.from(),
                     Durations.of(timing, usual, run.schedule().timeouts().all())));
@@ -111,53 +111,53 @@ final class TrialFinder {
         }
         for (StepVisits visits : all) {
             long from = windows.get(visits.window()).from();
-            learn(new Sighting(stages.get(visits.window()), visits, from, new Exact(seed, List.of()), null));
+            learn(new Sighting(phases.get(visits.window()), visits, from, new Exact(seed, List.of()), null));
         }
-        for (Stage stage : stages) {
-            if (!stage.space().isStartup() && known.add(List.of(stage.space()))) {
+        for (Phase phase : phases) {
+            if (!phase.space().isStartup() && known.add(List.of(phase.space()))) {
                 List<StepVisits> sends = all.stream()
-                        .filter(visits -> visits.window() == stage.window()
+                        .filter(visits -> visits.window() == phase.window()
                                 && !visits.step().isDisk())
                         .toList();
-                TimedTrials.of(stage, sends, seed).forEach(sink);
+                TimedTrials.of(phase, sends, seed).forEach(sink);
                 List<StepVisits> steps = all.stream()
-                        .filter(visits -> visits.window() == stage.window())
+                        .filter(visits -> visits.window() == phase.window())
                         .toList();
-                RareStepTrials.of(stage, steps, windows.get(stage.window()).from(), seed)
+                RareStepTrials.of(phase, steps, windows.get(phase.window()).from(), seed)
                         .forEach(sink);
             }
-            addDiskCalls(stage, windows.get(stage.window()).from(), all, run, seed);
+            addDiskCalls(phase, windows.get(phase.window()).from(), all, run, seed);
         }
     }
 
     /** Adds crashes for the machines that use their disks without steps. */
-    private void addDiskCalls(Stage stage, long from, List<StepVisits> steps, Survey run, long seed) {
-        for (int victim : stage.space().victims()) {
+    private void addDiskCalls(Phase phase, long from, List<StepVisits> steps, Survey run, long seed) {
+        for (int victim : phase.space().victims()) {
             if (steps.stream().noneMatch(visits -> visits.machine() == victim)) {
                 List<DiskCallLog.Call> calls = run.diskCalls().calls().stream()
                         .filter(call -> call.node() == victim && call.from() == from)
                         .toList();
-                DiskCallTrials.sample(stage, calls, seed, draws).forEach(sink);
+                DiskCallTrials.sample(phase, calls, seed, draws).forEach(sink);
             }
         }
     }
 
     /** Finds the trials at the steps that only the faults of a run have reached. */
-    void learnFromFaults(Stage stage, long seed, Script script, List<Applied> applied, Survey run) {
-        long from = run.faults().windows().get(stage.window()).from();
+    void learnFromFaults(Phase phase, long seed, Script script, List<Applied> applied, Survey run) {
+        long from = run.faults().windows().get(phase.window()).from();
         for (StepVisits visits : run.schedule().steps().visits()) {
             long first = visits.times().get(0) - from;
             Applied cause = applied.stream()
                     .filter(each -> each.lastEffect < first)
                     .max(Comparator.comparingLong(Applied::lastEffect))
                     .orElse(null);
-            if (visits.window() == stage.window() && cause != null) {
-                addHandover(stage, visits);
+            if (visits.window() == phase.window() && cause != null) {
+                addHandover(phase, visits);
                 if (cause.trial.lines().size() < DEPTH_MAX) {
                     List<Line> earlier = script.lines().stream()
                             .filter(line -> line.offset() < first)
                             .toList();
-                    learn(new Sighting(stage, visits, from, new Exact(seed, earlier), cause));
+                    learn(new Sighting(phase, visits, from, new Exact(seed, earlier), cause));
                 }
             }
         }
@@ -166,7 +166,7 @@ final class TrialFinder {
     private void learn(Sighting seen) {
         StepVisits visits = seen.visits;
         Step step = visits.step();
-        FaultSpace space = seen.stage.space();
+        FaultSpace space = seen.phase.space();
         // Clients usually run the same code, so one of them stands for all.
         int peer = space.clients().contains(visits.peer()) ? ANY_CLIENT : visits.peer();
         int machine = space.victims().contains(visits.machine()) ? visits.machine() : ANY_CLIENT;
@@ -188,7 +188,7 @@ final class TrialFinder {
         boolean variesDuration = !step.isDisk() && seen.cause == null && earlierPassers == 0 && rank < Ranks.LIBRARY;
         int longDelay =
                 variesDuration && machine != ANY_CLIENT ? longOutages++ / Ranks.LONG_OUTAGES_PER_RANK : Ranks.NO_DELAY;
-        Durations durations = seen.stage.durations();
+        Durations durations = seen.phase.durations();
         for (Choice choice : StepFaults.at(visits, space, durations.usual())) {
             if (!space.isStartup() || FaultVariants.groupOf(choice.fault()) == FaultVariants.Group.CRASH) {
                 List<Choice> all = variesDuration ? durations.variantsOf(choice, longDelay) : List.of(choice);
@@ -200,7 +200,7 @@ final class TrialFinder {
     private void add(Sighting seen, Step.Name name, Choice choice, int rank) {
         StepVisits visits = seen.visits;
         Applied cause = seen.cause;
-        long window = seen.stage.space().timing().window();
+        long window = seen.phase.space().timing().window();
         Fault aimed = new Fault.AtSite(visits.machine(), name.toString(), 1, choice.fault());
         List<Long> times = seen.times();
         long pass = times.get(cause == null ? times.size() / 2 : 0);
@@ -210,7 +210,7 @@ final class TrialFinder {
         boolean isOfLink = FaultVariants.groupOf(choice.fault()) == FaultVariants.Group.NETWORK
                 && !(choice.fault() instanceof Fault.Partition);
         int machine = choice.fault() instanceof Fault.PowerLoss ? Group.ANY_MACHINE : visits.machine();
-        Group group = Group.of(seen.stage, machine, choice.label()).toward(isOfLink ? visits.peer() : Step.NO_PEER);
+        Group group = Group.of(seen.phase, machine, choice.label()).toward(isOfLink ? visits.peer() : Step.NO_PEER);
         Goal goal = new Goal(visits.step(), choice.label());
         if (cause == null) {
             sink.accept(new Trial(group, rank, lines, times, choice.nanos(), goal, exact));
@@ -229,8 +229,8 @@ final class TrialFinder {
      * Lets an earlier leader or owner return. If a machine regularly passes a step that only one other machine had passed, it has taken over that
      * machine's role. The trial removes the holder of the role, then its successor, and brings the first back while the successor is still away.
      */
-    private void addHandover(Stage stage, StepVisits successor) {
-        FaultSpace space = stage.space();
+    private void addHandover(Phase phase, StepVisits successor) {
+        FaultSpace space = phase.space();
         String id = successor.step().id();
         StepVisits first = Iterables.getFirst(passers.getOrDefault(id, List.of()), null);
         boolean hasTakenOver = first != null
@@ -249,7 +249,7 @@ final class TrialFinder {
         for (Choice outage : StepFaults.outagesOf(first.machine(), space, nanos)) {
             if (outage.fault() instanceof Fault.Pause || outage.fault() instanceof Fault.Partition) {
                 Line line = new Line(0, outage.kind(), new Fault.AtSite(first.machine(), site, 1, outage.fault()));
-                Group group = Group.of(stage, Group.ANY_MACHINE, "handover by " + outage.label())
+                Group group = Group.of(phase, Group.ANY_MACHINE, "handover by " + outage.label())
                         .afterFault()
                         .alone();
                 List<Line> lines = List.of(line, line.shiftedBy(nanos / 2));

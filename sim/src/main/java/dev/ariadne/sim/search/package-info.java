@@ -29,7 +29,7 @@
  * <h2>A round of the sweep</h2>
  *
  * <ol>
- *   <li>A run without faults records the steps, the timeouts and the length of each fault window, which is a {@code Stage}.
+ *   <li>A run without faults records the steps, the timeouts and the length of each fault window, which is a {@code Phase}.
  *   <li>{@code TrialFinder} derives the trials. {@code StepFaults} lists the faults that suit a step, and {@code Durations} adds outages around
  *       the timeouts. It also adds one of several minutes, because the simulator cannot see a deadline that a program only compares with its clock.
  *       {@code TimedTrials} adds the faults that need no step, {@code RareStepTrials} adds pairs of faults, and {@code DiskCallTrials} covers

@@ -36,9 +36,9 @@ class RareStepTrialsTest {
         pass("00000003", 3, 20);
         FaultSpace space = FaultSpace.ofServers(
                 List.of(FaultKind.CRASH, FaultKind.PARTITION), List.of(1, 2), 3, 30 * SECOND, 6 * SECOND);
-        Stage stage = new Stage(0, space, 30 * SECOND, Durations.of(space.timing(), 6 * SECOND, List.of()));
+        Phase phase = new Phase(0, space, 30 * SECOND, Durations.of(space.timing(), 6 * SECOND, List.of()));
 
-        List<Trial> trials = RareStepTrials.of(stage, List.copyOf(steps.visits()), 0, 1);
+        List<Trial> trials = RareStepTrials.of(phase, List.copyOf(steps.visits()), 0, 1);
 
         String atSnapshot = "at-site node=1 site=Store.java:3@00000003 nth=1 inject=";
         String kill = "crash node=1 kind=PROCESS_KILL down=100000000";

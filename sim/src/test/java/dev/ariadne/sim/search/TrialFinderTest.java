@@ -38,7 +38,7 @@ class TrialFinderTest {
         trials.clear();
         Script script = new Script(0, Optional.of(run.space), trial.lines());
         List<TrialFinder.Applied> applied = List.of(new TrialFinder.Applied(trial, 5 * SECOND, 5 * SECOND));
-        finder.learnFromFaults(trial.group().stage(), 2, script, applied, run.survey());
+        finder.learnFromFaults(trial.group().phase(), 2, script, applied, run.survey());
         return List.copyOf(trials);
     }
 

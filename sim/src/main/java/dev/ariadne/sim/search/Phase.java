@@ -8,7 +8,7 @@ import dev.ariadne.sim.nemesis.FaultSpace;
  * @param window its position in the run, from 0
  * @param length the nanoseconds for which it was open
  */
-record Stage(int window, FaultSpace space, long length, Durations durations) {
+record Phase(int window, FaultSpace space, long length, Durations durations) {
     /** Returns whether the clients finish before the window ends. An outage then postpones their remaining work. */
     boolean endsEarly() {
         return length < space.timing().window();
