@@ -303,6 +303,27 @@ class SweepSamples {
         sim.run(Faults.of(CRASH, PAUSE, CLOG, DRIFT).lasting(ofSeconds(5)));
     }
 
+    private int unsynchronized;
+
+    /** The first seed also fails for another reason. */
+    @SimTest(seeds = 30)
+    void loses_an_update_of_a_plain_field(Sim sim) {
+        Runnable increments = () -> {
+            for (int i = 0; i < 200; i++) {
+                unsynchronized++;
+            }
+        };
+        sim.client("counter", () -> {
+            Thread other = new Thread(increments);
+            other.start();
+            increments.run();
+            other.join();
+        });
+        sim.run();
+        assertThat(unsynchronized).as("the count").isEqualTo(400);
+        assertThat(sim.seed()).as("the seed").isNotEqualTo(1);
+    }
+
     @SimTest(seeds = 2)
     void scripts_a_fault(Sim sim) throws IOException {
         echo(sim);

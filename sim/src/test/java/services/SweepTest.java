@@ -6,6 +6,7 @@ import static searching.Launches.find;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import searching.Launches;
@@ -134,7 +136,7 @@ class SweepTest {
         String handler = SweepSamples.line("never runs");
 
         assertThat(samples.summary("correct"))
-                .containsPattern("Sweep: 3 runs tried \\d+ of \\d+ steps .*; about \\d+ more seeds would complete")
+                .containsPattern("Sweep: 4 runs tried \\d+ of \\d+ steps .*; about \\d+ more seeds would complete")
                 .contains("Timeouts that never expired: 1200 s at " + SweepSamples.line("never expires"))
                 .contains("Error handlers that never ran: ", handler, "Injected only at random times: DRIFT");
         assertThat(FILES.resolve("coverage.html"))
@@ -164,6 +166,37 @@ class SweepTest {
             ofShards.addAll(faults("tried"));
         }
         assertThat(ofShards).containsAll(all);
+    }
+
+    @Test
+    void next_job_resumes_the_sweep_and_ignores_corrupted_progress(@TempDir Path folder) throws IOException {
+        String[] options = {"seeds=10", "progress=" + folder};
+        assertThat(samples.failures("correct", options)).isEmpty();
+        String first = samples.summary("correct");
+        assertThat(first)
+                .contains("Stage 1 is complete: one fault at each commit")
+                .doesNotContain("earlier jobs");
+        assertThat(faults("tried")).anyMatch(fault -> fault.contains("kill"));
+
+        assertThat(samples.failures("correct", options)).isEmpty();
+        assertThat(samples.summary("correct")).containsPattern("Stage 1 is complete: .* in earlier jobs");
+        assertThat(faults("tried")).isNotEmpty().noneMatch(fault -> fault.contains("kill"));
+
+        Path file = Files.write(folder.resolve("SweepSamples.correct.progress"), new byte[] {-1, 0, -2});
+        assertThat(samples.failures("correct", options)).isEmpty();
+        assertThat(samples.summary("correct")).isEqualTo(first);
+        assertThat(report("correct", "progress=" + file)).endsWith("is a file; name a folder");
+    }
+
+    @Test
+    @Tag("live")
+    void batch_with_a_time_limit_searches_for_data_races_even_after_a_failure() {
+        assertThat(samples.failures("loses_an_update_of_a_plain_field", "time=60m", "shrink=0"))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("[the seed]"),
+                        second -> assertThat(second).contains("[the count]"));
+        assertThat(samples.failures("loses_an_update_of_a_plain_field", "time=60m", "shrink=0", "dataRaces=false"))
+                .hasSize(1);
     }
 
     private static JsonNode coverage() throws IOException {

@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.mysql.MySql;
 import dev.ariadne.sim.mysql.Schema;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.schedule.StepVisits;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.sql.Connection;
@@ -100,6 +102,7 @@ class MySqlTest extends NeedsMySql {
                     MySql.on(sim, "db", Schema.sql(SCHEMA));
                     sim.awaitReady();
                     Machine program = sim.server("program", MySqlTest.class);
+                    Simulator.of(sim).schedule().steps().openWindow(List.of(program.id()));
                     sim.await(
                             "the end",
                             Duration.ofSeconds(10),
@@ -108,6 +111,18 @@ class MySqlTest extends NeedsMySql {
                 1,
                 Budget.USUAL,
                 trace);
+    }
+
+    @Test
+    void only_the_step_that_inserts_a_row_has_an_effect() {
+        assertThat(Simulator.of(runProgram(new Trace().withSteps()))
+                        .schedule()
+                        .steps()
+                        .visits())
+                .filteredOn(visits -> !visits.step().isDisk())
+                .hasSizeGreaterThan(4)
+                .filteredOn(StepVisits::hasEffect)
+                .hasSize(1);
     }
 
     @Test

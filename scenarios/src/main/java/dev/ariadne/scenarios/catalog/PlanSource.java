@@ -32,9 +32,13 @@ public interface PlanSource {
         return Optional.empty();
     }
 
-    /** Returns the faults after the window that belong to every run, and that a run of the sweep therefore keeps. */
-    default List<Plan.TimedFault> finalFaults(Plan plan) {
-        return List.of();
+    /**
+     * Returns the part of a seed's plan to which the sweep adds its faults.
+     *
+     * @param faultsEnd the offset in the window at which the sweep expects its last fault to end
+     */
+    default Plan forSweep(Plan plan, long faultsEnd) {
+        return plan.withFaults(List.of());
     }
 
     /** Returns whether the plans inject faults. */

@@ -91,6 +91,7 @@ public final class BatchResults {
 
     private boolean hasDataRace;
 
+    private boolean hasHung;
     private int skippedRuns;
     private int kinds;
     private int repeatsSinceNew;
@@ -115,6 +116,7 @@ public final class BatchResults {
         tally.add(sim, run.failure());
         addRun(run);
         if (sim == null) {
+            hasHung = true;
             return group;
         }
         repeated = repeated == null && run.seed() == firstSeed && !(branch instanceof Branch.Swept) ? run : repeated;
@@ -152,16 +154,22 @@ public final class BatchResults {
         return similar.computeIfAbsent(group.kind(), any -> new SimilarFailures());
     }
 
-    /** Returns whether all runs have passed, and the test's own code has run in several threads. */
-    boolean needsDataRaceRuns() {
-        return hasConcurrentOwnCode && statistics.failures() == 0;
+    /** Returns whether the test's own code has run in several threads. */
+    boolean hasConcurrentOwnCode() {
+        return hasConcurrentOwnCode;
     }
 
-    /** Adds a run that has searched for data races, and returns its group if it failed. Only a failure counts in the totals of the batch. */
+    /** Returns whether the batch may report a further failure. A run that hangs ends the batch. */
+    boolean acceptsFailures() {
+        return !hasHung && kinds < kindsMax && statistics.failures() < failuresMax;
+    }
+
+    /** Adds a run that has searched for data races, and returns its group if it has a new kind of failure. Only that run counts in the totals of the batch. */
     @Nullable
     Group<RunResult> addDataRaceRun(RunResult run) {
         dataRaceRuns++;
-        hasDataRace = run.failure() != null;
+        hasDataRace = run.failure() != null
+                && groups.inOrder().stream().noneMatch(group -> group.kind().equals(run.kind()));
         return hasDataRace ? add(Branch.ofDataRaces(run.seed()), run) : null;
     }
 
@@ -191,7 +199,7 @@ public final class BatchResults {
 
     boolean isComplete() {
         boolean isClear = repeatsSinceNew >= REPEATS_MAX || seedsSinceNew >= SEEDS_MAX || eventsSinceNew >= EVENTS_MAX;
-        return kinds >= kindsMax || statistics.failures() >= failuresMax || (isEnding() && isClear);
+        return !acceptsFailures() || (isEnding() && isClear);
     }
 
     public List<Group<RunResult>> largestFirst() {
@@ -279,7 +287,7 @@ public final class BatchResults {
             lines.add(strategy);
         }
         lines.addAll(sweepLines());
-        if (dataRaceRuns > 0 && !hasDataRace) {
+        if (dataRaceRuns > 0 && statistics.failures() == 0) {
             lines.add("Data races: " + Sentences.count(dataRaceRuns, "further run") + " passed");
         }
         if (skippedRuns > 0) {
@@ -304,7 +312,7 @@ public final class BatchResults {
 
     /** @param derived the number of failed runs that were not ordinary seeds */
     private String failed(List<Long> failed, int derived) {
-        if (hasDataRace) {
+        if (hasDataRace && statistics.failures() == 1) {
             return count(statistics.runs() - 1) + " passed, but run " + dataRaceRuns
                     + " of the search for data races failed";
         } else if (strategy != null) {
@@ -315,7 +323,7 @@ public final class BatchResults {
         String ofSweep = derived == 0
                 ? ""
                 : (failed.isEmpty() ? "" : " and ")
-                        + (hasContinuedSeeds
+                        + (hasContinuedSeeds || hasDataRace
                                 ? Sentences.count(derived, "later run")
                                 : Sentences.count(derived, "run") + " of the sweep");
         return (failed.size() + derived) + " of " + statistics.runs() + " failed: " + names

@@ -49,7 +49,7 @@ public record FaultSpace(
                 servers,
                 true,
                 false,
-                new Timing(window, outage, outage, window / 10, true));
+                new Timing(window, outage, outage, Math.min(window / 10, outage / 8), true));
     }
 
     public boolean has(FaultKind kind) {

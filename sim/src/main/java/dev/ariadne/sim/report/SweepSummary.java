@@ -1,6 +1,7 @@
 package dev.ariadne.sim.report;
 
 import dev.ariadne.sim.schedule.Step;
+import dev.ariadne.sim.search.StageCounts.StageReport;
 import dev.ariadne.sim.search.SweepCoverage.Report;
 import dev.ariadne.sim.search.SweepCoverage.StepReport;
 import dev.ariadne.sim.story.Sentences;
@@ -44,6 +45,9 @@ public final class SweepSummary {
                         : "about " + Sentences.count(report.runsLeft(), "more seed") + " would complete the sweep";
         List<String> lines = new ArrayList<>();
         lines.add("Sweep: " + Sentences.count(report.runs(), "run") + " " + steps + "; " + rest);
+        if (!report.isComplete()) {
+            report.stages().forEach(stage -> lines.add(line(stage)));
+        }
         lines.add("Longest outage: "
                 + (report.longestOutage() == 0 ? "none" : Sentences.duration(report.longestOutage())));
         addList(
@@ -54,6 +58,14 @@ public final class SweepSummary {
         addList(lines, "Error handlers that never ran", report.unusedHandlers(), Step::line);
         addList(lines, "Injected only at random times", report.randomKinds(), kind -> kind);
         return lines;
+    }
+
+    private static String line(StageReport stage) {
+        String state = stage.isComplete() ? "is complete" : stage.tried() == 0 ? "has not begun" : "is incomplete";
+        return "Stage " + stage.stage().number() + " " + state + ": " + stage.stage().description + " (" + stage.tried()
+                + " of " + stage.trials()
+                + (stage.resumed() == 0 ? "" : ", including " + stage.resumed() + " in earlier jobs")
+                + (stage.isComplete() && stage.tried() < stage.trials() ? "; no run reached the rest" : "") + ")";
     }
 
     /** Rounds down, so that only a complete search shows 100%. */
@@ -74,6 +86,7 @@ public final class SweepSummary {
         json.put("runs", report.runs());
         json.put("complete", report.isComplete());
         json.put("runsLeft", report.runsLeft());
+        json.put("stages", report.stages().stream().map(SweepSummary::json).toList());
         json.put("longestOutageMillis", report.longestOutage() / 1_000_000);
         json.put("steps", report.steps().stream().map(SweepSummary::json).toList());
         json.put(
@@ -90,6 +103,16 @@ public final class SweepSummary {
                 "unusedHandlers",
                 report.unusedHandlers().stream().map(Step::line).toList());
         json.put("randomKinds", report.randomKinds());
+        return json;
+    }
+
+    private static Map<String, Object> json(StageReport stage) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("stage", stage.stage().number());
+        json.put("complete", stage.isComplete());
+        json.put("faults", stage.trials());
+        json.put("tried", stage.tried());
+        json.put("resumed", stage.resumed());
         return json;
     }
 

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
  *
  * @param id a hash of the callers. If one call makes several operations in a row, the later ones have a suffix such as {@code .2}.
  * @param lines the frames of the user's code, the innermost first
+ * @param code a checksum of the lines and class files of all callers in the user's code, including those that {@code lines} omits
  */
-public record Step(String id, List<StackTraceElement> lines, boolean isDisk) {
+public record Step(String id, List<StackTraceElement> lines, boolean isDisk, long code) {
     /** The value of a peer for a disk call, or for a send to any peer. Machines are numbered from 1. */
     public static final int NO_PEER = 0;
 

@@ -18,6 +18,8 @@ public final class StepVisits {
     private final int peer;
     private final List<Long> times = new ArrayList<>();
     final Set<DiskCall> calls = EnumSet.noneOf(DiskCall.class);
+    private boolean isDecoded;
+    private boolean hasCommitted;
     private long passes;
     private long sampleEvery = 1;
 
@@ -67,5 +69,25 @@ public final class StepVisits {
     /** Returns whether a pass has made a disk call of the given kind. */
     public boolean makes(DiskCall call) {
         return calls.contains(call);
+    }
+
+    public long passes() {
+        return passes;
+    }
+
+    /** Records that this step sends to a server with a known protocol, and whether that server has responded with a commit. */
+    public void decoded(boolean isCommit) {
+        isDecoded = true;
+        hasCommitted |= isCommit;
+    }
+
+    /**
+     * Returns whether the step makes an effect durable or visible. A sync and any change of a file do. So does every send, except for a request to a
+     * database that commits nothing.
+     */
+    public boolean hasEffect() {
+        return step.isDisk()
+                ? makes(DiskCall.WRITE) || makes(DiskCall.SYNC) || makes(DiskCall.META)
+                : !isDecoded || hasCommitted;
     }
 }

@@ -6,19 +6,30 @@ import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.search.Script.Line;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The trials of one run. They follow each other, with time for the system to recover between them. */
 final class Pack {
     /** More trials in a run save runs, but a later fault can repair the damage of an earlier one. */
-    private static final int TRIALS_MAX = 8;
+    private static final int TRIALS_MAX = 24;
 
     /** A trial, and its offset from the start of the window in the run without faults. */
     record Placed(Trial trial, long offset) {
+        long effect() {
+            return trial.effectAfter(offset);
+        }
+
+        long end() {
+            return effect() + trial.span();
+        }
+
         List<Line> lines() {
             List<Line> lines = new ArrayList<>(trial.lines());
             Line first = lines.get(0);
@@ -40,17 +51,18 @@ final class Pack {
     }
 
     private final Trial.Group group;
-    private final long start;
+    private final Function<Trial, Long> startOf;
+    private final Map<Trial, Long> starts = new LinkedHashMap<>();
     private List<Placed> placed;
 
     /** The time from the first trial's effect to a second crash, or 0 for none. */
     private long secondCrashNanos;
 
-    /** @param start the offset of the first trial */
-    Pack(Trial first, long start) {
+    /** @param startOf returns the offset at which a trial would start in a run of its own */
+    Pack(Trial first, Function<Trial, Long> startOf) {
         group = first.group();
-        this.start = start;
-        placed = List.of(new Placed(first, start));
+        this.startOf = startOf;
+        placed = List.of(new Placed(first, starts.computeIfAbsent(first, startOf)));
     }
 
     /** Adds a trial if all trials can then still begin within the window. Returns whether it was added. */
@@ -64,31 +76,58 @@ final class Pack {
         return layout != null;
     }
 
-    /** Steps that the program soon stops passing come first. The longest fault comes last, because it may outlast the window. */
+    /**
+     * Gives each trial its own start, or else the earliest time that is still free. The steps with few passes choose first, and the others fill the time between them. The
+     * longest faults come last, because they may outlast the window.
+     */
     private @Nullable List<Placed> layOut(List<Trial> trials) {
         Phase phase = group.phase();
         FaultSpace.Timing timing = phase.space().timing();
-        trials.sort(Comparator.comparingLong(Trial::lastTime));
-        Trial longest =
-                Collections.max(trials, Comparator.comparingLong(Trial::span).thenComparingLong(Trial::lastTime));
-        trials.remove(longest);
-        trials.add(longest);
+        trials.sort(Comparator.comparingLong((Trial trial) -> Math.max(trial.span(), timing.outage()))
+                .thenComparingInt(trial -> trial.times().isEmpty()
+                        ? Integer.MAX_VALUE
+                        : trial.times().size()));
         List<Placed> layout = new ArrayList<>();
-        long offset = start;
-        long postponed = 0;
         for (Trial trial : trials) {
-            long effect = trial.effectAfter(offset);
-            if (effect < 0 || postponed + effect + (timing.mayOverrun() ? 0 : trial.span()) >= timing.window()) {
+            // Each restart repeats the earlier steps of a start, so its faults can all wait from the beginning.
+            Optional<Placed> free = LongStream.concat(
+                            LongStream.of(starts.computeIfAbsent(trial, startOf)),
+                            layout.stream().mapToLong(this::recovered).sorted())
+                    .mapToObj(offset -> new Placed(trial, offset))
+                    .filter(next -> next.effect() >= 0)
+                    .filter(next -> phase.space().isStartup()
+                            || layout.stream()
+                                    .allMatch(other ->
+                                            recovered(other) <= next.offset || recovered(next) <= other.effect()))
+                    .findFirst();
+            if (free.isEmpty()) {
                 return null;
             }
-            layout.add(new Placed(trial, offset));
-            // Each restart repeats the earlier steps of a start, so its faults can all wait from the beginning.
-            if (!phase.space().isStartup()) {
-                postponed += phase.endsEarly() ? trial.span() : 0;
-                offset = effect + phase.gap() + (phase.endsEarly() ? 0 : trial.span());
+            layout.add(free.get());
+        }
+        layout.sort(Comparator.comparingLong(Placed::effect));
+        long postponed = 0;
+        for (int i = 0; i < layout.size(); i++) {
+            Placed each = layout.get(i);
+            long span = each.trial.span();
+            if (postponed + each.effect() + (timing.mayOverrun() ? 0 : span) >= timing.window()) {
+                return null;
+            } else if (!phase.space().isStartup()) {
+                layout.set(
+                        i,
+                        i == 0
+                                ? each
+                                : new Placed(each.trial, Math.max(each.offset, recovered(layout.get(i - 1)) - 1)));
+                postponed += phase.endsEarly() && !(phase.isOpenEnded() && span <= timing.outage()) ? span : 0;
             }
         }
         return layout;
+    }
+
+    /** Returns the offset at which the next trial may begin. An outage postpones a fixed amount of work, so it then takes none of that work's time. */
+    private long recovered(Placed trial) {
+        return (group.phase().endsEarly() ? trial.effect() : trial.end())
+                + group.phase().gap();
     }
 
     /**
@@ -110,7 +149,17 @@ final class Pack {
         return placed;
     }
 
-    List<Line> lines() {
+    Script script() {
+        Trial.Exact exact = placed.get(0).trial().repeatedRun();
+        List<Line> lines = exact == null ? lines() : exact.lines();
+        long end = lines.stream()
+                .mapToLong(line -> line.offset()
+                        + FaultVariants.immediate(line.fault()).duration().orElse(0))
+                .reduce(exact == null ? placed.get(placed.size() - 1).end() : 0, Math::max);
+        return new Script(group.phase().window(), Optional.of(group.phase().space()), lines, end);
+    }
+
+    private List<Line> lines() {
         List<Line> lines = new ArrayList<>();
         placed.forEach(each -> lines.addAll(each.lines()));
         Phase phase = group.phase();
@@ -120,11 +169,14 @@ final class Pack {
             return lines;
         } else if (FaultVariants.groupOf(fault) == FaultVariants.Group.DISK) {
             // The damage of a disk error often stays hidden while the process has its data in memory.
-            crash(group.machine(), StepFaults.KILL, last).ifPresent(lines::add);
+            // A later snapshot can remove it, so each error is followed by a restart.
+            for (int i = 0; i < placed.size(); i++) {
+                long delay = i == placed.size() - 1 ? 2 * phase.gap() : 2 * phase.gap() / 3;
+                crash(group.machine(), StepFaults.KILL, Math.min(placed.get(i).end() + delay, last))
+                        .ifPresent(lines::add);
+            }
         } else if (secondCrashNanos > 0) {
-            Placed first = placed.get(0);
-            long offset =
-                    first.trial().effectAfter(first.offset()) + first.trial().span() + secondCrashNanos;
+            long offset = placed.get(0).end() + secondCrashNanos;
             int machine = group.machine() == Trial.Group.ANY_MACHINE
                     ? phase.space().victims().get(0)
                     : group.machine();

@@ -27,4 +27,15 @@ record Phase(int window, FaultSpace space, long length, Durations durations) {
                 ? Math.min(space.timing().gap(), length / 10)
                 : space.timing().gap();
     }
+
+    /** Returns whether outages may follow each other beyond the usual window. They may if the test has a fixed amount of work, and has declared no limit. */
+    boolean isOpenEnded() {
+        return endsEarly() && space.timing().outageLimit() > space.timing().outage();
+    }
+
+    /** The queue hashes the phase of each trial for each run, and the position suffices for that. */
+    @Override
+    public int hashCode() {
+        return window;
+    }
 }

@@ -31,6 +31,9 @@ final class Ranks {
     /** The delay for a step whose source lines an earlier step shares, such as the second write of one call. */
     static final int SAME_LINES = 1;
 
+    /** The delay for a request that commits nothing. A fault at the next commit usually has the same effect. */
+    static final int QUERY = 2;
+
     /** The delay for a step in a library's own thread. The user's code is less tested than the library. */
     static final int LIBRARY = 3;
 

@@ -11,11 +11,17 @@ import java.util.Optional;
  * The faults that the {@link Sweep} has chosen for a run. They replace the random faults of the run's seed.
  *
  * @param window the position of the window that gets the faults, from 0
- * @param space what that window permitted when the sweep chose the faults; empty if the script comes from a saved plan
+ * @param space the faults and machines of that window in the run without faults; empty if the script comes from a saved plan
+ * @param end the offset at which the last fault is expected to end
  */
-public record Script(int window, Optional<FaultSpace> space, List<Line> lines) {
+public record Script(int window, Optional<FaultSpace> space, List<Line> lines, long end) {
     /** The script of a run that only records its steps. */
     static final Script EMPTY = new Script(0, Optional.empty(), List.of());
+
+    /** Creates a script that needs the whole window. */
+    Script(int window, Optional<FaultSpace> space, List<Line> lines) {
+        this(window, space, lines, Long.MAX_VALUE);
+    }
 
     /**
      * A fault of a script.

@@ -72,7 +72,7 @@ final class StepFaults {
         if (!visits.step().isDisk()) {
             faults.addCrashes(Ranks.LATE);
             faults.addAtSend(visits);
-        } else if (Stream.of(DiskCall.WRITE, DiskCall.SYNC, DiskCall.META).anyMatch(visits::makes)) {
+        } else if (visits.hasEffect()) {
             faults.addCrashes(Ranks.EARLY); // a crash at a read has the same effect as a crash at the next change
             faults.addAtDiskCall(visits);
         } else if (visits.makes(DiskCall.READ) && space.canCrash(visits.machine())) {
@@ -213,7 +213,7 @@ final class StepFaults {
             add("failed write", Ranks.EARLY, diskError(DiskCall.WRITE), FaultKind.WRITE_FAILURE);
             add("full disk", Ranks.EARLY, new Fault.FillDisk(machine, 0, outage), FaultKind.DISK_FULL);
             Fault partial = new Fault.ShortTransfers(machine, DiskCall.WRITE, 1, false, DISK_ERROR_NANOS);
-            add("short write", Ranks.LATE, partial, FaultKind.SHORT_TRANSFER);
+            add("short write", Ranks.EARLY, partial, FaultKind.SHORT_TRANSFER);
         }
         if (visits.makes(DiskCall.SYNC)) {
             add("failed sync", Ranks.EARLY, diskError(DiskCall.SYNC), FaultKind.SYNC_FAILURE);

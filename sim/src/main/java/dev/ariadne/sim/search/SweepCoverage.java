@@ -3,6 +3,7 @@ package dev.ariadne.sim.search;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.schedule.Timeouts.Timeout;
+import dev.ariadne.sim.search.StageCounts.StageReport;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -49,6 +50,7 @@ public final class SweepCoverage {
             int runs,
             boolean isComplete,
             long runsLeft,
+            List<StageReport> stages,
             List<StepReport> steps,
             long longestOutage,
             List<UnexpiredTimeout> unexpiredTimeouts,
@@ -110,13 +112,14 @@ public final class SweepCoverage {
         return className.replaceFirst("\\$.*", "");
     }
 
-    Report report(long allRuns, int trialsLeft, boolean isComplete) {
+    Report report(long allRuns, int trialsLeft, boolean isComplete, List<StageReport> stages) {
         Set<String> ran = new TreeSet<>();
         handlers.stream().forEach(index -> ran.add(SourceLine.at(index).frame().toString()));
         return new Report(
                 runs,
                 isComplete,
                 (long) Math.ceil((double) trialsLeft * allRuns / Math.max(1, trials)),
+                stages,
                 List.copyOf(steps.values()),
                 longestOutage,
                 timeouts.entrySet().stream()

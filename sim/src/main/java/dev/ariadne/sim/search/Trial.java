@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Trial(
         Group group,
+        Stage stage,
         int rank,
         List<Line> lines,
         List<Long> times,
@@ -60,17 +61,21 @@ record Trial(
 
     /** Returns a trial that needs no step, so that any seed can run it at any time. */
     static Trial atAnyTime(Group group, int rank, List<Line> lines, long span) {
-        return new Trial(group, rank, lines, List.of(), span, null, null);
+        return new Trial(group, stageWithoutStep(group, lines, span), rank, lines, List.of(), span, null, null);
     }
 
     /** Returns a trial that needs a run of its own, because it suits only the given run. */
     static Trial inExactRun(Group group, int rank, List<Line> lines, long span, Exact run) {
-        return new Trial(group.alone(), rank, lines, List.of(), span, null, run);
+        return new Trial(group.alone(), stageWithoutStep(group, lines, span), rank, lines, List.of(), span, null, run);
+    }
+
+    private static Stage stageWithoutStep(Group group, List<Line> lines, long span) {
+        return lines.size() == 1 && span <= group.phase().durations().usual() ? Stage.OTHER_STEPS : Stage.COMBINATIONS;
     }
 
     /** Returns this trial for a run of its own, which repeats the run that has reached its step. */
     Trial repeatedExactly() {
-        return new Trial(group.alone(), rank + Ranks.EXACT_RUN, lines, times, span, goal, exact);
+        return new Trial(group.alone(), stage, rank + Ranks.EXACT_RUN, lines, times, span, goal, exact);
     }
 
     /** Returns the run that this trial repeats, or null if it can use any seed. */
@@ -84,9 +89,5 @@ record Trial(
         return times.isEmpty()
                 ? offset
                 : times.stream().filter(time -> time > offset).findFirst().orElse(-1L);
-    }
-
-    long lastTime() {
-        return times.isEmpty() ? Long.MAX_VALUE : times.get(times.size() - 1);
     }
 }

@@ -15,6 +15,7 @@ import dev.ariadne.sim.search.Trial.Goal;
 import dev.ariadne.sim.search.Trial.Group;
 import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -47,6 +48,8 @@ final class TrialFinder {
 
     /** The steps that several machines pass without faults. Any other step belongs to a role, which another machine can take over. */
     private final Set<String> shared = new LinkedHashSet<>();
+
+    private final Set<Point> points = new LinkedHashSet<>();
 
     private int longOutages;
     private int handovers;
@@ -109,7 +112,7 @@ final class TrialFinder {
                 shared.add(visits.step().id());
             }
         }
-        for (StepVisits visits : all) {
+        for (StepVisits visits : Point.representativesFirst(all, windows)) {
             long from = windows.get(visits.window()).from();
             learn(new Sighting(phases.get(visits.window()), visits, from, new Exact(seed, List.of()), null));
         }
@@ -177,27 +180,54 @@ final class TrialFinder {
                 || !known.add(List.of(step.id(), machine, peer, space))) {
             return;
         }
+        boolean isNewPoint = points.add(Point.of(visits, space));
+        boolean isQuery = !step.isDisk() && !visits.hasEffect();
+        if (isQuery && !isNewPoint && !round.isRandom()) {
+            return; // a framework makes many requests for one line, and a fault at any of them leaves the same data
+        }
         int earlierPassers = (int) others.stream()
                 .filter(other -> other.window() == visits.window())
                 .count();
         others.add(visits);
         boolean hasNewLines = known.add(List.of(step.lines(), machine, space));
         int rank = (step.lines().isEmpty() ? Ranks.LIBRARY : hasNewLines ? Ranks.NO_DELAY : Ranks.SAME_LINES)
+                + (isQuery ? Ranks.QUERY : Ranks.NO_DELAY)
                 + Ranks.OTHER_MACHINE * earlierPassers
                 + Ranks.EARLIER_FAULT * seen.earlierFaults().size();
         boolean variesDuration = !step.isDisk() && seen.cause == null && earlierPassers == 0 && rank < Ranks.LIBRARY;
         int longDelay =
                 variesDuration && machine != ANY_CLIENT ? longOutages++ / Ranks.LONG_OUTAGES_PER_RANK : Ranks.NO_DELAY;
         Durations durations = seen.phase.durations();
-        for (Choice choice : StepFaults.at(visits, space, durations.usual())) {
-            if (!space.isStartup() || FaultVariants.groupOf(choice.fault()) == FaultVariants.Group.CRASH) {
-                List<Choice> all = variesDuration ? durations.variantsOf(choice, longDelay) : List.of(choice);
-                all.forEach(each -> add(seen, step.name(visits.peer(), isOfRole), each, rank + each.rank()));
+        List<Choice> choices = StepFaults.at(visits, space, durations.usual()).stream()
+                .filter(choice ->
+                        !space.isStartup() || FaultVariants.groupOf(choice.fault()) == FaultVariants.Group.CRASH)
+                .toList();
+        for (Choice choice : choices) {
+            Stage stage = stageOf(seen, isNewPoint, choice, choices);
+            for (Choice each : variesDuration ? durations.variantsOf(choice, longDelay) : List.of(choice)) {
+                add(
+                        seen,
+                        step.name(visits.peer(), isOfRole),
+                        each,
+                        each.equals(choice) ? stage : Stage.COMBINATIONS,
+                        rank + each.rank());
             }
         }
     }
 
-    private void add(Sighting seen, Step.Name name, Choice choice, int rank) {
+    /** Returns the stage of one of the faults that suit a step, if that fault has its usual duration. */
+    private static Stage stageOf(Sighting seen, boolean isNewPoint, Choice choice, List<Choice> all) {
+        if (seen.cause != null) {
+            return Stage.COMBINATIONS;
+        } else if (!isNewPoint || !seen.visits.hasEffect()) {
+            return Stage.OTHER_STEPS;
+        }
+        return choice.equals(Collections.min(all, Comparator.comparingInt(Choice::rank)))
+                ? Stage.EFFECTS
+                : Stage.OTHER_FAULTS;
+    }
+
+    private void add(Sighting seen, Step.Name name, Choice choice, Stage stage, int rank) {
         StepVisits visits = seen.visits;
         Applied cause = seen.cause;
         long window = seen.phase.space().timing().window();
@@ -213,11 +243,12 @@ final class TrialFinder {
         Group group = Group.of(seen.phase, machine, choice.label()).toward(isOfLink ? visits.peer() : Step.NO_PEER);
         Goal goal = new Goal(visits.step(), choice.label());
         if (cause == null) {
-            sink.accept(new Trial(group, rank, lines, times, choice.nanos(), goal, exact));
+            sink.accept(new Trial(group, stage, rank, lines, times, choice.nanos(), goal, exact));
         } else {
             long span = Math.max(cause.trial.span(), pass - cause.firstEffect + choice.nanos());
             int delay = span > window ? Ranks.OVERRUN : Ranks.NO_DELAY;
-            sink.accept(new Trial(group.afterFault(), rank + delay, lines, cause.trial.times(), span, goal, exact));
+            sink.accept(
+                    new Trial(group.afterFault(), stage, rank + delay, lines, cause.trial.times(), span, goal, exact));
         }
     }
 

@@ -12,6 +12,8 @@
  * <ul>
  *   <li>A <em>step</em> is a send or a disk call, identified by its chain of callers. A <em>pass</em> is one execution of a step.
  *   <li>A <em>trial</em> is one fault that the sweep wants to try, together with the earlier faults that lead to its step.
+ *   <li>A {@code Point} stands for the steps that differ only in their machines and in the frames of libraries. A {@code Stage} is a set of trials of
+ *       equal importance.
  *   <li>A <em>run</em> is one execution of the test. A {@link dev.ariadne.sim.search.Branch} says where its faults come from.
  *   <li>A <em>generation</em> is a set of runs that may execute in parallel, because they depend only on earlier generations.
  * </ul>
@@ -34,7 +36,8 @@
  *       the timeouts. It also adds one of several minutes, because the simulator cannot see a deadline that a program only compares with its clock.
  *       {@code TimedTrials} adds the faults that need no step, {@code RareStepTrials} adds pairs of faults, and {@code DiskCallTrials} covers
  *       the machines without steps, such as native servers.
- *   <li>{@code TrialQueue} orders the trials by their {@code Ranks}. It lets the faults and machines take turns, so that a small budget is spread
+ *   <li>{@code TrialQueue} orders the trials by the {@code SweepProgress} of earlier jobs, by their stages, and by their {@code Ranks}.
+ *       It lets the faults and machines take turns, so that a small budget is spread
  *       widely. A {@code Pack} puts several trials into one run, with time to recover between them, and becomes that run's {@code Script}.
  *   <li>If a run passes, the steps that only its faults have reached get trials of their own. That is how the sweep crashes a recovery or the
  *       election of a leader. A step that only one machine passes belongs to a role, and its faults follow that role to another machine.
@@ -45,8 +48,11 @@
  *
  * <ul>
  *   <li>Sharing a run saves runs, but a later fault can repair the damage of an earlier one. A run therefore has only one fault on one machine,
- *       repeated at several steps, and every second round shares no runs. A run with disk errors ends with a crash, so that the recovery reads what
- *       they have left.
+ *       repeated at several steps, and every second round shares no runs. A crash follows each disk error, so that the recovery reads what
+ *       the error has left.
+ *   <li>A run that mixes all kinds of faults, each once at each step, tries more of them but misses bugs. Some bugs need two faults that overlap, or
+ *       the same outage twice. Others need an undisturbed period in which a client can see the damage. Such a run would also have to outlast the
+ *       window that the test has declared, and a longer workload can break a correct test.
  *   <li>Each run has a new seed, so the sweep also varies the thread schedule and the test's settings. Another seed can miss a step, however. The
  *       trial then repeats the run that recorded the step, and if that happens often, all runs use the recorded seed.
  *   <li>A complete round is no proof. {@code SweepCoverage} counts a fault as tried if it has begun at the step on any machine, at any pass and with

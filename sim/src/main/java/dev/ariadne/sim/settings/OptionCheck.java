@@ -24,6 +24,7 @@ public final class OptionCheck {
             SimOption.RESULTS,
             SimOption.HASHES,
             SimOption.SWEEP,
+            SimOption.PROGRESS,
             SimOption.KEEP_GOING,
             SimOption.FAILURES,
             SimOption.STATS,

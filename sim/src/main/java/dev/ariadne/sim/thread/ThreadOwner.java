@@ -109,6 +109,11 @@ public interface ThreadOwner {
         return false;
     }
 
+    /** Returns a checksum of the file of a class, or 0 if the class has no file. */
+    default long checksumOf(String className) {
+        return 0;
+    }
+
     /** Is called in a traced run when a thread has created a buffered stream or writer. */
     default void bufferCreated(Object stream, Supplier<Origin> origin) {}
 

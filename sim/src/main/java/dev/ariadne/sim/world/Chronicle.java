@@ -5,13 +5,13 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -69,8 +69,8 @@ public final class Chronicle {
     /** The names of the processes that are not called "node N". */
     private final Map<Long, String> names = new TreeMap<>();
 
-    /** The decoders of known protocols, by the server's machine and port. */
-    final Map<List<Integer>, Supplier<ProtocolDecoder>> decoders = new LinkedHashMap<>();
+    /** The machines and ports of the servers whose protocols have decoders. */
+    final Set<List<Integer>> decodedServers = new LinkedHashSet<>();
 
     final List<Object> attachments = new ArrayList<>();
 
@@ -115,7 +115,7 @@ public final class Chronicle {
         return activity.kind().category() == Activity.Category.NETWORK
                 && activity.bytes() > 0
                 && !activity.text().isEmpty()
-                && decoders.containsKey(server);
+                && decodedServers.contains(server);
     }
 
     void watch(Consumer<Event> watcher) {

@@ -16,4 +16,9 @@ public interface ProtocolDecoder {
 
     /** Like {@link #request}, for the next bytes from the server. */
     String response(byte[] data, int length);
+
+    /** Returns whether the bytes of the latest {@link #response} may acknowledge a change that other clients can see. */
+    default boolean mayHaveCommitted() {
+        return true;
+    }
 }

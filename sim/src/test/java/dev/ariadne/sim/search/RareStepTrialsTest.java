@@ -20,7 +20,7 @@ class RareStepTrialsTest {
     private final Steps steps = new Steps();
 
     private void pass(String id, int line, long seconds) {
-        Step step = new Step(id, List.of(new StackTraceElement("Store", "save", "Store.java", line)), true);
+        Step step = new Step(id, List.of(new StackTraceElement("Store", "save", "Store.java", line)), true, line);
         steps.pass(1, steps.step(id, () -> step), Step.NO_PEER, seconds * SECOND);
     }
 

@@ -27,6 +27,7 @@ final class RecordedRun {
     private final Schedule schedule = Simulator.of(sim).schedule();
     private final SimDisk disk = new SimDisk(sim.world(), 1, DiskTiming.SSD);
     private final DiskFile file;
+    private int changedLine;
 
     private interface DiskCalls {
         void make() throws IOException;
@@ -48,6 +49,22 @@ final class RecordedRun {
         for (int second : seconds) {
             schedule.steps().pass(machine, step(line, /* isDisk= */ false), peer, second * SECOND);
         }
+        return this;
+    }
+
+    /** Records a request of machine 1 to a database on machine 2. The ID stands for the frames of the framework. */
+    RecordedRun queries(int id, int line, boolean commits, int... seconds) {
+        Step step = new Step("%08x".formatted(id), List.of(frame(line)), /* isDisk= */ false, line);
+        for (int second : seconds) {
+            schedule.steps().pass(1, step, 2, second * SECOND);
+        }
+        schedule.steps().visitsOf(1, step, 2).decoded(commits);
+        return this;
+    }
+
+    /** Gives the class of a line another checksum. */
+    RecordedRun changes(int line) {
+        changedLine = line;
         return this;
     }
 
@@ -78,8 +95,8 @@ final class RecordedRun {
         return this;
     }
 
-    private static Step step(int line, boolean isDisk) {
-        return new Step("%08x".formatted(line), List.of(frame(line)), isDisk);
+    private Step step(int line, boolean isDisk) {
+        return new Step("%08x".formatted(line), List.of(frame(line)), isDisk, line == changedLine ? -line : line);
     }
 
     private static StackTraceElement frame(int line) {

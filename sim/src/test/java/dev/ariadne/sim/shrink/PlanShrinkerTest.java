@@ -6,6 +6,7 @@ import dev.ariadne.sim.batch.Diagnoser;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -15,6 +16,7 @@ import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.Options;
@@ -184,5 +186,47 @@ class PlanShrinkerTest {
         Plan early = WHOLE.upTo(2);
         assertThat(early.faults()).extracting(TimedFault::at).containsExactly(1L, 2L);
         assertThat(early.operations()).extracting(TimedOperation::operation).containsExactly("write");
+    }
+
+    @Test
+    void failure_among_a_hundred_faults_at_steps_is_reduced_to_the_last_fault_in_one_run() {
+        List<TimedFault> faults = IntStream.rangeClosed(1, 100)
+                .mapToObj(nth -> new TimedFault(0, new Fault.AtSite(1, "@00000001", nth, new Fault.SetClock(1, nth))))
+                .toList();
+        Runner runner =
+                new Runner(
+                        new OutputFolder("PlanShrinkerTest"),
+                        new ReplayLine(Object::toString, Map.of()),
+                        Options.UNLIMITED) {
+                    @Override
+                    protected RunResult play(Branch branch, Trace trace) {
+                        Simulation test = sim -> {
+                            runs.incrementAndGet();
+                            sim.start(1, host -> (from, message) -> {});
+                            sim.faults(branch.given().faults());
+                            for (int pass = 1; pass <= 101; pass++) {
+                                sim.runFor(Duration.ofMillis(1));
+                                Simulator.of(sim)
+                                        .schedule()
+                                        .steps()
+                                        .pass(
+                                                1,
+                                                new Step("00000001", List.of(), false, 0),
+                                                2,
+                                                sim.world().now());
+                            }
+                            sim.always("check", !branch.given().faults().contains(faults.get(99)), () -> "as planned");
+                        };
+                        return RunResult.of(Sim.play(test, 1, Budget.USUAL, trace), branch.given());
+                    }
+                };
+        RunResult failed = runner.run(1, WHOLE.withFaults(faults));
+
+        Shrunk shrunk = PlanShrinker.shrink(new Variants(runner, RunBudget.of(60, Deadline.none())), failed, 1);
+
+        assertThat(shrunk.run().plan().faults()).containsExactly(faults.get(99));
+        assertThat(runs)
+                .as("the original run, the last fault alone, and no fault")
+                .hasValue(3);
     }
 }

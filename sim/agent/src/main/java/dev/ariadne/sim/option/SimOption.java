@@ -163,6 +163,7 @@ public enum SimOption {
             SIM_TEST,
             "false",
             "With `false`, every run has the random faults of its seed, and the [sweep](search.md) is off."),
+    PROGRESS("sim.progress", PATH, SIM_TEST, "DIR", "[Resumes the sweep](ci.md#resume-the-sweep) from this folder."),
     GUIDED("sim.guided", FLAG, SIM_TEST, "", "Turns the [guided search](search.md#guided-search) on."),
     CORPUS(
             "sim.corpus",

@@ -118,7 +118,7 @@ final class VariableProbes {
     private void read(int at, Field field, String place) {
         insertions.add(at, out -> {
             if (field.isStatic()) {
-                // The listener uses reflection, which must not be what initializes the class.
+                // This read initializes the class, so that the listener's reflection does not.
                 out.visitFieldInsn(
                         Opcodes.GETSTATIC,
                         field.owner(),

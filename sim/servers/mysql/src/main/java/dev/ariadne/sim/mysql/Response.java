@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses the server's response to one statement. */
 final class Response {
+    private static final int SERVER_STATUS_IN_TRANS = 1;
     private static final int SERVER_MORE_RESULTS_EXISTS = 8;
 
     /** The values of a result in the text format. */
@@ -20,6 +21,8 @@ final class Response {
     String error;
 
     long affectedRows;
+    boolean isInTransaction;
+
     /** Whether the response to a further statement of the same request follows. */
     boolean hasMore;
 
@@ -86,7 +89,9 @@ final class Response {
             affectedRows = Packets.integer(packet);
             Packets.integer(packet); // the last insert ID
         }
-        hasMore = (packet.getChar() & SERVER_MORE_RESULTS_EXISTS) != 0;
+        int status = packet.getChar();
+        isInTransaction = (status & SERVER_STATUS_IN_TRANS) != 0;
+        hasMore = (status & SERVER_MORE_RESULTS_EXISTS) != 0;
     }
 
     String describe() {

@@ -13,6 +13,11 @@ final class StatementDecoder extends FrameDecoder {
     private @Nullable String preparing;
     private @Nullable Response response;
 
+    /** Whether the open transaction has changed rows, and whether the latest request has ended such a transaction. */
+    private boolean hasWritten;
+
+    private boolean hasEndedWrites;
+
     StatementDecoder() {
         super(Packets::buffer);
     }
@@ -29,6 +34,7 @@ final class StatementDecoder extends FrameDecoder {
             return "";
         }
         response = null;
+        hasEndedWrites = false;
         switch (packet.get()) {
             case Packets.COM_QUERY -> {
                 response = new Response(clientFlags, false);
@@ -61,6 +67,11 @@ final class StatementDecoder extends FrameDecoder {
                 return "";
             }
             response = current.hasMore ? current.next() : null;
+            hasWritten |= current.affectedRows > 0;
+            if (current.error == null && !current.isInTransaction) {
+                hasEndedWrites |= hasWritten;
+                hasWritten = false;
+            }
             return current.describe();
         } else if (packet.hasRemaining() && Packets.peek(packet) == Packets.ERROR) {
             return Packets.error(packet);
@@ -68,5 +79,10 @@ final class StatementDecoder extends FrameDecoder {
             prepared.put(packet.getInt(packet.position() + 1), statement);
         }
         return "";
+    }
+
+    @Override
+    public boolean mayHaveCommitted() {
+        return hasEndedWrites;
     }
 }

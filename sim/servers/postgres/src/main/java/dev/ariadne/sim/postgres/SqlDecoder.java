@@ -5,14 +5,17 @@ import dev.ariadne.sim.world.ProtocolDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.regex.Pattern;
 
-/** Shows the data of a connection as statements and results, in the trace and on the page. */
+/** Shows the data of a connection as statements and results, in the trace and on the page. It also detects the commits for the sweep. */
 final class SqlDecoder implements ProtocolDecoder, Conversation.Listener {
     private static final int TEXT_MAX = 1_000;
+    private static final Pattern SCHEMA_CHANGE = Pattern.compile("(CREATE|ALTER|DROP|TRUNCATE) .*");
 
     private final MessageStream requests = new MessageStream(true);
     private final Conversation conversation = new Conversation(() -> 0, new HashMap<>(), this);
     private final List<String> parts = new ArrayList<>();
+    private boolean hasCommitted;
 
     @Override
     public String request(byte[] data, int length) {
@@ -25,8 +28,14 @@ final class SqlDecoder implements ProtocolDecoder, Conversation.Listener {
 
     @Override
     public String response(byte[] data, int length) {
+        hasCommitted = false;
         conversation.response(data, length);
         return takeText();
+    }
+
+    @Override
+    public boolean mayHaveCommitted() {
+        return hasCommitted;
     }
 
     private String takeText() {
@@ -44,6 +53,14 @@ final class SqlDecoder implements ProtocolDecoder, Conversation.Listener {
     @Override
     public void completed(Statement statement) {
         parts.add(statement.result());
+    }
+
+    @Override
+    public void transactionEnded(List<Statement> statements, boolean isCommitted, long position) {
+        hasCommitted |= isCommitted
+                && statements.stream()
+                        .anyMatch(each -> each.hasWritten()
+                                || SCHEMA_CHANGE.matcher(each.tag).matches());
     }
 
     @Override

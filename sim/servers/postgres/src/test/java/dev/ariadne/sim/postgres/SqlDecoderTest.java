@@ -74,4 +74,25 @@ class SqlDecoderTest {
                     .doesNotContain("\n");
         }
     }
+
+    @Test
+    void only_the_commit_of_a_change_is_an_effect() {
+        SqlDecoder decoder = connected();
+        assertThat(commits(decoder, "SELECT 1", 'I')).isFalse();
+        assertThat(commits(decoder, "INSERT 0 1", 'I')).isTrue();
+        assertThat(commits(decoder, "UPDATE 0", 'I')).isFalse();
+        assertThat(commits(decoder, "CREATE TABLE", 'I')).isTrue();
+        assertThat(commits(decoder, "UPDATE 1", 'T')).isFalse();
+        assertThat(commits(decoder, "COMMIT", 'I')).isTrue();
+        assertThat(commits(decoder, "UPDATE 1", 'T')).isFalse();
+        assertThat(commits(decoder, "ROLLBACK", 'I')).isFalse();
+    }
+
+    private static boolean commits(SqlDecoder decoder, String tag, char status) {
+        byte[] request = messages("Q" + tag + "\0");
+        byte[] response = messages("C" + tag + "\0", "Z" + status);
+        decoder.request(request, request.length);
+        decoder.response(response, response.length);
+        return decoder.mayHaveCommitted();
+    }
 }

@@ -1,0 +1,49 @@
+package dev.ariadne.sim.batch;
+
+import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.search.SweepProgress;
+import dev.ariadne.sim.settings.BadSettingException;
+import dev.ariadne.sim.settings.Options;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The file in which one shard of a test keeps its {@link SweepProgress}. It is only a cache, so an unusable file causes only a warning. */
+record ProgressFile(Path path) {
+    /** Returns null if the options name no folder. */
+    static @Nullable ProgressFile of(Options options, String test) {
+        Path folder = options.path(SimOption.PROGRESS);
+        if (folder == null) {
+            return null;
+        } else if (Files.exists(folder) && !Files.isDirectory(folder)) {
+            throw new BadSettingException(
+                    options.name(SimOption.PROGRESS) + ": " + folder + " is a file; name a folder");
+        }
+        Shard shard = options.shard();
+        return new ProgressFile(folder.resolve(
+                test + (shard.equals(Shard.ALL) ? "" : "-" + shard.index() + "-of-" + shard.count()) + ".progress"));
+    }
+
+    SweepProgress read() {
+        try {
+            return new SweepProgress(
+                    Files.exists(path) ? Files.readAllLines(path, StandardCharsets.ISO_8859_1) : List.of());
+        } catch (IOException e) {
+            System.err.println("warning: cannot read " + path + ", so the sweep starts from its beginning: " + e);
+            return SweepProgress.none();
+        }
+    }
+
+    void write(SweepProgress progress) {
+        try {
+            OutputFolder.writeAtomically(path, progress.text());
+        } catch (IOException e) {
+            System.err.println("warning: cannot write " + path + ", so the next job cannot resume the sweep: " + e);
+        }
+    }
+}
