@@ -75,6 +75,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/availability | by hand
                     CONTRIBUTING.md | .ci/images | .ci/nightly
                     CONTRIBUTING.md | .ci/frameworks | .ci/nightly
+                    CONTRIBUTING.md | .ci/search-speed | by hand
                     CONTRIBUTING.md | .ci/speed | by hand
                     CONTRIBUTING.md | .ci/examples | .ci/nightly
                     CONTRIBUTING.md | .ci/archive | .ci/nightly
@@ -94,6 +95,7 @@ class DocumentedBlocksTest {
                     benchmarks.md | .ci/shipped-bugs | .ci/nightly
                     benchmarks.md | .ci/nightly | by hand
                     benchmarks.md | .ci/availability | by hand
+                    benchmarks.md | .ci/search-speed | by hand
                     benchmarks.md | .ci/speed | by hand
                     benchmarks.md | .ci/linux-speed | by hand
                     benchmarks.md | .ci/conformance | by hand
@@ -115,6 +117,7 @@ class DocumentedBlocksTest {
                     failures.md | Assertion failed | example
                     store-simulation.md | Check "FreshRead" | ExplainedBugsTest
                     failures.md | @SimTest | SimTestTest
+                    ci.md | mvn test -Dsim.seeds=10000 | SweepTest
                     ci.md | #!/bin/bash | by hand
                     ci.md | - uses: actions/cache | not run
                     faults.md | ariadne-plan | ShownExamplesTest
