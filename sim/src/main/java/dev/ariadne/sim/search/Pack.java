@@ -77,8 +77,8 @@ final class Pack {
     }
 
     /**
-     * Gives each trial its own start, or else the earliest time that is still free. The steps with few passes choose first, and the others fill the time between them. The
-     * longest faults come last, because they may outlast the window.
+     * Places the steps with few passes first, so that the others fill the time between them. The longest faults come last, because they may outlast
+     * the window. Returns null if the trials do not fit.
      */
     private @Nullable List<Placed> layOut(List<Trial> trials) {
         Phase phase = group.phase();
@@ -89,39 +89,48 @@ final class Pack {
                         : trial.times().size()));
         List<Placed> layout = new ArrayList<>();
         for (Trial trial : trials) {
-            // Each restart repeats the earlier steps of a start, so its faults can all wait from the beginning.
-            Optional<Placed> free = LongStream.concat(
-                            LongStream.of(starts.computeIfAbsent(trial, startOf)),
-                            layout.stream().mapToLong(this::recovered).sorted())
-                    .mapToObj(offset -> new Placed(trial, offset))
-                    .filter(next -> next.effect() >= 0)
-                    .filter(next -> phase.space().isStartup()
-                            || layout.stream()
-                                    .allMatch(other ->
-                                            recovered(other) <= next.offset || recovered(next) <= other.effect()))
-                    .findFirst();
+            Optional<Placed> free = place(trial, layout);
             if (free.isEmpty()) {
                 return null;
             }
             layout.add(free.get());
         }
         layout.sort(Comparator.comparingLong(Placed::effect));
-        long postponed = 0;
-        for (int i = 0; i < layout.size(); i++) {
+        // A trial must not wait for its step during an earlier trial, because another seed may pass that step sooner.
+        for (int i = 1; i < layout.size() && !phase.space().isStartup(); i++) {
             Placed each = layout.get(i);
+            layout.set(i, new Placed(each.trial, Math.max(each.offset, recovered(layout.get(i - 1)) - 1)));
+        }
+        return fitsWindow(layout) ? layout : null;
+    }
+
+    /** Places a trial at its own start, or else at the earliest time that the other trials leave free. */
+    private Optional<Placed> place(Trial trial, List<Placed> others) {
+        // Each restart repeats the earlier steps of a start, so its faults can all wait from the beginning.
+        List<Placed> obstacles = group.phase().space().isStartup() ? List.of() : others;
+        return LongStream.concat(
+                        LongStream.of(starts.computeIfAbsent(trial, startOf)),
+                        obstacles.stream().mapToLong(this::recovered).sorted())
+                .mapToObj(offset -> new Placed(trial, offset))
+                .filter(next -> next.effect() >= 0)
+                .filter(next -> obstacles.stream()
+                        .allMatch(other -> recovered(other) <= next.offset || recovered(next) <= other.effect()))
+                .findFirst();
+    }
+
+    private boolean fitsWindow(List<Placed> layout) {
+        Phase phase = group.phase();
+        FaultSpace.Timing timing = phase.space().timing();
+        long postponed = 0;
+        for (Placed each : layout) {
             long span = each.trial.span();
             if (postponed + each.effect() + (timing.mayOverrun() ? 0 : span) >= timing.window()) {
-                return null;
-            } else if (!phase.space().isStartup()) {
-                layout.set(
-                        i,
-                        i == 0
-                                ? each
-                                : new Placed(each.trial, Math.max(each.offset, recovered(layout.get(i - 1)) - 1)));
-                postponed += phase.endsEarly() && !(phase.isOpenEnded() && span <= timing.outage()) ? span : 0;
+                return false;
             }
+            boolean extendsWindow = phase.isOpenEnded() && span <= timing.outage();
+            postponed += phase.endsEarly() && !phase.space().isStartup() && !extendsWindow ? span : 0;
         }
-        return layout;
+        return true;
     }
 
     /** Returns the offset at which the next trial may begin. An outage postpones a fixed amount of work, so it then takes none of that work's time. */

@@ -11,7 +11,9 @@ public final class StageCounts {
     private final Multiset<Stage> planned = EnumMultiset.create(Stage.class);
     private final Multiset<Stage> tried = EnumMultiset.create(Stage.class);
     private final Multiset<Stage> resumed = EnumMultiset.create(Stage.class);
-    private final Multiset<Stage> missed = EnumMultiset.create(Stage.class);
+
+    /** The trials that have had no turn in any job. */
+    private final Multiset<Stage> open = EnumMultiset.create(Stage.class);
 
     /**
      * The state of one stage. A complete stage can have untried trials, whose steps no further run has reached.
@@ -27,27 +29,23 @@ public final class StageCounts {
 
     void planned(Trial trial) {
         planned.add(trial.stage());
-        if (hasPassedEarlier(trial)) {
-            resumed.add(trial.stage());
-        }
+        resumed.add(trial.stage(), progress.hasPassedEarlier(trial) ? 1 : 0);
+        open.add(trial.stage(), isNew(trial) ? 1 : 0);
     }
 
     void tried(Trial trial) {
         tried.add(trial.stage());
-        if (hasPassedEarlier(trial)) {
-            resumed.remove(trial.stage());
-        }
+        resumed.remove(trial.stage(), progress.hasPassedEarlier(trial) ? 1 : 0);
+        open.remove(trial.stage(), isNew(trial) ? 1 : 0);
     }
 
     /** Records a trial that the sweep abandons, because its fault has not begun in any run. */
     void missed(Trial trial) {
-        if (!hasPassedEarlier(trial)) {
-            missed.add(trial.stage());
-        }
+        open.remove(trial.stage(), isNew(trial) ? 1 : 0);
     }
 
-    private boolean hasPassedEarlier(Trial trial) {
-        return progress.orderOf(trial) > SweepProgress.UNTRIED;
+    private boolean isNew(Trial trial) {
+        return progress.orderOf(trial) <= SweepProgress.UNTRIED;
     }
 
     /** Returns the stages that have trials. Any run can add trials to the last stage, so that stage ends only with the round. */
@@ -55,9 +53,7 @@ public final class StageCounts {
         List<StageReport> reports = new ArrayList<>();
         for (Stage stage : planned.elementSet()) {
             int done = tried.count(stage) + resumed.count(stage);
-            boolean isComplete = done > 0
-                    && done + missed.count(stage) == planned.count(stage)
-                    && (isRoundComplete || stage != Stage.COMBINATIONS);
+            boolean isComplete = done > 0 && !open.contains(stage) && (isRoundComplete || stage != Stage.COMBINATIONS);
             reports.add(new StageReport(stage, planned.count(stage), done, resumed.count(stage), isComplete));
         }
         return reports;

@@ -58,7 +58,7 @@ public final class SweepProgress {
         program = steps.stream().mapToLong(Step::code).distinct().sum();
     }
 
-    /** Returns {@link #CHANGED}, {@link #UNTRIED}, or the number of the job in which the trial last passed. Lower values run first. */
+    /** Returns {@link #CHANGED}, {@link #UNTRIED}, or the number of the job in which the trial last passed or missed its step. Lower values run first. */
     int orderOf(Trial trial) {
         if (earlier.isEmpty()) {
             return UNTRIED;
@@ -66,7 +66,18 @@ public final class SweepProgress {
         Trial.Goal goal = trial.goal();
         boolean isChanged =
                 goal != null && trial.stage() != Stage.COMBINATIONS && !earlier.containsKey(keyOf(goal.step()));
-        return earlier.getOrDefault(keyOf(trial), isChanged ? CHANGED : UNTRIED);
+        int latest =
+                Math.max(earlier.getOrDefault(keyOf(trial), UNTRIED), earlier.getOrDefault(missKeyOf(trial), UNTRIED));
+        return latest == UNTRIED && isChanged ? CHANGED : latest;
+    }
+
+    boolean hasPassedEarlier(Trial trial) {
+        return !earlier.isEmpty() && earlier.containsKey(keyOf(trial));
+    }
+
+    /** Records a trial whose step no run has reached. Every later job would otherwise begin with it. */
+    void missed(Trial trial) {
+        updated.put(missKeyOf(trial), job);
     }
 
     /** Records a trial whose fault has begun. If its run has failed, the next job treats the step as changed, and therefore begins there. */
@@ -76,6 +87,7 @@ public final class SweepProgress {
             updated.put(keyOf(trial), job);
         } else {
             updated.remove(keyOf(trial));
+            updated.remove(missKeyOf(trial));
             if (goal != null) {
                 updated.remove(keyOf(goal.step()));
             }
@@ -99,6 +111,10 @@ public final class SweepProgress {
         return hash(trial.group().phase().window() + " "
                 + (goal == null ? program : goal.step().code())
                 + Lists.transform(trial.lines(), line -> PlanText.write(line.fault())));
+    }
+
+    private String missKeyOf(Trial trial) {
+        return hash("missed " + keyOf(trial));
     }
 
     private static String hash(String text) {

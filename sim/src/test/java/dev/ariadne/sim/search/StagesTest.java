@@ -110,6 +110,22 @@ class StagesTest {
     }
 
     @Test
+    void trial_that_missed_its_step_runs_last_and_does_not_count_as_tried() throws IOException {
+        List<Trial> trials = trials(threeSends(RESET, 0), Round.FIRST);
+        SweepProgress second = new SweepProgress(saved(2, true));
+        second.missed(trials.get(0));
+        SweepProgress third = new SweepProgress(second.text().lines().toList());
+        StageCounts counts = new StageCounts(third);
+        trials.forEach(counts::planned);
+
+        assertThat(order(threeSends(RESET, 0), third))
+                .containsExactly("1: reset at 3", "1: reset at 2", "1: reset at 1");
+        assertThat(counts.report(false)).containsExactly(new StageCounts.StageReport(Stage.EFFECTS, 3, 1, 1, false));
+        counts.tried(trials.get(2));
+        assertThat(counts.report(false)).containsExactly(new StageCounts.StageReport(Stage.EFFECTS, 3, 2, 1, true));
+    }
+
+    @Test
     void progress_of_another_format_is_ignored() throws IOException {
         List<String> lines = new ArrayList<>(saved(1, true));
         lines.set(0, "ariadne-progress 2");
