@@ -54,7 +54,7 @@ class IsolationTest extends NeedsMySql {
             Random random = new Random();
             try (Connection connection = connect(db)) {
                 connection.setAutoCommit(false);
-                for (int number = 0; number < 30; number++) {
+                for (int number = 0; number < 120; number++) {
                     long firstElement = 10_000L * client.id() + 10L * number;
                     commits.add(history.transaction(client.id(), transaction -> {
                                 for (int step = random.nextInt(2, 5); step > 0; step--) {
