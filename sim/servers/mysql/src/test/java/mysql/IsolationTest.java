@@ -73,7 +73,7 @@ class IsolationTest extends NeedsMySql {
             }
         });
         sim.run();
-        assertThat(commits).filteredOn(committed -> committed).hasSizeGreaterThan(30);
+        assertThat(commits).filteredOn(committed -> committed).hasSizeGreaterThan(120);
         return history;
     }
 
