@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Records the {@link CodePath} of a process in a traced run. */
 final class PathRecorder {
-    /** The size of the tables that are indexed by a hash. A collision only costs an additional step, or the step's predecessor. */
+    /** The size of the table of recent steps. A collision only costs an additional step. */
     private static final int SLOTS = 256;
 
     private static final int EXCEPTIONS_MAX = 5_000;
@@ -42,13 +42,26 @@ final class PathRecorder {
 
     /** The current line of each method that one thread is executing. */
     static final class Position {
-        private final @Nullable SourceLine[] lines = new SourceLine[SLOTS];
+        private static final int PAGE = 256;
 
-        private @Nullable SourceLine replace(SourceLine method, @Nullable SourceLine line) {
-            int slot = method.index() % SLOTS;
-            SourceLine previous = lines[slot];
-            lines[slot] = line;
-            return previous != null && previous.first() == method ? previous : null;
+        /** Each method has its own slot, because collisions would depend on the order in which the JVM has rewritten classes. */
+        private SourceLine[][] pages = new SourceLine[0][];
+
+        @Nullable
+        SourceLine replace(SourceLine method, @Nullable SourceLine line) {
+            int page = method.index() / PAGE;
+            if (page >= pages.length) {
+                SourceLine[][] more = new SourceLine[2 * page + 1][];
+                System.arraycopy(pages, 0, more, 0, pages.length);
+                pages = more;
+            }
+            if (pages[page] == null) {
+                pages[page] = new SourceLine[PAGE];
+            }
+            @Nullable SourceLine[] lines = pages[page];
+            SourceLine previous = lines[method.index() % PAGE];
+            lines[method.index() % PAGE] = line;
+            return previous;
         }
     }
 
