@@ -22,7 +22,7 @@ class SeveralBugsTest {
         assertThat(reports.get(1))
                 .startsWith("No recovery at Echo.java")
                 .contains("This run also has a failure that is reported separately");
-        String plan = find("-Dsim.plan=(\\S+)", reports.get(1));
+        String plan = find("Replay: .*-Dsim.plan=(\\S+)", reports.get(1));
         assertThat(samples.report("early_error_and_no_recovery", "plan=" + plan))
                 .contains(find("(hash \\w+)", reports.get(1)));
     }
