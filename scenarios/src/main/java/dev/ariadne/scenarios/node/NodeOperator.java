@@ -35,6 +35,9 @@ final class NodeOperator {
     private int lastId;
     private int receiver;
 
+    /** Whether a removal has ended with an unknown outcome. It may still arrive, and would then remove a replacement with the same ID. */
+    private boolean hasPendingRemoval;
+
     /** Describes the current step, or is null while the operator is idle. */
     private @Nullable String activity;
 
@@ -106,7 +109,9 @@ final class NodeOperator {
                 () -> {
                     counts.add(Count.MEMBERSHIP_CHANGES, 1);
                     activity = "waiting for " + NodeServers.host(machine) + " to notice its removal";
-                    awaitExit(machine, newId);
+                    awaitExit(
+                            machine,
+                            hasPendingRemoval && newId == servers.on(machine).id() ? ++lastId : newId);
                 });
     }
 
@@ -151,6 +156,8 @@ final class NodeOperator {
         caller.http(receiver, method, target, Bytes.utf8(body), TIMEOUT, response -> {
             activity = request + " got " + response;
             sim.world().trace().record(sim.world().now(), "operator", 0, 0, 0, activity);
+            hasPendingRemoval |=
+                    method.equals("DELETE") && (response.status() == Response.NONE || response.status() == 504);
             if (succeeds.test(response)) {
                 then.run();
             } else {
