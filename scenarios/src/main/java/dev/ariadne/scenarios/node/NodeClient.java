@@ -61,6 +61,9 @@ final class NodeClient implements StoreClient {
                 revisions.check(operation, result, newest);
                 then.accept(new Outcome.Done(result));
             } else {
+                if (outcome instanceof Outcome.Refused) {
+                    revisions.rejected(operation, newest);
+                }
                 // A read has no effect, and recording it as indeterminate would only slow the checker down.
                 then.accept(operation instanceof KvOperation.Read ? new Outcome.Refused(null) : outcome);
             }

@@ -4,19 +4,30 @@ import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.log.Bytes;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Checks that the revisions in all responses describe one sequence of changes. This covers watches and stale reads, which the history omits. */
 public final class RevisionCheck {
+    /** The workload replaces a key after this many operations. */
+    private static final int WATCHED_CHANGES_MAX = 200;
+
     /** The changes that any response has shown, by revision. */
     private final TreeMap<Long, Result.Change> changes = new TreeMap<>();
 
     /** The revision of each value. Values are unique, so a second revision means that a write took effect twice. */
     private final Map<List<Bytes>, Long> revisions = new LinkedHashMap<>();
+
+    /** The keys and values of the writes that the store has rejected. */
+    private final Set<List<Bytes>> rejected = new LinkedHashSet<>();
+
+    /** For each key with a rejected write, the highest revision that certainly precedes all those writes. */
+    private final Map<Bytes, Long> rejectedAfter = new LinkedHashMap<>();
 
     private final Consumer<String> report;
 
@@ -54,6 +65,36 @@ public final class RevisionCheck {
                 report.accept(watch + " returned " + found + ", but the changes are " + expected);
             }
         }
+    }
+
+    /**
+     * Records that the store has rejected an operation, which must then never take effect.
+     *
+     * @param newest the value of {@link #newest} when the operation started
+     */
+    void rejected(KvOperation operation, long newest) {
+        if (operation instanceof KvOperation.IfRevision condition) {
+            rejected(condition.then(), newest);
+        } else if (operation instanceof KvOperation.Put put) {
+            rejected.add(List.of(put.key(), put.value()));
+            rejectedAfter.merge(put.key(), newest, Math::min);
+        }
+    }
+
+    /** Returns the watches that would show the rejected writes. A read misses such a write if a later write has replaced its value. */
+    List<KvOperation.Watch> watchesForRejectedWrites() {
+        return rejectedAfter.entrySet().stream()
+                .map(key ->
+                        new KvOperation.Watch(key.getKey(), key.getValue(), WATCHED_CHANGES_MAX, /* waitNanos= */ 0))
+                .toList();
+    }
+
+    /** Checks that no response so far has shown a rejected write. */
+    void checkRejectedWrites() {
+        rejected.stream()
+                .filter(revisions::containsKey)
+                .forEach(write -> report.accept(
+                        "the store rejected a write, but applied it: " + changes.get(revisions.get(write))));
     }
 
     private void checkWrite(Result.Change write, long newest) {

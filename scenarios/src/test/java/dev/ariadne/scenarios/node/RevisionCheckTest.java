@@ -59,4 +59,21 @@ class RevisionCheckTest {
         check.check(new KvOperation.Watch(KEY, 4, 2, 0), onlyNew, 8);
         assertThat(violations).singleElement().asString().contains("but the changes are");
     }
+
+    @Test
+    void watch_reveals_a_rejected_write_that_a_later_write_has_replaced() {
+        Bytes rejected = Bytes.utf8("rejected");
+        check.rejected(new KvOperation.Put(KEY, rejected), 5);
+        check.checkRejectedWrites();
+        assertThat(violations).isEmpty();
+
+        KvOperation.Watch watch = check.watchesForRejectedWrites().get(0);
+        check.check(
+                watch,
+                new Result.Changes(List.of(new Result.Change(KEY, rejected, 6), new Result.Change(KEY, NEW, 8)), 8),
+                8);
+        check.checkRejectedWrites();
+
+        assertThat(violations).singleElement().asString().startsWith("the store rejected a write, but applied it");
+    }
 }
