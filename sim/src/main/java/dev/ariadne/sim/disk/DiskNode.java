@@ -22,9 +22,11 @@ public final class DiskNode {
 
     static @Nullable Node find(DirectoryTree names, String path) {
         Node node = names.root;
-        for (String name : path.split("/", -1)) {
-            if (!name.isEmpty()) {
-                node = node instanceof Folder folder ? folder.visible.get(name) : null;
+        for (int start = 0, end; start < path.length(); start = end + 1) {
+            int slash = path.indexOf('/', start);
+            end = slash < 0 ? path.length() : slash;
+            if (end > start) {
+                node = node instanceof Folder folder ? folder.visible.get(path.substring(start, end)) : null;
             }
         }
         return node;

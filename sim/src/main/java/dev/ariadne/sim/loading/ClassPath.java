@@ -43,7 +43,12 @@ public final class ClassPath {
     }
 
     public static boolean contains(Path path) {
-        return path.startsWith(JDK) || ENTRIES.stream().anyMatch(path::startsWith);
+        for (Path entry : ENTRIES) { // every file operation calls this method, and a stream would be much slower
+            if (path.startsWith(entry)) {
+                return true;
+            }
+        }
+        return path.startsWith(JDK);
     }
 
     static boolean isOfLauncher(URL resource) {

@@ -24,6 +24,9 @@ public final class StaticFields {
     private final long stateOffset;
     private @Nullable MethodHandle check;
 
+    /** The offsets in the class that {@link #copyTo} receives. Finding them takes quadratic time, and each reflective access makes a copy. */
+    private long @Nullable [] copyOffsets;
+
     /** @param type a class whose shape {@linkplain ClassShape#hasCheck has a check} */
     public StaticFields(Class<?> type) {
         this.type = type;
@@ -120,10 +123,17 @@ public final class StaticFields {
         }
     }
 
-    /** Copies the values to the fields of the same names in another class. */
+    /** Copies the values to the fields of the same names in another class, which must be the same class in every call. */
     public void copyTo(Class<?> other) {
+        if (copyOffsets == null) {
+            long[] found = new long[offsets.length];
+            for (int i = 0; i < found.length; i++) {
+                found[i] = StaticOffsets.of(other, names[i], descriptors[i]);
+            }
+            copyOffsets = found;
+        }
         for (int i = 0; i < offsets.length; i++) {
-            write(other, StaticOffsets.of(other, names[i], descriptors[i]), sizes[i], read(i));
+            write(other, copyOffsets[i], sizes[i], read(i));
         }
     }
 
