@@ -287,14 +287,14 @@ public final class Diagnoser {
         return new Diagnosis(shown, stem, examined.replay(), traced, evidence, conclusion, remarks, Map.of());
     }
 
-    /** A system may assume that outages are short, and only its test can say so. */
-    private static Optional<Section> adviceOnOutages(Sim sim) {
+    /** A system may assume that outages are short, and only its test can say so. A built-in scenario has no such setting. */
+    private Optional<Section> adviceOnOutages(Sim sim) {
         FaultHistory history = sim.nemesis().history();
         long usual = history.windows().stream()
                 .mapToLong(window -> window.space().timing().outage())
                 .max()
                 .orElse(Long.MAX_VALUE);
-        return history.longestOutage(sim.world().now()) > usual
+        return !runner.hasCompletePlans() && history.longestOutage(sim.world().now()) > usual
                 ? Optional.of(Section.remark("This run has an outage of more than " + Sentences.duration(usual)
                         + ". If your system may assume a limit, declare it with Faults.lasting."))
                 : Optional.empty();

@@ -40,6 +40,11 @@ public record FaultSpace(
     /** Returns the space of a scenario that aims its faults at all its servers. */
     public static FaultSpace ofServers(
             List<FaultKind> kinds, List<Integer> servers, int client, long window, long outage) {
+        return ofServers(
+                kinds, servers, client, new Timing(window, outage, outage, Math.min(window / 10, outage / 8), true));
+    }
+
+    public static FaultSpace ofServers(List<FaultKind> kinds, List<Integer> servers, int client, Timing timing) {
         return new FaultSpace(
                 kinds.stream().map(FaultKind::name).toList(),
                 List.of(),
@@ -49,7 +54,7 @@ public record FaultSpace(
                 servers,
                 true,
                 false,
-                new Timing(window, outage, outage, Math.min(window / 10, outage / 8), true));
+                timing);
     }
 
     public boolean has(FaultKind kind) {

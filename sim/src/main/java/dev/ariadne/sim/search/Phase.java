@@ -14,6 +14,11 @@ record Phase(int window, FaultSpace space, long length, Durations durations) {
         return length < space.timing().window();
     }
 
+    /** Returns the time in which a fault can begin. */
+    long usableLength() {
+        return Math.min(length, space.timing().window());
+    }
+
     /** Returns how long the first fault of a run should wait, so that the program has data to lose. */
     long warmUp() {
         return endsEarly()

@@ -52,6 +52,10 @@ public final class SweepProgress {
         return new SweepProgress(List.of());
     }
 
+    boolean isResumed() {
+        return !earlier.isEmpty();
+    }
+
     /** Receives the steps of the run without faults. */
     void seen(List<Step> steps) {
         steps.forEach(step -> updated.put(keyOf(step), job));
@@ -60,7 +64,7 @@ public final class SweepProgress {
 
     /** Returns {@link #CHANGED}, {@link #UNTRIED}, or the number of the job in which the trial last passed or missed its step. Lower values run first. */
     int orderOf(Trial trial) {
-        if (earlier.isEmpty()) {
+        if (!isResumed()) {
             return UNTRIED;
         }
         Trial.Goal goal = trial.goal();
@@ -72,7 +76,7 @@ public final class SweepProgress {
     }
 
     boolean hasPassedEarlier(Trial trial) {
-        return !earlier.isEmpty() && earlier.containsKey(keyOf(trial));
+        return isResumed() && earlier.containsKey(keyOf(trial));
     }
 
     /** Records a trial whose step no run has reached. Every later job would otherwise begin with it. */

@@ -146,8 +146,7 @@ final class TimedTrials {
     private void add(Group group, int rank, List<Line> lines, long span) {
         if (known.add(lines)) {
             List<Line> placed = lines.stream()
-                    .map(line -> line.shiftedBy(
-                            Math.min(phase.length(), space.timing().window()) / 3))
+                    .map(line -> line.shiftedBy(phase.usableLength() / 3))
                     .toList();
             trials.add(
                     group.isAlone()

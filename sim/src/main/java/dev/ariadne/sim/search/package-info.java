@@ -48,11 +48,13 @@
  *
  * <ul>
  *   <li>Sharing a run saves runs, but a later fault can repair the damage of an earlier one. A run therefore has only one fault on one machine,
- *       repeated at several steps, and every second round shares no runs. A crash follows each disk error, so that the recovery reads what
- *       the error has left.
+ *       repeated at several steps, and every second round shares no runs. A crash follows each disk error, so that the recovery reads any
+ *       incomplete data.
  *   <li>A run that mixes all kinds of faults, each once at each step, tries more of them but misses bugs. Some bugs need two faults that overlap, or
- *       the same outage twice. Others need an undisturbed period in which a client can see the damage. Such a run would also have to outlast the
- *       window that the test has declared, and a longer workload can break a correct test.
+ *       the same outage twice. Others need an undisturbed period in which a client can see the damage. {@code MixedRuns} therefore only adds
+ *       such runs to a large sweep, and they replace no trial.
+ *   <li>A run keeps the window that its test has declared, because a longer or shorter workload can break a correct test. Only a built-in scenario
+ *       ends its workload after the last fault.
  *   <li>Each run has a new seed, so the sweep also varies the thread schedule and the test's settings. Another seed can miss a step, however. The
  *       trial then repeats the run that recorded the step, and if that happens often, all runs use the recorded seed.
  *   <li>A complete round is no proof. {@code SweepCoverage} counts a fault as tried if it has begun at the step on any machine, at any pass and with
