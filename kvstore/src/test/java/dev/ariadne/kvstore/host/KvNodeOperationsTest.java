@@ -82,6 +82,7 @@ class KvNodeOperationsTest extends KvNodeFixture {
 
     @Test
     void in_flight_requests_complete_when_the_leader_shuts_down() throws Exception {
+        raft = electingAfter(200); // the node abandons its transfer of leadership after two election timeouts
         startThree();
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
         int old = leader(1);

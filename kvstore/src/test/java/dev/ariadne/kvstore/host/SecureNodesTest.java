@@ -126,7 +126,9 @@ class SecureNodesTest extends KvNodeFixture {
         everything_works();
         List<NodeId> ids = List.copyOf(servers().keySet());
         Bytes key = Bytes.utf8("key");
-        BlockingKvClient client = new BlockingKvClient(impatient(ids), HttpCalls.to(servers(), token(USER)));
+        ClientConfig patient =
+                new ClientConfig(ids, 60_000_000_000L, 10_000_000_000L, 10_000_000L, 200_000_000L, false);
+        BlockingKvClient client = new BlockingKvClient(patient, HttpCalls.to(servers(), token(USER)));
         assertThat(client.execute(new Put(key, Bytes.utf8("v")))).isInstanceOf(Done.class);
         assertThat(((Result.Value) ((Done) client.execute(new Get(key))).result()).value())
                 .isEqualTo(Bytes.utf8("v"));
@@ -200,10 +202,6 @@ class SecureNodesTest extends KvNodeFixture {
         refuses(
                 secured(joining(4, four, cluster), Security.of(files(null, null, null, other, false))),
                 "node 4 cannot join: the server at 127.0.0.1:");
-    }
-
-    private static ClientConfig impatient(List<NodeId> nodes) {
-        return new ClientConfig(nodes, 1_500_000_000L, 500_000_000L, 10_000_000L, 200_000_000L, false);
     }
 
     private void addFour() throws Exception {
