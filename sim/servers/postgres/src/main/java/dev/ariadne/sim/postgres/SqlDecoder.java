@@ -60,6 +60,7 @@ final class SqlDecoder implements ProtocolDecoder, Conversation.Listener {
         hasCommitted |= isCommitted
                 && statements.stream()
                         .anyMatch(each -> each.hasWritten()
+                                || each.isFunctionCall()
                                 || SCHEMA_CHANGE.matcher(each.tag).matches());
     }
 

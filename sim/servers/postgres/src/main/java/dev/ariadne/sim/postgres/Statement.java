@@ -20,6 +20,8 @@ final class Statement {
     private static final Pattern WRITE_IN_WITH =
             Pattern.compile("(?is)\\s*with\\b.*\\(\\s*(insert|update|delete)\\s.*");
 
+    private static final Pattern FUNCTION_CALL =
+            Pattern.compile("(?is)\\s*select\\s+(?:[\\w\\s,*]+\\sfrom\\s+)?[\\w.\"]+\\s*\\((?!.*\\sfrom\\s).*");
     private static final Pattern NEEDS_UNUSED_DATABASE = Pattern.compile(
             "(?i)\\b(create\\s+database\\b[^;]*\\btemplate|alter\\s+database\\b[^;]*\\brename|drop\\s+database)\\b");
 
@@ -88,6 +90,11 @@ final class Statement {
     /** Returns whether the statement is known to have changed rows. Writes made by a function that the statement calls are not detected. */
     boolean hasWritten() {
         return hasWritten;
+    }
+
+    /** Returns whether this is a query of a function instead of a table. The protocol does not show whether that function has changed rows. */
+    boolean isFunctionCall() {
+        return FUNCTION_CALL.matcher(sql).matches();
     }
 
     /** Returns the identifier in PREPARE TRANSACTION, COMMIT PREPARED or ROLLBACK PREPARED. */

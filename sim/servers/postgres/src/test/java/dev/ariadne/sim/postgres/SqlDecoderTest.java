@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.util.Random;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class SqlDecoderTest {
@@ -88,8 +89,25 @@ class SqlDecoderTest {
         assertThat(commits(decoder, "ROLLBACK", 'I')).isFalse();
     }
 
+    @Test
+    void a_function_call_may_commit_a_change() {
+        Predicate<String> mayCommit = sql -> commits(connected(), sql, "SELECT 1", 'I');
+        assertThat(mayCommit)
+                .accepts(
+                        "select transfer(1, 2)",
+                        "SELECT id, body FROM queue.pop ('jobs')",
+                        "select * from pay($1) as result")
+                .rejects("select count(*) from orders", "select id from orders where id in (1, 2)", "select (1)");
+        assertThat(commits(connected(), "select transfer(1, 2)", "SELECT 1", 'T'))
+                .isFalse();
+    }
+
     private static boolean commits(SqlDecoder decoder, String tag, char status) {
-        byte[] request = messages("Q" + tag + "\0");
+        return commits(decoder, tag, tag, status);
+    }
+
+    private static boolean commits(SqlDecoder decoder, String sql, String tag, char status) {
+        byte[] request = messages("Q" + sql + "\0");
         byte[] response = messages("C" + tag + "\0", "Z" + status);
         decoder.request(request, request.length);
         decoder.response(response, response.length);
