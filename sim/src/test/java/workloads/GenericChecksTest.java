@@ -12,8 +12,10 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.Workload;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +81,53 @@ class GenericChecksTest {
                 .startsWith("No recovery: The workload app has not recovered 400 s after the faults ended: 0 of its")
                 .contains("100% do without faults", "Read timed out");
         assertThat(topOfStack(run)).contains("Echo.call");
+    }
+
+    /** Opens its port before it checks its lock file, so it is ready for a moment in each start. The argument is the lock's lifetime in seconds. */
+    public static final class LockedServer {
+        public static void main(String[] arguments) throws Exception {
+            Path lock = Path.of("lock");
+            if (Files.exists(lock)
+                    && Files.getLastModifiedTime(lock)
+                            .toInstant()
+                            .plusSeconds(Long.parseLong(arguments[0]))
+                            .isAfter(Instant.now())) {
+                try (var unused = new ServerSocket(1)) {
+                    Thread.sleep(500);
+                }
+                System.err.println("The directory is locked.");
+                System.exit(3);
+            }
+            Files.writeString(lock, "locked");
+            Echo.main(new String[0]);
+        }
+    }
+
+    private static void staleLock(Sim sim, int seconds) {
+        sim.server("server", LockedServer.class, Integer.toString(seconds));
+        sim.workload("app", id -> Echo.once(id, TIMEOUT)).threads(1);
+        killServer(sim);
+    }
+
+    static void permanentLock(Sim sim) {
+        staleLock(sim, Integer.MAX_VALUE);
+    }
+
+    static void expiringLock(Sim sim) {
+        staleLock(sim, 200);
+    }
+
+    @Test
+    void crash_loop_is_reported_after_few_boots() {
+        assertThat(RUNS.failure("permanentLock"))
+                .startsWith("No recovery")
+                .containsPattern("server exited 1\\d times in that period, last with status 3")
+                .contains("The directory is locked.");
+    }
+
+    @Test
+    void crash_loop_that_ends_by_itself_only_warns() {
+        assertThat(warnings("expiringLock", 1)).anyMatch(warning -> warning.contains("exited with status 3"));
     }
 
     /** Two of three operations always fail, and after the first outage five of six do if the client is broken. */

@@ -14,6 +14,9 @@ final class Server {
     /** The run fails if a server exits this many times while the test is waiting for it. */
     private static final int STARTS_MAX = 3;
 
+    /** The backoff doubles the delay of a restart at most this many times. */
+    private static final int DOUBLINGS_MAX = 5;
+
     private final Machine machine;
     private final List<Readiness> byDefault = List.of(new Readiness.Started());
     final List<Readiness> conditions = new ArrayList<>();
@@ -41,6 +44,14 @@ final class Server {
 
     /** The incarnation in which the server's own program first runs. The setup steps use the earlier ones. */
     private int firstIncarnation = 1;
+
+    private boolean backsOff;
+
+    /** The number of exits since the backoff began. */
+    private int exits;
+
+    /** Describes those exits for the end of a message. It is empty if they are too few for a crash loop. */
+    String crashLoop = "";
 
     Server(Machine machine) {
         this.machine = machine;
@@ -107,8 +118,20 @@ final class Server {
         }
         machine.machines()
                 .warn(machine.name() + " " + exit + " and was restarted. Call mustStayUp() to fail the run instead.");
-        machine.laterInThisIncarnation(RESTART_NANOS, machine::start);
+        long delay = RESTART_NANOS;
+        if (backsOff && ++exits >= STARTS_MAX) {
+            delay <<= Math.min(exits - STARTS_MAX, DOUBLINGS_MAX);
+            crashLoop = "\n" + machine.name() + " exited " + exits + " times in that period, last with status " + status
+                    + "." + Services.lastLogLines(machine);
+        }
+        machine.laterInThisIncarnation(delay, machine::start);
         return null;
+    }
+
+    void setBackoff(boolean isOn) {
+        backsOff = isOn;
+        exits = 0;
+        crashLoop = "";
     }
 
     /** Returns whether the server's first process exited before it was ready. Readiness is polled only while the test waits for it. */

@@ -194,6 +194,22 @@ public final class Services {
         return server == null ? null : server.failedStart;
     }
 
+    /** Begins or ends a period in which a server that keeps exiting restarts less and less often. Has no effect on other machines. */
+    public static void setRestartBackoff(Machine machine, boolean isOn) {
+        Server server = machine.server();
+        if (server != null) {
+            server.setBackoff(isOn);
+        }
+    }
+
+    /** Describes the servers that have kept exiting since {@link #setRestartBackoff}, each on a new line, for the end of a message. */
+    public static String crashLoops(List<Machine> machines) {
+        return machines.stream()
+                .map(Machine::server)
+                .map(server -> server == null ? "" : server.crashLoop)
+                .collect(Collectors.joining());
+    }
+
     /** Restarts a machine that is in the middle of a graceful stop which the test did not request. */
     public static void restartIfStopping(Machine machine) {
         if (machine.process().booted() instanceof MachineProcess process

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.workload.Load.Call;
 import dev.ariadne.sim.workload.Load.Failure;
 import dev.ariadne.sim.workload.Outcomes.Share;
@@ -148,7 +149,8 @@ final class Recovery {
             String detail = "The workload " + load.workload.name + " has not recovered " + since + ": "
                     + recent.successes() + " of its last " + recent.all() + " operations succeeded within "
                     + TimeUnit.NANOSECONDS.toSeconds(lateNanos()) + " s"
-                    + (usual.isPresent() ? ", but " + usual.getAsLong() / 10 + "% do without faults." : ".");
+                    + (usual.isPresent() ? ", but " + usual.getAsLong() / 10 + "% do without faults." : ".")
+                    + Services.crashLoops(harness.machines());
             if (failure != null && failure.at() >= recentStart()) {
                 load.raiseAt(
                         failure,
