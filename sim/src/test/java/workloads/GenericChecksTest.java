@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.Workload;
@@ -119,10 +120,15 @@ class GenericChecksTest {
 
     @Test
     void crash_loop_is_reported_after_few_boots() {
-        assertThat(RUNS.failure("permanentLock"))
+        Sim run = RUNS.seed("permanentLock", 1);
+
+        assertThat(Runs.describe(run))
                 .startsWith("No recovery")
                 .containsPattern("server exited 1\\d times in that period, last with status 3")
                 .contains("The directory is locked.");
+        assertThat(Simulator.of(run).alarms().newFinding())
+                .as("the finding that later runs would continue past")
+                .isEmpty();
     }
 
     @Test

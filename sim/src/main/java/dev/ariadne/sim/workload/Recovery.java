@@ -149,9 +149,11 @@ final class Recovery {
             String detail = "The workload " + load.workload.name + " has not recovered " + since + ": "
                     + recent.successes() + " of its last " + recent.all() + " operations succeeded within "
                     + TimeUnit.NANOSECONDS.toSeconds(lateNanos()) + " s"
-                    + (usual.isPresent() ? ", but " + usual.getAsLong() / 10 + "% do without faults." : ".")
-                    + Services.crashLoops(harness.machines());
-            if (failure != null && failure.at() >= recentStart()) {
+                    + (usual.isPresent() ? ", but " + usual.getAsLong() / 10 + "% do without faults." : ".");
+            String crashLoops = Services.crashLoops(harness.machines());
+            if (!crashLoops.isEmpty()) {
+                harness.alarms().raiseFatal(GenericCheck.RECOVERY, detail + crashLoops);
+            } else if (failure != null && failure.at() >= recentStart()) {
                 load.raiseAt(
                         failure,
                         GenericCheck.RECOVERY,
