@@ -1,6 +1,5 @@
 package dev.ariadne.sim.search;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
@@ -114,7 +113,7 @@ final class MixedRuns {
     }
 
     private static <T> T any(Collection<T> all, Draws draws) {
-        return Iterables.get(all, draws.nextInt(all.size()));
+        return List.copyOf(all).get(draws.nextInt(all.size()));
     }
 
     /** Generates the faults of one run. */
