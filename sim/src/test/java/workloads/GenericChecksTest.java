@@ -93,9 +93,9 @@ class GenericChecksTest {
                             .toInstant()
                             .plusSeconds(Long.parseLong(arguments[0]))
                             .isAfter(Instant.now())) {
-                try (var unused = new ServerSocket(1)) {
-                    Thread.sleep(500);
-                }
+                ServerSocket port = new ServerSocket(1);
+                Thread.sleep(500);
+                port.close();
                 System.err.println("The directory is locked.");
                 System.exit(3);
             }
