@@ -77,9 +77,17 @@ class StagesTest {
 
     @Test
     void first_stage_is_complete_before_another_fault_gets_a_run() throws IOException {
-        assertThat(order(threeSends(CUT_LINK, 0), SweepProgress.none()))
+        RecordedRun run = new RecordedRun(CUT_LINK);
+        for (int line = 1; line <= 20; line++) {
+            run.sends(1, 2, line, 5);
+        }
+
+        assertThat(order(run, SweepProgress.none()))
                 .map(trial -> trial.charAt(0))
-                .containsExactly('1', '1', '1', '2', '2', '2');
+                .hasSize(40)
+                .startsWith('1')
+                .endsWith('2')
+                .isSorted();
     }
 
     /** Returns the saved progress of a job that has tried only one of the three sends. */
