@@ -45,11 +45,19 @@ copy_repository() {
   rm -rf "$1/dev/ariadne"
 }
 
-# install_modules MODULE,...: installs modules and their dependencies into $work/repository, and makes $mvn use that repository.
-install_modules() {
-  copy_repository "$work/repository"
-  mvn+=("-Dmaven.repo.local=$work/repository")
-  passes "${mvn[@]}" -f "$home/pom.xml" -pl "$1" -am install -Dmaven.test.skip
+# install_libraries [MAVEN_OPTION...]: installs the libraries into a private Maven repository, and exports its path as $ARIADNE_REPOSITORY.
+# The scripts that this script starts inherit the variable, so they do not build the libraries again.
+install_libraries() {
+  [[ ! ${ARIADNE_REPOSITORY:-} ]] || return 0
+  export ARIADNE_REPOSITORY=$work/repository
+  copy_repository "$ARIADNE_REPOSITORY"
+  passes "${mvn[@]}" "-Dmaven.repo.local=$ARIADNE_REPOSITORY" -f "$home/pom.xml" -T 1C -pl '!scenarios,!kvstore/cli' install -Dmaven.test.skip "$@"
+}
+
+# Makes $mvn use the installed libraries.
+use_libraries() {
+  install_libraries
+  mvn+=("-Dmaven.repo.local=$ARIADNE_REPOSITORY")
 }
 
 # from_conda FOLDER PACKAGE...: installs packages from conda-forge into $work/FOLDER.

@@ -19,6 +19,9 @@ jobs:
           # The archives and the release are built and must run on the oldest supported JDK.
           - jdk: 17
             part: scripts
+          # The debug agents and the simulated threads of the two JDKs differ.
+          - jdk: 17
+            part: tests
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
@@ -29,11 +32,11 @@ jobs:
           java-version: ${{ matrix.jdk }}
           cache: maven
       - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
-      # Only this step runs as root, so that Maven uses the restored cache. .ci/platforms needs the keyring and user namespaces.
+      # Only this step runs as root, so that Maven uses the restored cache. .ci/checks/platforms needs the keyring and user namespaces.
       - run: |
           sudo apt-get update -qq && sudo apt-get install -y -qq debian-archive-keyring
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-          sudo env "PATH=$PATH" .ci/servers --install
+          sudo env "PATH=$PATH" .ci/setup/debian-servers
       - run: .ci/nightly ${{ matrix.part }}
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: always()

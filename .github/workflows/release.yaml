@@ -23,7 +23,7 @@ jobs:
         run: |
           version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
           [[ $GITHUB_REF_NAME == "v$version" ]] || { echo "The tag is $GITHUB_REF_NAME, but pom.xml has version $version. Tag it as v$version."; exit 1; }
-      - run: .ci/archive
+      - run: .ci/release/archive
       - run: .ci/release/check
       - run: .ci/site/build
       - uses: actions/upload-pages-artifact@7b1f4a764d45c48632c6b24a0339c27f5614fb0b # v4.0.0

@@ -53,5 +53,5 @@ jobs:
           java-version: 17
           cache: maven
       - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
-      - run: sudo env "PATH=$PATH" .ci/servers --install
+      - run: sudo env "PATH=$PATH" .ci/setup/debian-servers
       - run: .ci/run

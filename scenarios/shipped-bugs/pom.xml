@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Tests one release of a library. .ci/shipped-bugs sets the properties, and inserts the dependencies of the case. -->
+<!-- Tests one release of a library. .ci/measure/shipped-bugs sets the properties, and inserts the dependencies of the case. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

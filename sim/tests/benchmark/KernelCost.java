@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Prints the CPU time of a few programs on the real kernel and on a machine. .ci/linux-speed starts it in its own namespace of processes. */
+/** Prints the CPU time of a few programs on the real kernel and on a machine. .ci/measure/linux-speed starts it in its own namespace of processes. */
 public final class KernelCost {
     private static final int CALLS = 200_000;
     private static final String RABBITMQ = "/usr/lib/rabbitmq/bin/rabbitmq-server";

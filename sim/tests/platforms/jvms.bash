@@ -1,4 +1,4 @@
-# Sets up the foreign JVMs below $scratch for .ci/platforms.
+# Sets up the foreign JVMs below $scratch for .ci/checks/platforms.
 # Each foreign JVM has a Linux JVM of the same update release as its reference, because an update can change a hash.
 
 debian_jdk=$scratch/debian/jdk # the reference for macOS and Arm

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Names the libraries that the checks in src need in addition to Ariadne's own. It is not a module; .ci/platforms copies the libraries. -->
+<!-- Names the libraries that the checks in src need in addition to Ariadne's own. It is not a module; .ci/checks/platforms copies the libraries. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

@@ -1,4 +1,4 @@
-# The parts of .ci/platforms that use Ariadne under Wine as a user of Windows would.
+# The parts of .ci/checks/platforms that use Ariadne under Wine as a user of Windows would.
 
 # Under Wine 8, a JVM corrupts its native heap when it closes a default selector with a registered socket. A plain Java program does so too.
 # The JDK's older selector, which uses select(), is not affected.

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Runs a suite on the real kernel and on a machine, and compares the results with the known differences. .ci/linux-conformance starts it. */
+/** Runs a suite on the real kernel and on a machine, and compares the results with the known differences. .ci/checks/linux-conformance starts it. */
 public final class LinuxConformance {
     private static final int PRINTED_CHARACTERS_MAX = 400;
 

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Ordinary tests for each engine, in a project that does not mention Ariadne. .ci/existing-tests runs them with the Maven plugin. -->
+<!-- Ordinary tests for each engine, in a project that does not mention Ariadne. .ci/checks/existing-tests runs them with the Maven plugin. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- An ordinary test with Mockito 1, which generates its mocks with cglib. .ci/existing-tests runs it with the Maven plugin. -->
+<!-- An ordinary test with Mockito 1, which generates its mocks with cglib. .ci/checks/existing-tests runs it with the Maven plugin. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A project that does not know Ariadne. It has a Java module, JaCoCo, Mockito, several forks, reruns, Failsafe and a profile. .ci/builds runs it. -->
+<!-- A project that does not know Ariadne. It has a Java module, JaCoCo, Mockito, several forks, reruns, Failsafe and a profile. .ci/checks/builds runs it. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>example</groupId>

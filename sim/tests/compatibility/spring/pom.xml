@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A Spring Boot service whose tests use containers. .ci/existing-tests runs them with the Maven plugin, and without Docker. -->
+<!-- A Spring Boot service whose tests use containers. .ci/checks/existing-tests runs them with the Maven plugin, and without Docker. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

@@ -1,4 +1,4 @@
-# Starts the nodes of one cluster on the loopback interface, for the other scripts in this folder. .ci/operators runs them.
+# Starts the nodes of one cluster on the loopback interface, for the other scripts in this folder. .ci/checks/operators runs them.
 ariadne=$PWD/ariadne
 dir=$(mktemp -d); cd "$dir"
 declare -A pid

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks that {@code docs/raft.md} shows the code of the examples. {@code .ci/template} runs the counter. */
+/** Checks that {@code docs/raft.md} shows the code of the examples. {@code .ci/checks/template} runs the counter. */
 class RaftPageTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```java\n(.*?)```\n");
 

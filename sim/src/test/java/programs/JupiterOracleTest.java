@@ -32,7 +32,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.opentest4j.TestAbortedException;
 import searching.Launches;
 
-/** Checks the cases in which a failing test could look green. The script .ci/jupiter compares many more cases with plain Jupiter. */
+/** Checks the cases in which a failing test could look green. The script .ci/checks/jupiter compares many more cases with plain Jupiter. */
 class JupiterOracleTest {
     @Test
     void inherited_nested_test_is_enclosed_by_the_subclass_and_is_replayed_through_it() {

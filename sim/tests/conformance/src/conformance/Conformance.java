@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/** Compares machines with the real JDK on OpenJDK's own tests. {@code .ci/conformance} prepares the scratch folder and starts this class. */
+/** Compares machines with the real JDK on OpenJDK's own tests. {@code .ci/checks/conformance} prepares the scratch folder and starts this class. */
 public final class Conformance {
     private static final String ROW = "%-16s %8s %8s %8s %8s %8s %8s %10s %6s %8s %8s%n";
 

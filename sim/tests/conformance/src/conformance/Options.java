@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The command line, which {@code .ci/conformance --help} describes. */
+/** The command line, which {@code .ci/checks/conformance --help} describes. */
 record Options(
         List<String> selectors,
         int jobs,

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that do not know Ariadne. {@code .ci/platforms} runs them with {@code -Dsim.all}. */
+/** Tests that do not know Ariadne. {@code .ci/checks/platforms} runs them with {@code -Dsim.all}. */
 class OrdinaryTests {
     @Test
     void waits_for_a_minute() throws InterruptedException {

@@ -34,7 +34,7 @@ public final class Launcher {
         System.exit(0);
     }
 
-    /** Prints the hash of the run so far, which {@code .ci/platforms} compares between hosts. */
+    /** Prints the hash of the run so far, which {@code .ci/checks/platforms} compares between hosts. */
     static void printHash(Sim sim, String check) {
         System.out.println("hash " + check + " " + sim.seed() + " " + sim.world().trace().hashText());
     }

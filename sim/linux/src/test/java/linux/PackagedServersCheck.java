@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/** Runs servers as Debian packages them. {@code .ci/packaged-servers} installs them, and selects this class by its name. */
+/** Runs servers as Debian packages them. {@code .ci/checks/packaged-servers} installs them, and selects this class by its name. */
 @Tag("live")
 class PackagedServersCheck {
     private static final String NOTES = """

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Writes to servers from Debian's packages during crashes, power losses and partitions. {@code .ci/packaged-servers} installs them, and selects
+ * Writes to servers from Debian's packages during crashes, power losses and partitions. {@code .ci/checks/packaged-servers} installs them, and selects
  * this class by its name.
  *
  * <p>A script in the resource folder {@code servers} describes each server. The function {@code prepare} writes its configuration, and

@@ -45,7 +45,7 @@ class SystemCallsTest {
         compare(Programs.compile("calls.c"), folder, area);
     }
 
-    /** {@code .ci/linux-conformance probes} compares all combinations of traps, actions and masks. */
+    /** {@code .ci/checks/linux-conformance probes} compares all combinations of traps, actions and masks. */
     @Test
     void traps_of_the_tracer_keep_the_signal_state(@TempDir Path folder) throws Exception {
         compare(

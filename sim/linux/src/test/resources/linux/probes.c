@@ -1,6 +1,6 @@
 /* Usage: probes MODULE [PROBE...]
  *
- * Prints "> name" before each probe, and then "= " with what the probe has observed. No result is expected here: .ci/linux-conformance and
+ * Prints "> name" before each probe, and then "= " with what the probe has observed. No result is expected here: .ci/checks/linux-conformance and
  * SystemCallsTest compare the output on a machine with that on the real kernel. */
 #define _GNU_SOURCE
 #include <arpa/inet.h>

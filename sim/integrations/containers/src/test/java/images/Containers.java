@@ -24,7 +24,7 @@ import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 
-/** Helpers for the checks of images. {@code .ci/images} installs the servers, and selects those classes by their names. */
+/** Helpers for the checks of images. {@code .ci/checks/images} installs the servers, and selects those classes by their names. */
 final class Containers {
     private Containers() {}
 

@@ -108,7 +108,7 @@ class PostgresCheck {
                 .doesNotContain("OTHER_DATABASE");
     }
 
-    /** {@code .ci/images} also runs this test with an installation that lacks the clients. */
+    /** {@code .ci/checks/images} also runs this test with an installation that lacks the clients. */
     @Test
     void plain_scripts_and_readiness_checks_need_no_client() throws Exception {
         GenericContainer<?> db = postgres("postgres:15");
@@ -162,7 +162,7 @@ class PostgresCheck {
         assertThat(differences()).contains("ignores the setting log_directory.");
     }
 
-    /** {@code .ci/images} runs this test with and without the extension. */
+    /** {@code .ci/checks/images} runs this test with and without the extension. */
     @Test
     void postgis_is_created_or_is_reported_as_missing() throws Exception {
         GenericContainer<?> db = postgres("postgis/postgis:15-3.3");
@@ -176,7 +176,7 @@ class PostgresCheck {
         }
     }
 
-    /** {@code .ci/images} runs this test with and without the extension. */
+    /** {@code .ci/checks/images} runs this test with and without the extension. */
     @Test
     void pgvector_works_or_is_reported_as_missing() throws Exception {
         GenericContainer<?> db = postgres("pgvector/pgvector:pg15");

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Marks a test of behaviour that only the fallback mode has. {@code .ci/servers} also runs the unmarked tests in that mode. */
+/** Marks a test of behaviour that only the fallback mode has. {@code .ci/checks/servers} also runs the unmarked tests in that mode. */
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(InFallback.Switch.class)
 @interface InFallback {

@@ -1,6 +1,6 @@
 package frameworks;
 
-/** Tests call this class only on machines, and {@code .ci/frameworks} requires JaCoCo to report all of its lines as covered. */
+/** Tests call this class only on machines, and {@code .ci/checks/frameworks} requires JaCoCo to report all of its lines as covered. */
 public final class Postage {
     /** A final class, which only Mockito's inline mock maker can mock. */
     public static final class Scale {

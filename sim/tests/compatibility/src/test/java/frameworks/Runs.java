@@ -6,7 +6,7 @@ import dev.ariadne.sim.harness.Sim;
 final class Runs {
     private Runs() {}
 
-    /** Prints the hash of the run so far, which {@code .ci/frameworks} compares between launchers. */
+    /** Prints the hash of the run so far, which {@code .ci/checks/frameworks} compares between launchers. */
     static void printHash(Sim sim, String test) {
         System.out.println("hash of " + test + ", seed " + sim.seed() + ": "
                 + sim.world().trace().hashText());

@@ -58,31 +58,31 @@ class DocumentedBlocksTest {
                     README.md | Assertion failed | example
                     README.md | Sweep: | example
                     README.md | mvn test | .ci/run
-                    README.md | mvn dev.ariadne | .ci/existing-tests
-                    README.md | mvn install | .ci/template
+                    README.md | mvn dev.ariadne | .ci/checks/existing-tests
+                    README.md | mvn install | .ci/checks/template
                     CONTRIBUTING.md | RunReport | ShownExamplesTest
                     CONTRIBUTING.md | mvn test -pl sim | NoteServerTest
                     CONTRIBUTING.md | mvn test -pl checker | FuzzTest
                     CONTRIBUTING.md | summary: | PlantedBugTest
                     CONTRIBUTING.md | mvn spotless:apply | by hand
                     CONTRIBUTING.md | mkdir -p ../shared | by hand
-                    CONTRIBUTING.md | mvn package | .ci/archive
+                    CONTRIBUTING.md | mvn package | .ci/release/archive
                     CONTRIBUTING.md | mvn | .ci/run
                     CONTRIBUTING.md | bash .ci/run | .ci/run
-                    CONTRIBUTING.md | .ci/conformance | by hand
-                    CONTRIBUTING.md | .ci/findings | .ci/findings
+                    CONTRIBUTING.md | .ci/checks/conformance | by hand
+                    CONTRIBUTING.md | .ci/checks/findings | .ci/checks/findings
                     CONTRIBUTING.md | .ci/nightly | by hand
-                    CONTRIBUTING.md | .ci/availability | by hand
-                    CONTRIBUTING.md | .ci/images | .ci/nightly
-                    CONTRIBUTING.md | .ci/frameworks | .ci/nightly
-                    CONTRIBUTING.md | .ci/search-speed | by hand
-                    CONTRIBUTING.md | .ci/speed | by hand
-                    CONTRIBUTING.md | .ci/examples | .ci/nightly
-                    CONTRIBUTING.md | .ci/archive | .ci/nightly
-                    CONTRIBUTING.md | .ci/operators | .ci/nightly
+                    CONTRIBUTING.md | .ci/measure/availability | by hand
+                    CONTRIBUTING.md | .ci/checks/images | .ci/nightly
+                    CONTRIBUTING.md | .ci/checks/frameworks | .ci/nightly
+                    CONTRIBUTING.md | .ci/measure/search-speed | by hand
+                    CONTRIBUTING.md | .ci/measure/speed | by hand
+                    CONTRIBUTING.md | .ci/checks/examples | .ci/nightly
+                    CONTRIBUTING.md | .ci/release/archive | .ci/nightly
+                    CONTRIBUTING.md | .ci/checks/operators | .ci/nightly
                     CONTRIBUTING.md | .ci/debugger | .ci/nightly
-                    CONTRIBUTING.md | .ci/workflows | .ci/nightly
-                    CONTRIBUTING.md | .ci/resumption | .ci/nightly
+                    CONTRIBUTING.md | .ci/checks/workflows | .ci/nightly
+                    CONTRIBUTING.md | .ci/checks/resumption | .ci/nightly
                     CONTRIBUTING.md | .ci/site | .ci/nightly
                     CONTRIBUTING.md | .ci/release | .ci/nightly
                     CONTRIBUTING.md | .ci | .ci/run
@@ -91,14 +91,14 @@ class DocumentedBlocksTest {
                     api.md | @Property | JournalPropertyTest
                     benchmarks.md | mvn -q -pl raft -Pbench | by hand
                     benchmarks.md | mvn -f scenarios/jetcd.xml | by hand
-                    benchmarks.md | .ci/incidents | .ci/nightly
-                    benchmarks.md | .ci/shipped-bugs | .ci/nightly
+                    benchmarks.md | .ci/measure/incidents | .ci/nightly
+                    benchmarks.md | .ci/measure/shipped-bugs | .ci/nightly
                     benchmarks.md | .ci/nightly | by hand
-                    benchmarks.md | .ci/availability | by hand
-                    benchmarks.md | .ci/search-speed | by hand
-                    benchmarks.md | .ci/speed | by hand
-                    benchmarks.md | .ci/linux-speed | by hand
-                    benchmarks.md | .ci/conformance | by hand
+                    benchmarks.md | .ci/measure/availability | by hand
+                    benchmarks.md | .ci/measure/search-speed | by hand
+                    benchmarks.md | .ci/measure/speed | by hand
+                    benchmarks.md | .ci/measure/linux-speed | by hand
+                    benchmarks.md | .ci/checks/conformance | by hand
                     store-simulation.md | git apply | ExplainedBugsTest
                     linearizability.md | @SimTest | RecordedHistoryTest
                     linearizability.md | Recorder | RecorderExamplesTest
@@ -108,11 +108,11 @@ class DocumentedBlocksTest {
                     linearizability.md | History | ShownExamplesTest
                     linearizability.md | (require | ShownExamplesTest
                     clusters.md |  | TemplateTest
-                    compatibility.md | .ci/platforms | .ci/platforms
+                    compatibility.md | .ci/checks/platforms | .ci/checks/platforms
                     compatibility.md | .ci/compatibility/behaviour | .ci/nightly
                     seeds-plans-traces.md | ./ariadne prove | SimTestTest
                     what-is-simulated.md | mvn test | RealFileSystemTest
-                    existing-tests.md | mvn dev.ariadne | .ci/existing-tests
+                    existing-tests.md | mvn dev.ariadne | .ci/checks/existing-tests
                     existing-tests.md | mvn test -Dsim.all | ExistingTestsTest
                     failures.md | Assertion failed | example
                     store-simulation.md | Check "FreshRead" | ExplainedBugsTest
@@ -121,21 +121,21 @@ class DocumentedBlocksTest {
                     ci.md | #!/bin/bash | by hand
                     ci.md | - uses: actions/cache | not run
                     faults.md | ariadne-plan | ShownExamplesTest
-                    bugs-found.md | .ci/findings | .ci/findings
+                    bugs-found.md | .ci/checks/findings | .ci/checks/findings
                     bugs-found.md | mvn test | MicroRaftStepsTest
                     http.md | Map<NodeId | RaftexampleTest
-                    install.md | git clone | .ci/template
+                    install.md | git clone | .ci/checks/template
                     install.md | <dependency> | MainTest
-                    install.md | cp -r | .ci/template
-                    install.md | gradle test | .ci/template
-                    install.md | mvn package | .ci/archive
-                    install.md | tar xzf | .ci/archive
+                    install.md | cp -r | .ci/checks/template
+                    install.md | gradle test | .ci/checks/template
+                    install.md | mvn package | .ci/release/archive
+                    install.md | tar xzf | .ci/release/archive
                     search.md | InvoicesTest.test | example
                     search.md | The failure became | example
                     junit.md | @OnMachine | not run
                     junit.md | NoteServerTest | example
                     junit.md | warning | example
-                    first-test.md | mvn test | .ci/template
+                    first-test.md | mvn test | .ci/checks/template
                     first-test.md |  | TemplateTest
                     operations.md | ./ariadne node --config | OperationsPageTest
                     operations.md | # /etc/systemd | OperationsPageTest
@@ -144,20 +144,20 @@ class DocumentedBlocksTest {
                     operations.md | A="Authorization | RaftexampleTest
                     operations.md | curl --cacert | KvNodeMembersTest
                     kafka.md | @SimTest | .ci/run
-                    servers.md | @SimTest | .ci/servers
+                    servers.md | @SimTest | .ci/checks/servers
                     servers.md | Postgres db = Postgres.withStandby | example
                     servers.md | Lost update | example
                     servers.md | Anomaly | example
                     containers.md | Containers that differ | example
-                    spring-tests.md |  | .ci/existing-tests
-                    spring-boot.md | mvn test | .ci/examples
+                    spring-tests.md |  | .ci/checks/existing-tests
+                    spring-boot.md | mvn test | .ci/checks/examples
                     spring-boot.md | @SimTest | TemplateTest
                     spring-boot.md | Anomaly | example
                     linux.md | @SimTest | ServersTest
                     linux.md | .ci/ | .ci/nightly
                     races.md | Likely cause | example
                     raft.md | mvn -P mutation | by hand
-                    raft.md | cp -r | .ci/template
+                    raft.md | cp -r | .ci/checks/template
                     raft.md | mvn -q compile | by hand
                     raft.md |  | RaftPageTest
                     releasing.md | .ci/compatibility | .ci/run
@@ -170,8 +170,8 @@ class DocumentedBlocksTest {
                     transactions.md | {:process | ShownExamplesTest
                     transactions.md | TransactionHistory | ShownExamplesTest
                     transactions.md | (require | ShownExamplesTest
-                    tutorial.md | mvn | .ci/template
-                    tutorial.md | cp -r | .ci/template
+                    tutorial.md | mvn | .ci/checks/template
+                    tutorial.md | cp -r | .ci/checks/template
                     tutorial.md |  | TutorialTest
                     workloads.md |  | example
                     """.split("\n"))

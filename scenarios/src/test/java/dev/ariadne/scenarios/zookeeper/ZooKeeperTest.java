@@ -41,7 +41,7 @@ class ZooKeeperTest {
         }
     }
 
-    /** The script {@code .ci/findings} replays these plans. */
+    /** The script {@code .ci/checks/findings} replays these plans. */
     @Test
     void saved_plans_of_found_bugs_can_be_parsed() throws Exception {
         try (Stream<Path> files = Files.list(Path.of("systems/zookeeper/plans"))) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * Plans the runs that mix many kinds of faults at frequent steps. A large sweep would otherwise need many runs before it has tried each kind once. The
  * effect of a fault at a frequent step also depends on the request in flight, so the same fault is worth repeating. A mixed run completes no trial,
- * because its faults can hide each other's damage. {@code .ci/search-speed} measures the effect of the constants.
+ * because its faults can hide each other's damage. {@code .ci/measure/search-speed} measures the effect of the constants.
  */
 final class MixedRuns {
     /** A step with fewer passes would rarely be reached near the planned time. */

@@ -5,7 +5,7 @@ package dev.ariadne.sim.search;
  *
  * <p>The unit is a run: each run of a {@linkplain Trial.Group group} adds one to the ranks of its remaining trials. The order therefore decides only
  * what a small budget finds, and not what a complete round tries. The values are estimates of how often a trial exposes a bug that the trials
- * before it miss. {@code .ci/incidents} and {@code .ci/shipped-bugs} measure the effect of a change.
+ * before it miss. {@code .ci/measure/incidents} and {@code .ci/measure/shipped-bugs} measure the effect of a change.
  */
 final class Ranks {
     /** The plainest faults, a kill and a pause. Every program must survive them, and they interrupt it at any step. */

@@ -19,7 +19,7 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks how a POM's test executions are translated. {@code .ci/existing-tests} runs the plugin on whole projects. */
+/** Checks how a POM's test executions are translated. {@code .ci/checks/existing-tests} runs the plugin on whole projects. */
 class ConfigurationTest {
     @Test
     void every_bound_execution_of_surefire_and_failsafe_runs() throws Exception {
