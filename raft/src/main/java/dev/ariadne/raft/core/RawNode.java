@@ -308,4 +308,12 @@ public final class RawNode {
     void setElectionTimeout(int ticks) {
         raft.setElectionTimeout(ticks);
     }
+
+    /**
+     * Whether the leader has been silent for an election timeout. Only a node that cannot campaign, such as a learner,
+     * keeps its leader for that long.
+     */
+    public boolean isLeaderSilent() {
+        return raft.isLeaderSilent();
+    }
 }

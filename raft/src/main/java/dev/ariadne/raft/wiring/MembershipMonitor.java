@@ -33,7 +33,7 @@ final class MembershipMonitor implements Closeable {
     private static final int ALONE_MAX = 8;
 
     /**
-     * A node's current view of the cluster.
+     * A node's current view of the cluster. A leader that has been silent for an election timeout counts as absent.
      *
      * @param membership the membership at the last applied entry, or null if there is none yet
      */

@@ -189,7 +189,7 @@ public final class NodeHost implements Closeable {
         if (values != null) {
             records.write(values);
         }
-        return query(now -> new ClusterView(node.leader(), membershipOf(node)));
+        return query(now -> new ClusterView(node.isLeaderSilent() ? null : node.leader(), membershipOf(node)));
     }
 
     /** Returns the membership at the last applied entry, or null if there are no members yet. */
