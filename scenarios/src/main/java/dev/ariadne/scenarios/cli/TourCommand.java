@@ -20,6 +20,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** Runs the test of the project template, which finds a bug in a small server. */
@@ -54,6 +55,12 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
             description = "System property for the test, as with Maven. For example, -Dsim.seed=7 replays one seed,"
                     + " and -Dsim.seeds=500 runs more seeds.")
     private Map<String, String> properties = new LinkedHashMap<>();
+
+    /** Runs the tour in the build of {@code scenarios/tour/pom.xml}, which has no other command. Takes the same arguments as the full command line. */
+    public static void main(String[] args) {
+        CommandLine parser = new CommandLine(CommandSpec.create().name("ariadne")).addSubcommand(new TourCommand());
+        CommandLines.runAndExit(() -> CommandLines.configure(parser).execute(args));
+    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {

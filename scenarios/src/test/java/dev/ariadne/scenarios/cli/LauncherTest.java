@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -30,7 +29,8 @@ class LauncherTest {
             "sim/servers/lockstep",
             "sim/linux",
             "checker",
-            "scenarios");
+            "scenarios",
+            "scenarios/tour");
 
     @TempDir
     private Path temporary;
@@ -54,10 +54,11 @@ class LauncherTest {
         script("java", "echo \"$@\"; echo \"$LC_ALL\"");
         script("mvn", """
                 for a; do case $a in -Dmdep.outputFile=*) list=${a#*=};; esac; done
-                mkdir -p kvstore/cli/target
+                mkdir -p {kvstore/cli,scenarios}/target
                 store=$PWD/raft/target/classes:TEMPORARY/repository/some.jar
                 echo "$store" >"kvstore/cli/$list"
                 echo "$store:$PWD/sim/target/classes" >"scenarios/$list"
+                case "$*" in *:ariadne-tour*) echo "$PWD/sim/target/classes" >"scenarios/tour/$list";; esac
                 echo built >>TEMPORARY/builds""".replace("TEMPORARY", temporary.toString()));
     }
 
@@ -91,6 +92,18 @@ class LauncherTest {
     }
 
     @Test
+    void tour_uses_its_own_build_until_the_whole_build_exists() throws Exception {
+        assertThat(run("tour"))
+                .contains(TourCommand.class.getName(), "/scenarios/tour/")
+                .doesNotContain("/raft/");
+        run("tour");
+        assertThat(temporary.resolve("builds")).content().hasLineCount(1);
+        run("fuzz");
+        assertThat(run("tour")).contains(Main.class.getName(), "/raft/");
+        assertThat(temporary.resolve("builds")).content().hasLineCount(2);
+    }
+
+    @Test
     void a_service_without_a_locale_can_name_any_file() throws Exception {
         assertThat(run("node")).endsWith("\nC.UTF-8\n");
     }
@@ -103,8 +116,7 @@ class LauncherTest {
         builder.redirectError(ProcessBuilder.Redirect.DISCARD);
         Process process = builder.start();
         String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor(120, TimeUnit.SECONDS)).isTrue();
-        assertThat(process.exitValue()).isZero();
+        assertThat(process.waitFor()).isZero();
         return said;
     }
 }
