@@ -53,7 +53,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <tests.run/>
-    <tests.left.out>live</tests.left.out>
+    <tests.left.out>live,nightly</tests.left.out>
     <!-- Whether tests tagged `sampled` run all of their cases, or only a sample. -->
     <tests.full>false</tests.full>
     <!-- Print only failures and totals. The output of each class goes to target/surefire-reports/CLASS-output.txt. -->
@@ -63,6 +63,7 @@
     <tests.forks>1</tests.forks>
     <!-- .ci/run tests one area at a time. These properties skip the tests of the modules that another area depends on. -->
     <tests.skip.sim>false</tests.skip.sim>
+    <tests.skip.servers>false</tests.skip.servers>
     <tests.skip.store>false</tests.skip.store>
 
     <antithesis.version>1.4.4</antithesis.version>
@@ -276,6 +277,16 @@
   <build>
     <pluginManagement>
       <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.2.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.2</version>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
@@ -511,6 +522,67 @@
       </properties>
     </profile>
     <profile>
+      <!--
+        Maven stops at the first module with a failed test, and the seeded scenarios come last. A sequential `mvn test` that begins with this
+        module and ends with the scenarios therefore continues, and the profile of the same name in scenarios/pom.xml fails it after the summary.
+        `-Dmaven.test.failure.ignore=false` stops at the first module instead.
+      -->
+      <id>fail-after-summary</id>
+      <activation>
+        <property>
+          <name>!maven.test.failure.ignore</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>defer-test-failures</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>regex-properties</goal>
+                </goals>
+                <configuration>
+                  <regexPropertySettings>
+                    <setting>
+                      <name>maven.test.failure.ignore</name>
+                      <!-- In any other build, the property keeps this text, which Surefire reads as false. -->
+                      <value>parallel=${session.parallel} ${session.goals} ${session.projects}.</value>
+                      <regex>^parallel=false \[(clean, )?test\] .*dev.ariadne:ariadne:.*:ariadne-scenarios:(?!.*MavenProject: ).*</regex>
+                      <replacement>true</replacement>
+                      <failIfNoMatch>false</failIfNoMatch>
+                    </setting>
+                  </regexPropertySettings>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>record-start-of-tests</id>
+                <inherited>false</inherited>
+                <phase>test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <echo file="${project.build.directory}/tests-started" message="Reports that are older than this file belong to earlier builds."/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- `-Dlint` runs the formatter and the linters, which make compilation four times slower. -->
       <id>lint</id>
       <activation>
@@ -600,7 +672,7 @@
         </property>
       </activation>
       <properties>
-        <tests.run>live,sampled</tests.run>
+        <tests.run>live,nightly,sampled</tests.run>
         <tests.forks>2</tests.forks>
         <tests.left.out>none</tests.left.out>
         <tests.full>true</tests.full>
@@ -632,7 +704,6 @@
             <!-- Javadoc cannot filter by annotation, so it reads a copy of the sources in which @Internal elements are tagged @hidden. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.2.0</version>
             <executions>
               <execution>
                 <id>api-sources</id>

@@ -40,7 +40,6 @@
         <!-- Compiles the Clojure sources after the Java classes that they use. One JVM and a fixed order keep the build reproducible. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.2.0</version>
         <executions>
           <execution>
             <id>compile-clojure</id>

@@ -129,7 +129,6 @@
         <!-- The tests of these two libraries are part of this module. The folders of systems that have a POM are built separately. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.2</version>
         <executions>
           <execution>
             <goals>
@@ -158,7 +157,6 @@
         <!-- Test output goes to files, so the build prints the summaries that the seeded scenarios write. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.2.0</version>
         <executions>
           <execution>
             <id>delete-fuzz-summary</id>
@@ -202,6 +200,46 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Reports the failures that the parent's profile of the same name has deferred. -->
+      <id>fail-after-summary</id>
+      <activation>
+        <property>
+          <name>!maven.test.failure.ignore</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>report-failed-tests</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <pathconvert property="failed" pathsep="${line.separator}" setonempty="false" if:true="${maven.test.failure.ignore}" xmlns:if="ant:if">
+                      <fileset dir=".." includes="**/target/surefire-reports/TEST-*.xml" excludes="target/,**/src/,**/*classes/">
+                        <depend targetdir="../target" granularity="0">
+                          <mergemapper to="tests-started"/>
+                        </depend>
+                        <containsregexp expression="^\s*&lt;(failure|error)\b"/>
+                      </fileset>
+                      <regexpmapper from="(.*)TEST-(.*)\.xml" to="  \1\2.txt"/>
+                    </pathconvert>
+                    <fail if="failed" message="Tests have failed. Their errors are shown above, and in these reports:${line.separator}${failed}"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>fuzz</id>
       <activation>

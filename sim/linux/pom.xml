@@ -16,7 +16,7 @@
 
   <properties>
     <module.name>dev.ariadne.sim.linux</module.name>
-    <skipTests>${tests.skip.sim}</skipTests>
+    <skipTests>${tests.skip.servers}</skipTests>
     <!-- All tests here are live. With several forks, Surefire filters the tests first, and starts no JVM if none is left. -->
     <tests.forks>2</tests.forks>
   </properties>

@@ -16,7 +16,7 @@
 
   <properties>
     <module.name>dev.ariadne.sim.lockstep</module.name>
-    <skipTests>${tests.skip.sim}</skipTests>
+    <skipTests>${tests.skip.servers}</skipTests>
   </properties>
 
   <dependencies>

@@ -259,7 +259,7 @@ class AntithesisTest {
 
     @Test
     void the_report_names_the_source_line_and_the_details() {
-        assertThat(SAMPLES.failures("overdraft"))
+        assertThat(SAMPLES.failures("overdraft", "shrink=0"))
                 .singleElement()
                 .asString()
                 .contains("Check \"no overdraft\" failed at " + SourceLines.of(AntithesisSamples.class, "overdraft"))
@@ -276,7 +276,7 @@ class AntithesisTest {
 
     @Test
     void a_failed_assertion_in_the_test_method_is_thrown() {
-        assertThat(SAMPLES.failures("assertion_in_the_test_method"))
+        assertThat(SAMPLES.failures("assertion_in_the_test_method", "shrink=0"))
                 .singleElement()
                 .asString()
                 .contains("Assertion failed at " + SourceLines.of(AntithesisSamples.class, "test method"))

@@ -35,7 +35,7 @@ import planted.SourceLines;
 import searching.Launches;
 
 /** Drives a debugger through JDI, as an IDE does. Each debugged run must end with the hash of a run that had no debugger. */
-@Tag("live")
+@Tag("nightly")
 @Timeout(180)
 class DebuggerTest {
     private static final String HASH = "Trace: .* (hash \\w{16})";

@@ -12,7 +12,7 @@ import planted.SourceLines;
 import searching.Launches;
 
 /** Checks {@code -Dsim.writes}, as {@code docs/debugging.md} describes it. A replay fails if the option changes its hash. */
-@Tag("live")
+@Tag("nightly")
 class WritesTest {
     private final Launches launches = new Launches(Samples.class);
 

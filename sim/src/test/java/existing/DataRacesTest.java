@@ -58,6 +58,7 @@ class DataRacesTest {
     }
 
     @Test
+    @Tag("nightly")
     void shared_objects_of_the_jdk_fail() {
         assertThat(run(Unsynchronized.OfJdk.class, "sim.all=true sim.shrink=0"))
                 .hasSize(7)
@@ -65,6 +66,7 @@ class DataRacesTest {
     }
 
     @Test
+    @Tag("nightly")
     void correct_tests_pass() {
         assertThat(run(Unsynchronized.Correct.class, "sim.all=true sim.dataRaces=true")
                         .values())

@@ -69,6 +69,7 @@ final class SuiteRuns {
         LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(tests)
                 .filters(filters)
+                .configurationParameter("sim.threads", "1")
                 .configurationParameter("jqwik.database", "target/existing-jqwik-database")
                 .configurationParameter("jqwik.reporting.onlyfailures", "true");
         Pattern.compile(" ")

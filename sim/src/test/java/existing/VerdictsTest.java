@@ -103,6 +103,7 @@ class VerdictsTest {
     }
 
     @Test
+    @Tag("nightly")
     void test_that_does_not_end_or_exits_fails() {
         Map<String, String> results = run(Undecided.Endless.class, "sim.all=true sim.hangSeconds=8");
 
@@ -117,7 +118,7 @@ class VerdictsTest {
 
     @Test
     void hang_on_some_seeds_fails_with_a_line_that_replays_it() {
-        String report = only(run(Undecided.SometimesEndless.class, "sim.all=true sim.seeds=20"));
+        String report = only(run(Undecided.SometimesEndless.class, "sim.all=true sim.seeds=20 sim.shrink=0"));
 
         assertThat(report).startsWith("FAILED").contains("still running after 10 simulated years", "Undecided.java:");
         assertThat(replay(Undecided.SometimesEndless.class, report)).contains("still running after 10 simulated years");

@@ -17,7 +17,7 @@ import searching.Launches;
  * Checks the reports of the small bugs in this package, which are modelled on public incident reports. The evidence or the cause must name a line that is marked
  * with {@code // cause}. The test runs a sample of the bugs, or those that {@code -Dincidents=NAME,...} or {@code -Dincidents=all} selects.
  */
-@Tag("live")
+@Tag("nightly")
 class IncidentsTest {
     private static final Path SOURCES = Path.of(System.getProperty("ariadne.top"), "sim/src/test/java/incidents");
 

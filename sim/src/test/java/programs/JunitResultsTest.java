@@ -209,7 +209,7 @@ class JunitResultsTest {
     }
 
     private static List<String> run(String name) {
-        return new Launches(Samples.class).results(name);
+        return new Launches(Samples.class).results(name, "shrink=0");
     }
 
     @EnabledIf(Launches.IS_LAUNCHED)

@@ -11,16 +11,16 @@ import dev.ariadne.sim.machine.Machine;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the behaviour of threads on machines with that on a real JVM. */
-@Timeout(300) // real seconds: a thread that is blocked by the JVM but not by the simulation waits forever
 class ThreadsTest {
     @ParameterizedTest
     @ValueSource(classes = {ThreadCases.class, MonitorCases.class})
+    @Tag("live")
     void threads_and_jdk_monitors_behave_as_on_a_real_jvm(Class<?> cases) {
         assertThat(ProgramRun.of(7, JavaProgram.of(cases)).output()).isEqualTo(RealJvm.output(cases));
     }

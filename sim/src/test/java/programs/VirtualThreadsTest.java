@@ -21,15 +21,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledForJreRange(min = JRE.JAVA_21)
-@Timeout(300) // real seconds: a thread that is blocked by the JVM but not by the simulation waits forever
 class VirtualThreadsTest {
     /** Small programs, selected by the first argument. */
     @SuppressWarnings("try") // see Loom.Scope
@@ -148,6 +147,7 @@ class VirtualThreadsTest {
                 DatagramCases.class,
                 AsynchronousCases.class
             })
+    @Tag("live")
     void program_on_a_virtual_thread_behaves_as_on_a_real_jvm(Class<?> program) throws Exception {
         assertThat(run(7, Loom.class, program.getName()).output())
                 .isEqualTo(RealJvm.output(Loom.class, program.getName()));

@@ -17,7 +17,10 @@ class RacesTest {
     private static final Launches SAMPLES = new Launches(RaceSamples.class);
 
     private static String firstLine(String test) {
-        return SAMPLES.report(test).lines().findFirst().orElseThrow();
+        return SAMPLES.report(test, "failures=1", "shrink=0")
+                .lines()
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String line(String mark) {
@@ -26,7 +29,7 @@ class RacesTest {
 
     @Test
     void response_that_overtakes_the_registration_of_its_request_is_explained_and_replays() throws IOException {
-        String report = SAMPLES.report("register_after_send");
+        String report = SAMPLES.report("register_after_send", "failures=1");
 
         assertThat(report)
                 .startsWith("Race on pending in caller: thread \"reader\" calls pending.remove at "
@@ -49,14 +52,14 @@ class RacesTest {
 
     @Test
     void lost_volatile_increment_shows_the_read_and_the_write() {
-        assertThat(SAMPLES.report("volatile_increment"))
+        assertThat(SAMPLES.report("volatile_increment", "failures=1"))
                 .containsPattern("Race on count in app: thread \"worker-.\" reads count at " + line("increment")
                         + ", before thread \"worker-.\" writes count");
     }
 
     @Test
     void race_on_a_plain_field_is_named_although_the_field_is_not_a_switch_point() {
-        assertThat(SAMPLES.report("initialization_after_start"))
+        assertThat(SAMPLES.report("initialization_after_start", "failures=1"))
                 .startsWith("Race on isReady in app: thread \"worker\" reads isReady at " + line("early read")
                         + ", before thread \"main\" writes isReady at " + line("late write")
                         + ".\nAssertion failed at ");
@@ -91,7 +94,7 @@ class RacesTest {
     @Test
     @Tag("live")
     void further_runs_find_a_race_inside_the_jdk_and_its_plan_replays() {
-        String report = SAMPLES.report("shared_format");
+        String report = SAMPLES.report("shared_format", "failures=1");
 
         assertThat(report)
                 .startsWith("Race on format")
@@ -102,7 +105,7 @@ class RacesTest {
 
     @Test
     void wait_without_a_loop_fails_after_a_spurious_wake_up() {
-        assertThat(SAMPLES.report("wait_without_a_loop"))
+        assertThat(SAMPLES.report("wait_without_a_loop", "failures=1"))
                 .contains("Spurious wake-up on app", line("wait") + " returned");
     }
 
@@ -115,20 +118,21 @@ class RacesTest {
         "unsynchronized_set, continues inside ids.add, set",
     })
     void report_names_the_step_that_was_delayed(String test, String step, String mark) {
-        assertThat(SAMPLES.report(test)).contains("Likely cause:\n  Race", step + " at " + line(mark) + ".");
+        assertThat(SAMPLES.report(test, "failures=1"))
+                .contains("Likely cause:\n  Race", step + " at " + line(mark) + ".");
     }
 
     @Tag("live")
     @ParameterizedTest
     @CsvSource({"await_without_a_loop, await", "park_without_a_loop, park"})
     void conditions_and_parks_also_wake_up_spuriously(String test, String mark) {
-        assertThat(SAMPLES.report(test)).contains("Spurious wake-up on app", line(mark) + " returned");
+        assertThat(SAMPLES.report(test, "failures=1")).contains("Spurious wake-up on app", line(mark) + " returned");
     }
 
     @Tag("live")
     @Test
     void deadlock_shows_the_switch_that_led_to_it() {
-        String report = SAMPLES.report("locks_in_opposite_order");
+        String report = SAMPLES.report("locks_in_opposite_order", "failures=1");
 
         assertThat(report).contains("took that lock at", "reverses the two accesses");
         assertThat(report.substring(report.indexOf("Likely cause"))).contains("locks outer", line("inner lock"));

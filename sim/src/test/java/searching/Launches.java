@@ -80,7 +80,9 @@ public record Launches(Class<?> samples) {
         var request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(tests)
                 .filters(EngineFilter.includeEngines("junit-jupiter"))
-                .configurationParameter("launched", "true");
+                .configurationParameter("launched", "true")
+                // Each further thread would load and compile its own copy of the sample.
+                .configurationParameter("sim.threads", "1");
         for (String option : options) {
             String[] parts = option.split("=", 2);
             request.configurationParameter("sim." + parts[0], parts[1]);

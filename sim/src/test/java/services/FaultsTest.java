@@ -55,7 +55,7 @@ class FaultsTest {
     }
 
     @SimTest(seeds = 10, sweep = false)
-    @Tag("live")
+    @Tag("nightly")
     void a_workload_of_milliseconds_meets_faults_of_a_long_window(Sim sim) {
         Machine echo = sim.server("echo", Echo.class).readyOnPort(PORT).mustStayUp();
         addPinger(sim, 70);
@@ -83,7 +83,7 @@ class FaultsTest {
     }
 
     @SimTest(seeds = 3)
-    @Tag("live")
+    @Tag("nightly")
     void network_faults_hit_the_link_between_one_server_and_its_client(Sim sim) {
         sim.server("echo", Echo.class).readyOnPort(PORT);
         sim.client("pinger", client -> {
@@ -221,7 +221,7 @@ class FaultsTest {
     }
 
     @Test
-    @Tag("live")
+    @Tag("nightly")
     void every_kind_takes_effect_and_replays() {
         assertThat(assertPlansReplay("oneKind", POSSIBLE.size()))
                 .hasSameSizeAs(POSSIBLE)

@@ -30,7 +30,7 @@ class TutorialTest {
     private final String right = shown.replace(WRONG, RIGHT);
 
     @Test
-    @Tag("live")
+    @Tag("nightly")
     void its_test_is_short_and_finds_nothing_once_it_is_cured(@TempDir Path directory) throws Exception {
         assertThat(shown).containsOnlyOnce(WRONG);
         assertThat(shown.lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("/")))
@@ -49,7 +49,7 @@ class TutorialTest {
     }
 
     @Test
-    @Tag("live")
+    @Tag("nightly")
     void the_reader_finds_the_bug_as_shown(@TempDir Path directory) throws Exception {
         Launches test = new Launches(compile(shown, directory));
         String found = test.report("is_atomic");

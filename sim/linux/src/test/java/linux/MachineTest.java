@@ -81,6 +81,7 @@ class MachineTest {
 
     @Test
     @SuppressWarnings("try") // the stream only keeps the file open
+    @Tag("nightly")
     void a_program_that_stays_open_for_writing_fails_the_run(@TempDir Path folder) throws IOException {
         Path program = Files.copy(Linux.path("true"), folder.resolve("busy"));
         try (var unused = Files.newOutputStream(program, StandardOpenOption.APPEND)) {

@@ -15,6 +15,7 @@ public final class Jvms {
     public static ProcessBuilder of(List<String> options, Class<?> main, String... arguments) {
         List<String> command = new ArrayList<>(options);
         command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(1, "-XX:TieredStopAtLevel=1"); // These JVMs exit before the optimizing compiler would pay off.
         String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         command.addAll(List.of("-cp", classPath, main.getName()));
         command.addAll(List.of(arguments));
@@ -23,8 +24,6 @@ public final class Jvms {
 
     /** Returns the beginning of a shell command that starts a short-lived JVM. It ends with a space. */
     public static String inShell(Class<?> main, String... options) {
-        List<String> all = new ArrayList<>(List.of(options));
-        all.add("-XX:TieredStopAtLevel=1");
-        return String.join(" ", of(all, main).command()) + " ";
+        return String.join(" ", of(List.of(options), main).command()) + " ";
     }
 }

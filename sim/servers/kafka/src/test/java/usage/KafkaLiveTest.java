@@ -41,6 +41,7 @@ class KafkaLiveTest {
     }
 
     @SimTest(seeds = 1, hangSeconds = 300)
+    @Tag("nightly")
     void three_brokers_keep_acknowledged_records_under_faults_and_after_a_failover(Sim sim) {
         Kafka kafka = Kafka.on(sim, "kafka", 3).topic("numbers");
         List<String> values = IntStream.range(0, 20).mapToObj(Integer::toString).toList();

@@ -43,6 +43,7 @@ class MongoDbTest {
     }
 
     @SimTest(seeds = 2)
+    @Tag("nightly")
     void no_acknowledged_order_is_lost(Sim sim) {
         MongoDb db = MongoDb.on(sim, "db", "{create: 'orders'}");
         sim.clients(2, client -> client.retry(() -> order(db.url(), client.name())));
@@ -89,6 +90,7 @@ class MongoDbTest {
     }
 
     @SimTest(seeds = 1)
+    @Tag("nightly")
     void a_replica_set_keeps_every_write_that_a_majority_has_acknowledged(Sim sim) {
         MongoDb db = MongoDb.replicaSet(sim, "mongo", 3, SCHEMA);
         assertThat(lostOrders(sim, db, "majority", Faults.of(CRASH, POWER_LOSS, PARTITION)))
@@ -96,6 +98,7 @@ class MongoDbTest {
     }
 
     @SimTest(seeds = 1)
+    @Tag("nightly")
     void a_replica_set_rolls_back_a_write_that_only_an_isolated_primary_has_acknowledged(Sim sim) {
         MongoDb db = MongoDb.replicaSet(sim, "mongo", 3, SCHEMA);
         assertThat(lostOrders(sim, db, "1", Faults.of(DRIFT))).isNotEmpty();

@@ -14,8 +14,10 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Checks what MySQL's manual says about {@code innodb_flush_log_at_trx_commit} and {@code sync_binlog}. */
+@Tag("nightly")
 class DurabilityTest extends NeedsMySql {
     private static final String SCHEMA = "create table orders (id int primary key)";
 

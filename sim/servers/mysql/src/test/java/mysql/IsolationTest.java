@@ -21,8 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /** Checks list-append histories against MySQL's isolation levels. */
+@Tag("nightly")
 class IsolationTest extends NeedsMySql {
     private static final String SCHEMA = "create table list (id int primary key, elements text not null)";
 

@@ -25,12 +25,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MySqlTest extends NeedsMySql {
     private static final String SCHEMA = "create table orders (id int primary key)";
 
     @SimTest(seeds = 2)
+    @Tag("nightly")
     void each_order_is_charged_once(Sim sim) {
         MySql db = MySql.on(sim, "db", Schema.sql("create table charge (order_id int unique)"));
         sim.clients(3, client -> client.retry(() -> charge(db.url(), client.id())));
@@ -58,6 +60,7 @@ class MySqlTest extends NeedsMySql {
     }
 
     @SimTest(seeds = 1)
+    @Tag("nightly")
     void a_program_can_prepare_the_schema(Sim sim) {
         MySql db = MySql.on(sim, "shop", Schema.migration(Migration.class, "7"));
         assertThat(db.queryLong("select id from migrated")).isEqualTo(7);

@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that no process or folder of the fallback mode outlives a run or a JVM, and tests the error message for a missing program. */
 @NeedsPostgres
 @Timeout(300)
+@Tag("nightly")
 class CleanupTest {
     @TempDir
     Path folder;

@@ -21,11 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Checks what PostgreSQL's manual says about replication, durability and concurrent statements. */
 @NeedsPostgres
 @DisabledIfSystemProperty(named = InFallback.PROPERTY, matches = "true")
+@Tag("nightly")
 class ClusterTest {
     private static final Schema SCHEMA = Schema.sql(
             "create table orders (id int); create table stock as select id, 0 as count from generate_series(1, 2) id");

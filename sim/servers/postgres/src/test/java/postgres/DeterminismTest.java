@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every byte of every response is part of a run's hash. {@code -Dpostgres.seeds=100} runs the full comparison. */
@@ -21,6 +22,7 @@ class DeterminismTest {
     private static final Runs MIXED = new Runs(MixedWorkload.class, "run");
 
     @Test
+    @Tag("nightly")
     void each_seed_of_a_mixed_workload_has_the_same_hash_three_times() {
         SortedMap<Long, Sim> first = MIXED.seeds(SEEDS);
         assertThat(first.values()).extracting(Runs::outcome).hasSize(SEEDS).containsOnly("passed");

@@ -28,10 +28,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks list-append histories, with crashes and lost commit responses, against the isolation levels in PostgreSQL's manual. */
 @NeedsPostgres
+@Tag("nightly")
 class IsolationTest {
     private static final int SEEDS = Integer.getInteger("postgres.seeds", 2);
     private static final int TRANSACTIONS = 30;

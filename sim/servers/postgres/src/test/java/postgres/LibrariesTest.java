@@ -10,9 +10,11 @@ import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
 import java.sql.Connection;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the usual libraries of a service, unmodified. */
 @NeedsPostgres
+@Tag("nightly")
 class LibrariesTest {
     static final class Migrate {
         public static void main(String[] arguments) {

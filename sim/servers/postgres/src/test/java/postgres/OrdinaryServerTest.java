@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 
 /** Tests that the server behaves like an ordinary installation, despite its prepared cluster and the test's session. */
 @NeedsPostgres
@@ -32,6 +33,7 @@ class OrdinaryServerTest {
     }
 
     @SimTest(seeds = 1)
+    @Tag("nightly")
     void built_in_databases_exist_and_survive_a_crash(Sim sim) {
         Postgres db = Postgres.on(sim, "db");
         sim.call(() -> {
@@ -144,6 +146,7 @@ class OrdinaryServerTest {
     }
 
     @SimTest(seeds = 1, simulatedSecondsMax = 10_000)
+    @Tag("nightly")
     void keepalives_have_the_defaults_of_linux(Sim sim) {
         assertLockIsFreedAfter(7_875, sim, Postgres.on(sim, "db"), "select 1");
     }

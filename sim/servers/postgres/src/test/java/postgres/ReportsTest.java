@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plants the two classic bugs, and checks that they are found, shrunk and explained. */
@@ -76,6 +77,7 @@ class ReportsTest {
     }
 
     @SimTest(seeds = 4)
+    @Tag("nightly")
     void a_service_that_checks_for_duplicates_survives_all_faults(Sim sim) {
         charges(sim, true, Faults.of(CRASH, PARTITION, RESET, PAUSE));
     }

@@ -8,6 +8,7 @@ import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.redis.Redis;
 import java.net.InetAddress;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.ClientKillParams;
@@ -61,6 +62,7 @@ class OrdinaryRedisTest {
     }
 
     @SimTest(seeds = 1)
+    @Tag("nightly")
     void restarted_server_replies_loading_to_clients_but_not_to_the_test(Sim sim) {
         Redis redis = Redis.on(sim, "redis").setting("appendonly", "yes");
         redis.command("EVAL", "for i = 1, 30000 do redis.call('set', i, i) end", "0");

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RecordedCallsTest {
@@ -112,6 +113,7 @@ class RecordedCallsTest {
     }
 
     @Test
+    @Tag("live")
     void concurrent_threads_lose_no_operation() throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
         for (int client = 0; client < 4; client++) {

@@ -17,18 +17,12 @@ import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.ObjectVerdict;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests the facade. The searches are tested in Clojure and against the other engines. The timeout catches a runaway
- * search.
- */
-@Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+/** Tests the facade. The searches are tested in Clojure and against the other engines. */
 class KnossosTest {
     private static final Model<?> REGISTER = Models.casRegister(0L);
 

@@ -51,7 +51,7 @@ class LongCoresTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    @Tag("live")
+    @Tag("nightly")
     void cores_of_a_hundred_and_fifty_operations_are_minimal_for_every_model(String name) {
         List<Core> cores = new ArrayList<>();
         for (int seed = 0; cores.size() < 3 && seed < 20; seed++) {
@@ -73,7 +73,7 @@ class LongCoresTest {
     /** Also verifies the cores independently, with every query starting at the beginning and no step limit. */
     @ParameterizedTest
     @MethodSource("decidedNames")
-    @Tag("live")
+    @Tag("nightly")
     void cores_of_ten_thousand_operations_are_small_and_minimal(String name) {
         History history = LongHistory.play(name, new Random(1), 10_000, 5);
         int cores = 0;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads, checks and explains a long history with a heap limit of 512 MB per million operations. */
-@Tag("live")
+@Tag("nightly")
 class MemoryTest {
     private static final int OPERATIONS = 200_000;
     private static final String HEAP = "-Xmx100m";

@@ -38,7 +38,7 @@ class RecordedHistoriesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("all")
-    @Tag("live")
+    @Tag("nightly")
     void every_recorded_history_survives_being_written(RecordedHistory recorded) throws IOException {
         boolean keyed = recorded.model().keyed();
         History history = JepsenReader.parse("edn", JepsenWriter.print(recorded.history()), keyed);
@@ -51,7 +51,7 @@ class RecordedHistoriesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("all")
-    @Tag("live")
+    @Tag("nightly")
     void the_clojure_engines_agree(RecordedHistory recorded) throws IOException {
         recorded.check(Knossos.linear(), LINEAR_STEP_BUDGET);
         recorded.check(Knossos.wgl(), STEP_BUDGET);

@@ -24,10 +24,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
+@OnMachine
 class AsyncKvClientTest extends KvNodeFixture {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
@@ -39,9 +38,6 @@ class AsyncKvClientTest extends KvNodeFixture {
     private record Sent(NodeId to, KvRequest request, CompletableFuture<KvReply> reply) {}
 
     @Test
-    @Tag("live")
-    @OnMachine
-    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
     void concurrent_operations_each_take_effect_once() throws Exception {
         startThree();
         try (AsyncKvClient client = new AsyncKvClient(patient(), HttpCalls.to(servers()))) {

@@ -13,6 +13,7 @@ import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.sim.junit.OnMachine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +24,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The test decides when the senders run. The fake server replies to each request with its attempt number. */
-@Timeout(60)
 class BatchingCallsTest {
     private static final NodeId SERVER = NodeId.of(1);
     private static final long LONG = TimeUnit.HOURS.toNanos(1);
@@ -95,6 +94,7 @@ class BatchingCallsTest {
     }
 
     @Test
+    @OnMachine
     void call_that_times_out_in_the_queue_is_never_sent() {
         for (int i = 0; i < 3; i++) {
             ask(1, GET, 1);

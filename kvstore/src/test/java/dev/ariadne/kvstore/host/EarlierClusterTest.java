@@ -21,6 +21,7 @@ import dev.ariadne.raft.storage.Bootstrap;
 import dev.ariadne.raft.storage.FileDisk;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.wiring.HostConfig;
+import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two clusters were created with the same addresses, one after the other. */
+@OnMachine
 class EarlierClusterTest {
     @TempDir
     private Path temporary;

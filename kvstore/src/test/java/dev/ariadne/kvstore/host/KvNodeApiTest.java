@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the {@code /v1/} routes on real nodes. */
+@OnMachine
 class KvNodeApiTest extends KvNodeFixture {
     @Test
     void range_is_the_same_on_every_node_and_a_watch_continues_after_it() throws Exception {
@@ -85,8 +85,6 @@ class KvNodeApiTest extends KvNodeFixture {
     }
 
     @Test
-    @OnMachine
-    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
     void request_is_rejected_immediately_when_too_many_are_pending() throws Exception {
         start(1); // without a majority, so requests stay pending
         List<Socket> crowd = new ArrayList<>();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ariadne.kvstore.machine.KvState;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Backups, and clusters that are restored from them. */
+@OnMachine
 class KvNodeBackupTest extends KvNodeFixture {
     @Test
     void restored_cluster_has_the_data_of_the_backup() throws Exception {

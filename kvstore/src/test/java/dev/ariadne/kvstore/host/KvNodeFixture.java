@@ -28,15 +28,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Runs real nodes in one process, on loopback and in a temporary directory. */
+/** Runs complete nodes in one process. A subclass that depends on the timing of elections must have {@code @OnMachine}. */
 @Tag("live")
-@Timeout(60)
-@Execution(ExecutionMode.CONCURRENT) // the tests mostly wait
 public abstract class KvNodeFixture {
     /** A 200 ms election timeout and frequent snapshots. */
     static final RaftNodeConfig RAFT = electingAfter(20);
@@ -143,6 +138,20 @@ public abstract class KvNodeFixture {
     KvNodeConfig config(int id, List<Address> addresses, Address clients) {
         return new KvNodeConfig(
                 id, addresses.get(id - 1), addresses, false, clients, data(id), raft, KvNodeConfig.SERVER);
+    }
+
+    static KvNodeConfig secured(KvNodeConfig plain, Security security) {
+        return new KvNodeConfig(
+                plain.id(),
+                plain.listen(),
+                plain.cluster(),
+                plain.joins(),
+                plain.clients(),
+                plain.data(),
+                plain.raft(),
+                plain.server(),
+                security,
+                plain.http());
     }
 
     KvNodeConfig joining(int id, Address listen, List<Address> addresses) {

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.FreePorts;
+import dev.ariadne.sim.junit.OnMachine;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Adding, moving and removing real nodes, and rejecting nodes that must not join. */
+@OnMachine
 class KvNodeMembersTest extends KvNodeFixture {
     private static final String NOT_JOINED = "\"joined\":false";
 
@@ -158,5 +160,17 @@ class KvNodeMembersTest extends KvNodeFixture {
 
     private KvNodeConfig joiner() {
         return joining(4, four.get(3), four);
+    }
+
+    /** The leader stops sending to a learner before the learner sees its removal committed, and a learner never campaigns. */
+    @Test
+    void node_that_is_removed_before_its_promotion_learns_of_its_removal() throws Exception {
+        startThree();
+        Address four = FreePorts.addresses(1).get(0);
+        assertThat(ask(1, "POST", "/4", four.toString())).isEqualTo("204 ");
+        start(joining(4, four, cluster));
+        assertThat(ask(4, "PUT", "/key", "v")).isEqualTo("204 ");
+        assertThat(ask(1, "DELETE", "/v1/members/4", "")).isEqualTo("204 ");
+        eventually("node 4 learns of its removal", () -> events.get(4).removed);
     }
 }

@@ -2,6 +2,7 @@ package dev.ariadne.kvstore.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.junit.OnMachine;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,6 +18,7 @@ import org.assertj.core.api.Condition;
 import org.junit.jupiter.api.Test;
 
 /** Monitoring, limits and graceful shutdown of real nodes. */
+@OnMachine
 class KvNodeOperationsTest extends KvNodeFixture {
     private static final Pattern LEADER = Pattern.compile("\"leader\":(\\d)");
 
@@ -82,7 +84,6 @@ class KvNodeOperationsTest extends KvNodeFixture {
 
     @Test
     void in_flight_requests_complete_when_the_leader_shuts_down() throws Exception {
-        raft = electingAfter(200); // the node abandons its transfer of leadership after two election timeouts
         startThree();
         assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
         int old = leader(1);

@@ -12,6 +12,7 @@ import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.FreePorts;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.sim.junit.OnMachine;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
@@ -21,6 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests real nodes through their HTTP API. */
+@OnMachine
 class KvNodeTest extends KvNodeFixture {
     @Test
     void any_node_serves_everything() throws Exception {

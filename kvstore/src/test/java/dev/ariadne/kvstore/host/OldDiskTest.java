@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A node whose disk lacks data that it has acknowledged reports this and refuses to start. */
+@OnMachine
 class OldDiskTest extends KvNodeFixture {
     @Test
     void old_copy_of_a_directory_is_rejected_and_the_cluster_continues() throws Exception {

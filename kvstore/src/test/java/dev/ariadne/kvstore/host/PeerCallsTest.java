@@ -12,6 +12,7 @@ import dev.ariadne.kvstore.internal.http.Sockets;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.sim.junit.OnMachine;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
@@ -36,10 +37,9 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Calls a scripted server on a raw socket. */
-@Timeout(30)
+@OnMachine
 class PeerCallsTest {
     private static final NodeId PEER = NodeId.of(2);
     private static final long LONG = TimeUnit.SECONDS.toNanos(20);

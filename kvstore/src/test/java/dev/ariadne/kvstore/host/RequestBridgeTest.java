@@ -8,6 +8,7 @@ import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.raft.host.NodeLoop;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.sim.junit.OnMachine;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,12 +19,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Passes requests from an event loop to a fake node, which replies at the end of each iteration unless it has stopped.
  */
-@Timeout(30)
+@OnMachine
 class RequestBridgeTest implements NodeLoop.Node, RequestBridge.Server {
     private static final KvReply.Reason BUSY = KvReply.Reason.BUSY;
     private static final KvReply.Reason STOPPED = KvReply.Reason.STOPPED;

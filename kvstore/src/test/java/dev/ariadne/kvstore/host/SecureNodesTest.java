@@ -17,6 +17,7 @@ import dev.ariadne.raft.host.TestAuthority;
 import dev.ariadne.raft.host.TestAuthority.Signed;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -30,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -41,16 +43,22 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests nodes with TLS and authentication, against both valid and invalid credentials. */
+@OnMachine
 class SecureNodesTest extends KvNodeFixture {
     private static final String USER = "0123456789abcdef-user";
     private static final String ADMIN = "0123456789abcdef-admin";
 
     private TestAuthority ours;
     private TestAuthority theirs;
+    private SSLContext trustingOurs;
+
+    /** Requests with the same TLS context share their connections, because handshakes take most of the time. */
+    private final Map<SSLContext, HttpClient> clients = new HashMap<>();
 
     @BeforeEach
     void write_files() throws IOException {
         ours = new TestAuthority(temporary, "ours");
+        trustingOurs = Access.of(ours.certificate(), null).tls();
         theirs = new TestAuthority(Files.createDirectory(temporary.resolve("elsewhere")), "ours");
         Files.writeString(temporary.resolve("tokens"), USER + "\n");
         Files.writeString(temporary.resolve("admin-tokens"), ADMIN + "\n");
@@ -85,29 +93,17 @@ class SecureNodesTest extends KvNodeFixture {
                 false));
     }
 
-    private static KvNodeConfig secured(KvNodeConfig plain, Security security) {
-        return new KvNodeConfig(
-                plain.id(),
-                plain.listen(),
-                plain.cluster(),
-                plain.joins(),
-                plain.clients(),
-                plain.data(),
-                plain.raft(),
-                plain.server(),
-                security,
-                plain.http());
-    }
-
     private Access token(String token) throws IOException {
-        return new Access(Access.of(ours.certificate(), null).tls(), token);
+        return new Access(trustingOurs, token);
     }
 
     private String ask(Access access, int id, String method, String target, String body) throws Exception {
         HttpRequest request = access.request(nodes.get(id).clients(), target)
                 .method(method, BodyPublishers.ofString(body))
                 .build();
-        var response = access.client().build().send(request, BodyHandlers.ofString());
+        var response = clients.computeIfAbsent(
+                        access.tls(), tls -> access.client().build())
+                .send(request, BodyHandlers.ofString());
         return response.statusCode() + " " + response.body();
     }
 
@@ -126,9 +122,7 @@ class SecureNodesTest extends KvNodeFixture {
         everything_works();
         List<NodeId> ids = List.copyOf(servers().keySet());
         Bytes key = Bytes.utf8("key");
-        ClientConfig patient =
-                new ClientConfig(ids, 60_000_000_000L, 10_000_000_000L, 10_000_000L, 200_000_000L, false);
-        BlockingKvClient client = new BlockingKvClient(patient, HttpCalls.to(servers(), token(USER)));
+        BlockingKvClient client = new BlockingKvClient(impatient(ids), HttpCalls.to(servers(), token(USER)));
         assertThat(client.execute(new Put(key, Bytes.utf8("v")))).isInstanceOf(Done.class);
         assertThat(((Result.Value) ((Done) client.execute(new Get(key))).result()).value())
                 .isEqualTo(Bytes.utf8("v"));
@@ -202,6 +196,10 @@ class SecureNodesTest extends KvNodeFixture {
         refuses(
                 secured(joining(4, four, cluster), Security.of(files(null, null, null, other, false))),
                 "node 4 cannot join: the server at 127.0.0.1:");
+    }
+
+    private static ClientConfig impatient(List<NodeId> nodes) {
+        return new ClientConfig(nodes, 1_500_000_000L, 500_000_000L, 10_000_000L, 200_000_000L, false);
     }
 
     private void addFour() throws Exception {

@@ -10,13 +10,9 @@ import java.net.Socket;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Watches over HTTP that time out or lose their client. */
-@Timeout(300) // in real seconds; a busy computer needs more than the simulated time
-@Execution(ExecutionMode.SAME_THREAD) // a simulated machine keeps a processor busy
+@OnMachine
 class WatchOverHttpTest extends KvNodeFixture {
     private static final int PROXY_MILLIS = 60_000;
 
@@ -27,7 +23,6 @@ class WatchOverHttpTest extends KvNodeFixture {
     }
 
     @Test
-    @OnMachine
     void watch_ends_before_a_one_minute_proxy_timeout() throws Exception {
         try (Socket watch = watch("60")) {
             long start = System.nanoTime();
@@ -39,7 +34,6 @@ class WatchOverHttpTest extends KvNodeFixture {
     }
 
     @Test
-    @OnMachine
     void disconnecting_frees_the_watch_slot_immediately() throws Exception {
         Socket first = watch("50");
         Thread.sleep(1_000);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fuzzes a parser with nearly valid inputs. The parser must either accept each input or reject it with its declared
- * exception and a one-line message, within limits on time and memory. There are 3,000 inputs by default; use for
+ * exception and a one-line message, within limits on CPU time and memory. There are 3,000 inputs by default; use for
  * example {@code -Dfuzz.inputs=1000000} for more. Input {@code i} is the same in every run.
  */
 public final class Fuzz {
@@ -22,10 +22,7 @@ public final class Fuzz {
 
     private static final int INPUTS_DEFAULT = 3_000;
 
-    /**
-     * The time limit for one input. It is generous because the test process may be paused for a long time, and a real
-     * hang exceeds any limit.
-     */
+    /** The limit for one input is in CPU time, so a busy computer does not affect it. */
     private static final long NANOS_MAX = 10_000_000_000L;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -117,13 +114,13 @@ public final class Fuzz {
     private static <T> Run parse(Parser<T> parser, T input) {
         Throwable refusal = null;
         long bytes = THREADS.getCurrentThreadAllocatedBytes();
-        long start = System.nanoTime();
+        long start = THREADS.getCurrentThreadCpuTime();
         try {
             parser.parse(input);
         } catch (Throwable thrown) {
             refusal = thrown;
         }
-        long nanos = System.nanoTime() - start;
+        long nanos = THREADS.getCurrentThreadCpuTime() - start;
         return new Run(refusal, new Cost(THREADS.getCurrentThreadAllocatedBytes() - bytes, nanos));
     }
 

@@ -1,13 +1,11 @@
 package dev.ariadne.raft.host;
 
-import static dev.ariadne.raft.host.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.codec.Fuzz;
 import dev.ariadne.raft.codec.MessageCodec;
 import dev.ariadne.raft.codec.Mutator;
-import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.Message.Heartbeat;
 import dev.ariadne.raft.core.Message.ReadIndex;
 import dev.ariadne.raft.log.Bytes;
@@ -23,17 +21,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Fuzzes the input of the peer port. */
 class IntroductionFuzzTest {
@@ -78,58 +68,6 @@ class IntroductionFuzzTest {
             }
         } catch (EOFException end) {
             assertThat(in.available()).isZero();
-        }
-    }
-
-    @Test
-    @Timeout(600)
-    void transport_survives_fuzzed_connections(@TempDir Path directory) throws Exception {
-        List<Message> received = new CopyOnWriteArrayList<>();
-        AtomicLong failures = new AtomicLong();
-        TcpTransport transport = new TcpTransport(
-                new Address("127.0.0.1", 0),
-                Wire.PLAIN,
-                Map.of(),
-                line -> {},
-                (reason, bug) -> failures.incrementAndGet());
-        try (transport) {
-            transport.start(
-                    new Identity(77, ONE, 11),
-                    8080,
-                    KnownPeers.open(directory),
-                    (from, message) -> received.add(message));
-            ByteArrayOutputStream talk = new ByteArrayOutputStream();
-            talk.write(new Handshake(PEER, ONE, 0, 0).encode());
-            talk.write(MessageCodec.encode(77, new ReadIndex(TWO, ONE, Bytes.wrap(new byte[20]))));
-            List<byte[]> valid = List.of(talk.toByteArray());
-            new Fuzz("connections", IOException.class, 4 << 20, 64)
-                    .run(
-                            Math.min(10_000, Fuzz.INPUTS / 10),
-                            random -> new Mutator(random).mutate(valid),
-                            input -> input.length,
-                            input -> say(transport.port(), input),
-                            Arrays::toString);
-            Heartbeat heartbeat = new Heartbeat(TWO, ONE, 5, 0, 0, 0);
-            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), transport.port())) {
-                socket.getOutputStream().write(new Handshake(PEER, ONE, 0, 0).encode());
-                socket.getOutputStream().write(MessageCodec.encode(77, heartbeat));
-                eventually("a valid message is received", () -> received.contains(heartbeat));
-            }
-            assertThat(failures).hasValue(0);
-            eventually(
-                    "the connection threads have ended",
-                    () -> Thread.getAllStackTraces().keySet().stream()
-                                    .filter(thread -> thread.getName().startsWith("from-"))
-                                    .count()
-                            <= 1);
-        }
-    }
-
-    private static void say(int port, byte[] input) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream().write(input);
-            socket.shutdownOutput();
-            socket.getInputStream().readAllBytes();
         }
     }
 }

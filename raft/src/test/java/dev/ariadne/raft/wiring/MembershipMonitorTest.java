@@ -6,9 +6,10 @@ import dev.ariadne.raft.host.Wire;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("live") // On a machine, the deliberate uncaught exception would fail the run.
 class MembershipMonitorTest {
     @Test
     void failure_of_the_monitor_thread_fails_the_node() throws Exception {
@@ -24,9 +25,7 @@ class MembershipMonitorTest {
                 (reason, bug) -> failure.complete(reason));
         try (watch) {
             watch.start();
-            assertThat(failure.get(30, TimeUnit.SECONDS))
-                    .startsWith("membership-watch: ")
-                    .contains("NoClassDefFoundError");
+            assertThat(failure.get()).startsWith("membership-watch: ").contains("NoClassDefFoundError");
         }
     }
 }

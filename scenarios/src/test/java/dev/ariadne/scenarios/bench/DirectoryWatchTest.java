@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.junit.OnMachine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -9,10 +10,9 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(20)
+@OnMachine(seedCount = 5)
 class DirectoryWatchTest {
     @TempDir
     Path first;
@@ -30,7 +30,8 @@ class DirectoryWatchTest {
             assertThat(watch.snapshotWithin(Long.MAX_VALUE)).isFalse();
             long before = System.nanoTime();
             Path growing = Files.write(first.resolve("snapshot-2.tmp"), new byte[10]);
-            eventually(() -> watch.snapshotWithin(1_000_000_000L));
+            // A poll can see the new file before its data.
+            eventually(() -> watch.snapshotWithin(1_000_000_000L) && watch.bytes() == 1_110);
             Files.delete(growing);
             Files.delete(left);
             eventually(() -> watch.bytes() == 1_000);

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class JvmLogTest {
 
     /** Uses the log of a real JVM, so that the test fails if a JDK changes the format. */
     @Test
+    @Tag("live")
     void parses_the_log_format_of_the_current_jdk() throws Exception {
         Process process = Jvms.of(List.of("-Xmx32m", "-XX:+UseSerialGC", JvmLog.option(directory)), Collecting.class)
                 .redirectErrorStream(true)

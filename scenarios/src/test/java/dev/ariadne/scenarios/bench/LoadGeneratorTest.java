@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.scenarios.bench.LoadGenerator.Load;
+import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -13,6 +14,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
+@OnMachine
 class LoadGeneratorTest {
     @Test
     void each_request_gets_one_response() throws IOException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("live")
+@Tag("nightly")
 class StoreSoakTest {
     @TempDir
     Path directory;

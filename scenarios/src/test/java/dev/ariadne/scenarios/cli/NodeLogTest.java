@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the log messages of nodes whose peers are down. */
-@Tag("live")
+@Tag("nightly")
 @Timeout(60)
 class NodeLogTest {
     @TempDir

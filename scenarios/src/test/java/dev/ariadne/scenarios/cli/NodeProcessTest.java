@@ -30,7 +30,7 @@ class NodeProcessTest {
                 assertThat(node.waitFor(10, TimeUnit.MILLISECONDS)).isFalse();
             }
             node.getOutputStream().close();
-            assertThat(node.waitFor(120, TimeUnit.SECONDS)).isTrue();
+            node.waitFor();
             assertThat(node.exitValue()).isZero();
 
             byte[] bytes = Files.readAllBytes(log);
@@ -38,7 +38,7 @@ class NodeProcessTest {
             Files.write(log, bytes);
             Files.delete(cluster.log(1));
             Process damaged = cluster.start(1);
-            assertThat(damaged.waitFor(120, TimeUnit.SECONDS)).isTrue();
+            damaged.waitFor();
             assertThat(damaged.exitValue()).isEqualTo(CANNOT_RUN);
             assertThat(Files.readAllLines(cluster.log(1)))
                     .filteredOn(line -> !line.startsWith("SLF4J")) // SLF4J is on the class path only in tests
@@ -57,7 +57,7 @@ class NodeProcessTest {
                 assertThat(node.waitFor(10, TimeUnit.MILLISECONDS)).isFalse();
             }
             assertThat(node.toHandle().destroy()).isTrue(); // Process.destroy would also close standard input
-            assertThat(node.waitFor(120, TimeUnit.SECONDS)).isTrue();
+            node.waitFor();
             assertThat(node.exitValue()).isZero();
             assertThat(Files.readAllLines(cluster.log(1)))
                     .anyMatch(line -> line.matches(".*INFO ariadne .*node=1 .*cluster=.* started"))

@@ -10,6 +10,7 @@ import dev.ariadne.kvstore.host.Security;
 import dev.ariadne.raft.Jvms;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.node.RaftNodeConfig;
+import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
@@ -63,6 +64,7 @@ class StoredDataTest {
     }
 
     @Test
+    @OnMachine
     void dump_shows_every_entry_with_its_position_and_changes_nothing() throws Exception {
         Map<String, String> before = contents();
         assertThat(run("wal", "dump", data.toString())).isZero();
@@ -76,6 +78,7 @@ class StoredDataTest {
     }
 
     @Test
+    @OnMachine
     void an_intact_log_is_verified() {
         assertThat(run("wal", "verify", data.toString())).isZero();
         assertThat(out.toString()).startsWith("intact: node 1 incarnation ").contains(", snapshots 0, the newest to ");
@@ -83,6 +86,7 @@ class StoredDataTest {
     }
 
     @Test
+    @OnMachine
     void corruption_is_reported_with_file_and_offset() throws Exception {
         Path log = data.resolve("wal-0000000000000001");
         byte[] bytes = Files.readAllBytes(log);
@@ -98,6 +102,7 @@ class StoredDataTest {
     }
 
     @Test
+    @OnMachine
     void a_log_that_lacks_its_end_is_not_intact() throws Exception {
         Path log = data.resolve("wal-0000000000000001");
         byte[] before = Files.readAllBytes(log);
@@ -110,6 +115,7 @@ class StoredDataTest {
     }
 
     @Test
+    @OnMachine
     void missing_or_empty_data_directory_is_a_usage_error() throws Exception {
         assertThat(run("wal", "verify", temporary.resolve("nowhere").toString()))
                 .isEqualTo(USAGE);
@@ -125,6 +131,7 @@ class StoredDataTest {
     }
 
     @Test
+    @OnMachine
     void backup_is_shown_and_its_corruption_is_reported() throws Exception {
         assertThat(run("snapshot", "dump", backup())).isZero();
         assertThat(out.toString())
@@ -145,6 +152,7 @@ class StoredDataTest {
     }
 
     @Test
+    @OnMachine
     void backup_is_restored_only_into_an_empty_directory() {
         assertThat(restore(data, "1")).isEqualTo(DAMAGED);
         assertThat(err.toString()).contains(data + " is not empty: it holds ").hasLineCount(1);
@@ -160,6 +168,7 @@ class StoredDataTest {
     }
 
     @Test
+    @OnMachine
     void backup_requires_an_administrator_if_authentication_is_enabled() throws Exception {
         Path tokens = Files.writeString(temporary.resolve("tokens"), "0123456789abcdef0123456789abcdef\n");
         Path file = temporary.resolve("another");
@@ -182,6 +191,7 @@ class StoredDataTest {
     }
 
     @Test
+    @OnMachine
     void backup_of_an_unreachable_cluster_fails() {
         Path file = temporary.resolve("another");
         assertThat(run("backup", file.toString(), "--from", "http://127.0.0.1:1"))

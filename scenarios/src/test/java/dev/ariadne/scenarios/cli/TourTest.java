@@ -31,7 +31,7 @@ class TourTest {
     void tour_finds_the_bug_replays_it_and_passes_after_the_fix(@TempDir Path archives) throws IOException {
         System.setProperty("ariadne.archives", archives.toString());
         List<ProcessHandle> others = ProcessHandle.current().children().toList();
-        String report = tour(0);
+        String report = tour(0, "-Dsim.failures=1", "-Dsim.threads=1");
         ProcessHandle.current()
                 .children()
                 .filter(child -> !others.contains(child))
@@ -54,11 +54,13 @@ class TourTest {
 
         source.add(write, "notes.getFD().sync();");
         Files.write(server, source);
-        assertThat(tour(0, "-Dsim.seeds=5")).contains("5 seeds passed").doesNotContain("Fix the bug");
+        assertThat(tour(0, "-Dsim.seeds=5", "-Dsim.threads=1"))
+                .contains("5 seeds passed")
+                .doesNotContain("Fix the bug");
     }
 
     @Test
-    @Tag("live")
+    @Tag("nightly")
     void sources_are_compiled_again_only_after_a_change() throws IOException {
         TourProject project = TourProject.in(directory);
         project.compile();

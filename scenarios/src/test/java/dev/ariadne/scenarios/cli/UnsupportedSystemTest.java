@@ -39,7 +39,7 @@ class UnsupportedSystemTest {
     }
 
     private ProcessBuilder ariadne(String option, String arguments) {
-        return Jvms.of(List.of("-XX:TieredStopAtLevel=1", option), Main.class, arguments.split(" "))
+        return Jvms.of(List.of(option), Main.class, arguments.split(" "))
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
     }

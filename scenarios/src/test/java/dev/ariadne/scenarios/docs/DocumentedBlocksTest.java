@@ -59,7 +59,7 @@ class DocumentedBlocksTest {
                     README.md | Sweep: | example
                     README.md | mvn test | .ci/run
                     README.md | mvn dev.ariadne | .ci/checks/existing-tests
-                    README.md | mvn install | .ci/checks/template
+                    README.md | mvn install | .ci/checks/clone
                     CONTRIBUTING.md | RunReport | ShownExamplesTest
                     CONTRIBUTING.md | mvn test -pl sim | NoteServerTest
                     CONTRIBUTING.md | mvn test -pl checker | FuzzTest
@@ -80,7 +80,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/checks/examples | .ci/nightly
                     CONTRIBUTING.md | .ci/release/archive | .ci/nightly
                     CONTRIBUTING.md | .ci/checks/operators | .ci/nightly
-                    CONTRIBUTING.md | .ci/debugger | .ci/nightly
+                    CONTRIBUTING.md | .ci/checks/simulated-tests | .ci/nightly
                     CONTRIBUTING.md | .ci/checks/workflows | .ci/nightly
                     CONTRIBUTING.md | .ci/checks/resumption | .ci/nightly
                     CONTRIBUTING.md | .ci/site | .ci/nightly
@@ -124,10 +124,10 @@ class DocumentedBlocksTest {
                     bugs-found.md | .ci/checks/findings | .ci/checks/findings
                     bugs-found.md | mvn test | MicroRaftStepsTest
                     http.md | Map<NodeId | RaftexampleTest
-                    install.md | git clone | .ci/checks/template
+                    install.md | git clone | .ci/checks/clone
                     install.md | <dependency> | MainTest
                     install.md | cp -r | .ci/checks/template
-                    install.md | gradle test | .ci/checks/template
+                    install.md | gradle test | .ci/release/check
                     install.md | mvn package | .ci/release/archive
                     install.md | tar xzf | .ci/release/archive
                     search.md | InvoicesTest.test | example

@@ -55,6 +55,7 @@ class EtcdTest {
     }
 
     @Test
+    @Tag("nightly")
     void all_kinds_of_operations_work_across_a_power_loss_and_repeat_with_the_same_hash() throws Exception {
         String lines = """
                 knob duration-millis 3000

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a node with a low file descriptor limit, and opens more connections than that to both of its ports. */
-@Tag("live")
+@Tag("nightly")
 @Timeout(120)
 class CrowdTest {
     private static final int FILES_MAX = 256;

@@ -47,6 +47,7 @@ class DemoPageTest {
     }
 
     @Test
+    @Tag("nightly")
     void buttons_control_the_cluster() throws Exception {
         assumeThat(Browser.executable()).as("Chromium on the path").isPresent();
         try (Browser browser =
@@ -155,6 +156,7 @@ class DemoPageTest {
     }
 
     @Test
+    @Tag("nightly")
     void tour_is_incomplete_if_the_cluster_stays_down() throws Exception {
         demo.act("kill all");
         demo.act("tour");

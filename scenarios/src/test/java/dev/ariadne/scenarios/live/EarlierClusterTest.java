@@ -16,7 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 
 /** A new cluster starts at the addresses of an earlier one, while one machine still has its old data directory. */
-@Tag("live")
+@Tag("nightly")
 class EarlierClusterTest {
     private static final int NODES = 3;
     private static final Duration FAULTS = Duration.ofSeconds(12);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the log's memory usage does not depend on the size of the values. */
-@Tag("live")
+@Tag("nightly")
 class LargeValuesTest {
     /** At 1 MiB per value, this exceeds the heap of a small node. */
     private static final int PUTS = 300;

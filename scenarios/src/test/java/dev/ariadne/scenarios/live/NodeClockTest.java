@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeClockTest {
@@ -29,7 +28,6 @@ class NodeClockTest {
     }
 
     @Test
-    @Timeout(60)
     @Tag("live")
     void a_node_uses_the_distorted_clock(@TempDir Path directory) throws Exception {
         try (LiveCluster cluster = new LiveCluster(directory, 1, Sluggish.class.getName())) {

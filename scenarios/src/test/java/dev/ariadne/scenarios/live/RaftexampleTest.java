@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * changing only the ports. Nodes run as processes, and all other commands run in a shell. Each command's output must
  * match the text below it. The Java examples run against the same nodes.
  */
-@Tag("live")
+@Tag("nightly")
 @Timeout(240)
 class RaftexampleTest {
     private static final Path PAGES = Path.of("../docs");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
  * A busy leader sends entries to one of its two followers immediately, and to the other follower in periodic batches.
  * This test checks that clients do not have to wait when the first follower stalls.
  */
-@Tag("live")
+@Tag("nightly")
 class StalledFollowerTest {
     private static final int ROUNDS = 6;
     private static final Duration STALL = Duration.ofMillis(60);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@link Torture} for a few seconds, and checks that it detects data loss. */
-@Tag("live")
+@Tag("nightly")
 @Timeout(120)
 class TortureTest {
     /** A generous limit, because other tests may keep the computer busy. */

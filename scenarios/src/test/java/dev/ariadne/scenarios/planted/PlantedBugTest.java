@@ -149,7 +149,8 @@ class PlantedBugTest {
         int stride = "false".equals(System.getProperty("tests.full")) ? 15 : 1;
         for (int i = 0; i < bugs.size(); i += stride) {
             PlantedBug bug = bugs.get(i);
-            if (bug.hasPlan()) {
+            // The sample omits the slow scenarios on machines.
+            if (bug.hasPlan() && (stride == 1 || bug.scenario() instanceof Scenario)) {
                 RunReport report = Run.of(Arguments.readPlan(bug.plan()), new Trace());
                 assertThat(report.violation()).as(bug.name()).isNull();
             }

@@ -43,7 +43,7 @@ class FirstStartTest {
         }
     }
 
-    @Tag("live")
+    @Tag("nightly")
     @SimTest(seeds = 6)
     void node_restarts_after_a_crash_while_it_joins(Sim sim) {
         ReplicaMachine leader = ReplicaMachine.cluster(sim, 1).get(0);
@@ -55,7 +55,7 @@ class FirstStartTest {
         assertThat(joiner.log()).contains("count 1").doesNotContain("Exception");
     }
 
-    @Tag("live")
+    @Tag("nightly")
     @SimTest(seeds = 1, crashAtEveryDiskCall = true)
     void node_restarts_after_a_crash_at_any_disk_call(Sim sim) {
         Machine server =

@@ -16,7 +16,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs replicas on real threads, files and sockets. */
@@ -25,7 +24,6 @@ class RealReplicasTest {
     private final List<Replica<Tally, Integer>> nodes = new ArrayList<>();
 
     @Test
-    @Timeout(120)
     void three_nodes_and_a_learner_see_a_command(@TempDir Path directory) throws Exception {
         List<String> addresses = freeAddresses(4);
         try (Closer open = Closer.create()) {

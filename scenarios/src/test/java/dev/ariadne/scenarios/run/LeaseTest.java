@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the same seeds with and without the declared margin for clock drift. */
-@Tag("live")
+@Tag("nightly")
 class LeaseTest {
     private static final int SEEDS = 30;
 

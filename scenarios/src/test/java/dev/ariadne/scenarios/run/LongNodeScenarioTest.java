@@ -9,8 +9,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs the regression plans of the scenarios on machines, and the seeds that follow those of {@link ScenarioTest}. */
-@Tag("live")
+/** Runs the seeds that follow those of {@link ScenarioTest}, and the regression plans that {@link NodeRegressionTest} does not run. */
+@Tag("nightly")
 class LongNodeScenarioTest {
     /** Ten consecutive seeds have every kind of long outage. */
     private static final int LAST_NODE_SEED = 10;
@@ -39,6 +39,8 @@ class LongNodeScenarioTest {
 
     private static Stream<DynamicTest> plansAndSeeds(PlanSource scenario, int skipped, int lastSeed) {
         SeedBatch.Settings seeds = new SeedBatch.Settings(skipped + 1, lastSeed - skipped);
-        return new ScenarioBatches().of(scenario, seeds, ScenarioBatches.regressionPlans(scenario));
+        ScenarioBatches batches = new ScenarioBatches();
+        return batches.of(
+                scenario, seeds, scenario instanceof NodeScenario ? Stream.empty() : batches.regressionPlans(scenario));
     }
 }

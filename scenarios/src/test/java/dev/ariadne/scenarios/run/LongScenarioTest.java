@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs the first seeds of each scenario, in addition to the corpus of {@link ScenarioTest}, and checks that the seeds reach the situations that they
  * are meant to test.
  */
-@Tag("live")
+@Tag("nightly")
 class LongScenarioTest {
     /** Events that must occur at least once in 200 seeds of the swarm. */
     private static final List<Count> EXERCISED = List.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.primitives.Longs;
 import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.oracle.Count;
@@ -15,6 +16,7 @@ import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Statistics;
 import dev.ariadne.sim.settings.Options;
+import dev.ariadne.sim.world.Trace;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -38,7 +40,7 @@ final class ScenarioBatches {
     private static final Path TARGET = TOP.resolve("scenarios/target");
 
     /** Has a folder for each scenario, with the plans that failed in the past or that an earlier release has saved. */
-    private static final String REGRESSIONS = "/regressions/";
+    private static final String REGRESSIONS = "scenarios/src/test/resources/regressions/";
 
     private static final String ROW = "%-18s %6s %7s %19s %18s";
 
@@ -76,15 +78,15 @@ final class ScenarioBatches {
                 regressionPlans(scenario));
     }
 
-    /** Returns the given plan resources and seeds as tests, or else the runs that the options select. */
-    Stream<DynamicTest> of(PlanSource scenario, SeedBatch.Settings seeds, List<String> planResources) {
-        return of(scenario, seeds, planResources, runner -> runner);
+    /** Returns the given plans and seeds as tests, or else the runs that the options select. */
+    Stream<DynamicTest> of(PlanSource scenario, SeedBatch.Settings seeds, Stream<DynamicTest> planTests) {
+        return of(scenario, seeds, planTests, runner -> runner);
     }
 
     private Stream<DynamicTest> of(
             PlanSource scenario,
             SeedBatch.Settings seeds,
-            List<String> planResources,
+            Stream<DynamicTest> planTests,
             Function<ScenarioRunner, Runner> wrapper) {
         String name = scenario.text();
         // Each further thread would load and compile its own copies of the nodes, which a short batch does not repay.
@@ -99,7 +101,7 @@ final class ScenarioBatches {
                 new PrintWriter(System.out, true, Charset.defaultCharset()),
                 Duration.ofMinutes(3));
         TestParts parts = new TestParts(wrapper.apply(runner), options, ScenarioBatches.class);
-        return parts.list(() -> seeds, planResources)
+        Stream<DynamicTest> runs = parts.list(() -> seeds, List.of())
                 .map(part -> DynamicTest.dynamicTest(part.name(), () -> {
                     try {
                         part.body().run();
@@ -108,17 +110,22 @@ final class ScenarioBatches {
                     }
                     parts.statistics().ifPresentOrElse(totals -> check(scenario, totals), () -> plans++);
                 }));
+        return options.isReplay() ? runs : Stream.concat(planTests, runs);
     }
 
-    static List<String> regressionPlans(PlanSource scenario) {
+    /** Returns a test for each regression plan. A replay with a trace and a page costs several times as much, so a failure only names that command. */
+    Stream<DynamicTest> regressionPlans(PlanSource scenario) {
         String folder = REGRESSIONS + scenario.text() + "/";
-        String[] files =
-                TOP.resolve("scenarios/src/test/resources" + folder).toFile().list();
-        return Stream.ofNullable(files)
+        return Stream.ofNullable(TOP.resolve(folder).toFile().list())
                 .flatMap(Stream::of)
                 .sorted()
-                .map(file -> folder + file)
-                .toList();
+                .map(file -> DynamicTest.dynamicTest("plan " + file, () -> {
+                    RunReport report = Run.of(Arguments.readPlan(TOP.resolve(folder + file)), new Trace());
+                    assertThat(report.violation())
+                            .as("./ariadne replay --plan %s%s", folder, file)
+                            .isNull();
+                    plans++;
+                }));
     }
 
     private void check(PlanSource scenario, Statistics totals) {

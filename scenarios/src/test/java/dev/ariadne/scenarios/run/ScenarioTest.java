@@ -6,7 +6,6 @@ import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
 import dev.ariadne.sim.batch.SeedBatch;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicContainer;
@@ -27,7 +26,7 @@ class ScenarioTest {
     /** A seed of this scenario has a long outage, and costs as much as five seeds of the production scenarios. */
     @TestFactory
     Stream<DynamicTest> node() {
-        return BATCHES.of(new NodeScenario(), new SeedBatch.Settings(1, NODE_SEEDS), List.of());
+        return BATCHES.of(new NodeScenario(), new SeedBatch.Settings(1, NODE_SEEDS), Stream.empty());
     }
 
     /** These seeds have a burst of faults, a catch-up and a sick leader. */
@@ -43,7 +42,7 @@ class ScenarioTest {
     }
 
     private static Stream<DynamicTest> firstSeeds(String name, int seeds) {
-        return BATCHES.of(new ProductionScenario(name), new SeedBatch.Settings(1, seeds), List.of());
+        return BATCHES.of(new ProductionScenario(name), new SeedBatch.Settings(1, seeds), Stream.empty());
     }
 
     @TestFactory

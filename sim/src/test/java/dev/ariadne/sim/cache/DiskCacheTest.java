@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -157,6 +158,7 @@ class DiskCacheTest {
     }
 
     @Test
+    @Tag("live")
     void concurrent_users_never_read_a_mixture_of_entries() throws Exception {
         List<String> texts = List.of("a".repeat(20_000), "b".repeat(9_000));
         List<DiskCache> caches = List.of(open(1, 100_000), open(1, 100_000));

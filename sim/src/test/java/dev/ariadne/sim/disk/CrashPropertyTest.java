@@ -20,7 +20,7 @@ import net.jqwik.api.Tag;
 class CrashPropertyTest {
     private static final int SIZE_MAX = 4 * 512;
 
-    @Tag("live")
+    @Tag("nightly")
     @Property(seed = "31", tries = 300)
     void crash_outcomes_match_the_reference_model_in_many_more_scripts(@ForAll long seed) throws IOException {
         a_crash_at_any_instant_leaves_what_the_rules_allow(seed);

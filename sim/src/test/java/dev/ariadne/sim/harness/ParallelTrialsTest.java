@@ -2,6 +2,7 @@ package dev.ariadne.sim.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
@@ -10,7 +11,6 @@ import dev.ariadne.sim.nemesis.Shrinker;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -32,11 +32,8 @@ class ParallelTrialsTest {
         CountDownLatch both = new CountDownLatch(2);
         Predicate<Plan> meet = plan -> {
             both.countDown();
-            try {
-                return both.await(10, TimeUnit.SECONDS);
-            } catch (InterruptedException e) {
-                return false;
-            }
+            Uninterruptibles.awaitUninterruptibly(both);
+            return true;
         };
         try (ParallelTrials trials = new ParallelTrials(meet, 2)) {
             assertThat(trials.fails(plan(1), List.of(plan(2)))).isTrue();

@@ -46,9 +46,10 @@ class DeterminismTest {
 
     @Test
     @Tag("live")
+    @Tag("sampled")
     void running_jobs_early_or_late_in_their_hand_off_does_not_change_the_hash() {
-        for (long seed :
-                LongStream.concat(LongStream.range(0, 15), LongStream.of(45)).toArray()) {
+        for (long seed : LongStream.concat(LongStream.range(0, Samples.count(15)), LongStream.of(45))
+                .toArray()) {
             String early = hash(seed, 0);
             assertThat(hash(seed, 0.5)).as("seed %d, half way", seed).isEqualTo(early);
             assertThat(hash(seed, 1)).as("seed %d, late", seed).isEqualTo(early);

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.hook.Baton;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(300)
 class BatonTest {
     /** A receiver that continued earlier could keep the monitor, and the giver would then stay blocked outside the scheduler's control. */
     @Test
+    @Tag("live")
     void baton_does_not_arrive_while_its_giver_is_blocked_on_the_monitor() throws InterruptedException {
         Agent.install();
         assertThat(new BlockedGiver().batonArrivesEarly()).isFalse();

@@ -35,14 +35,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the HTTP server over raw sockets, with a fake store whose responses the test controls. */
-@Timeout(30)
 class ApiServerTest implements EmptyBackend {
     private static final int BODY_MAX = 1000;
 
-    /** The timeouts are long enough for a busy computer. Tests that wait for a timeout run on a simulated machine. */
     private static final ConnectionLimits LIMITS =
             new ConnectionLimits(4, 256, 512, BODY_MAX, 3 * BODY_MAX, 3, seconds(6), seconds(20), seconds(30));
 
@@ -84,6 +81,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void connection_is_kept_alive() throws IOException {
         Client client = new Client();
         client.send("PUT /a HTTP/1.1\r\nContent-Length: 1\r\n\r\nx");
@@ -104,6 +102,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void http_1_0_connection_serves_one_request() throws IOException {
         Client client = new Client();
         client.send("GET /a HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
@@ -113,6 +112,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void pipelined_requests_are_executed_and_answered_in_order() throws Exception {
         prompt = false;
         Client client = new Client();
@@ -135,6 +135,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void a_body_may_come_in_pieces() throws Exception {
         prompt = false;
         Client client = new Client();
@@ -145,6 +146,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void expect_100_continue_is_supported() throws IOException {
         Client client = new Client();
         client.send("PUT /a HTTP/1.1\r\nContent-Length: 1\r\nExpect: 100-continue\r\n\r\n");
@@ -157,6 +159,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void request_target_is_decoded_as_utf8() throws Exception {
         prompt = false;
         Client client = new Client();
@@ -174,7 +177,6 @@ class ApiServerTest implements EmptyBackend {
     @Test
     @Tag("live")
     @OnMachine
-    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
     void malformed_request_gets_a_one_line_error_and_the_connection_closes() throws Exception {
         refused("nonsense\r\n\r\n", "400 Bad Request", "malformed HTTP/1.1 request: ");
         refused("GET a HTTP/1.1\r\n\r\n", "400 Bad Request", "the request target must begin with a slash");
@@ -208,6 +210,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void error_follows_the_responses_to_earlier_requests() throws Exception {
         prompt = false;
         Client client = new Client();
@@ -219,6 +222,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void client_that_sends_an_oversized_body_can_still_read_the_error() throws IOException {
         for (String form : new String[] {"Content-Length: 9000000", "Transfer-Encoding: chunked"}) {
             Client client = new Client();
@@ -236,7 +240,6 @@ class ApiServerTest implements EmptyBackend {
     @Test
     @Tag("live")
     @OnMachine
-    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
     void slow_and_idle_clients_are_disconnected() throws IOException {
         Client head = new Client();
         Client body = new Client();
@@ -263,7 +266,6 @@ class ApiServerTest implements EmptyBackend {
     @Test
     @Tag("live")
     @OnMachine
-    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
     void client_that_does_not_read_its_response_is_disconnected() throws Exception {
         value = Bytes.wrap(new byte[16 << 20]);
         Client client = new Client();
@@ -280,7 +282,6 @@ class ApiServerTest implements EmptyBackend {
     @Test
     @Tag("live")
     @OnMachine
-    @Timeout(300) // in real seconds; a busy computer needs more than the simulated time
     void connection_beyond_the_limit_gets_503() throws Exception {
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -314,6 +315,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void total_size_of_pending_bodies_is_limited() throws Exception {
         prompt = false;
         String put = "PUT /a HTTP/1.1\r\nContent-Length: 1000\r\n\r\n" + "x".repeat(1000);
@@ -337,6 +339,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void disconnecting_releases_the_connection_and_its_body() throws Exception {
         prompt = false;
         String put = "PUT /a HTTP/1.1\r\nContent-Length: 1000\r\n\r\n" + "x".repeat(1000);
@@ -422,6 +425,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void internal_error_gets_500() throws Exception {
         prompt = false;
         Client client = new Client();
@@ -432,6 +436,7 @@ class ApiServerTest implements EmptyBackend {
 
     @Test
     @Tag("live")
+    @OnMachine
     void in_flight_responses_are_sent_before_the_server_stops() throws Exception {
         prompt = false;
         Client client = new Client();

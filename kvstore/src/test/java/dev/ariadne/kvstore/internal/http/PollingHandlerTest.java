@@ -12,10 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The test acts as both the event loop above the handler and the I/O handler below it. */
-@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PollingHandlerTest implements IoHandler, IoHandlerContext {
     /** The polling time is an hour, so every wait counts as short. */
     private final PollingHandler handler =

@@ -34,7 +34,8 @@ class DebuggedJvmTest {
         }
         Path plan = Checkout.ofThisProgram().bugs().resolve("lease-from-answer.plan");
         List<String> replay = new ArrayList<>(List.of(BIN.resolve("java").toString()));
-        replay.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        replay.addAll(
+                List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
         replay.addAll(List.of("replay", "--plan", plan.toString(), "--stop-at", "117", "--debug-port", "" + port));
         Process replayed = start("replay", replay);
         says("replay", "attach: jdb -attach 127.0.0.1:" + port);

@@ -13,6 +13,7 @@ import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.sim.junit.OnMachine;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,11 +29,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Node 1 is a real transport that is configured with the address of node 2. The test simulates all other nodes. */
-@Timeout(60)
+@OnMachine
 abstract class TransportFixture {
     static final NodeId ONE = NodeId.of(1);
     static final NodeId TWO = NodeId.of(2);

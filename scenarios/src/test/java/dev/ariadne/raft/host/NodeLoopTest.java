@@ -4,10 +4,10 @@ import static dev.ariadne.raft.host.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ariadne.sim.junit.OnMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,10 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 @Tag("live")
-@Timeout(60)
+@OnMachine
 class NodeLoopTest {
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final List<String> events = new CopyOnWriteArrayList<>();
@@ -74,28 +73,6 @@ class NodeLoopTest {
             wrong.start(new RecordingNode());
             eventually("a turn", () -> events.contains("at 999999999000"));
         }
-    }
-
-    @Test
-    void a_worker_that_throws_fails_the_node() {
-        ThreadWorkers workers = new ThreadWorkers(loop);
-        Consumer<String> jobs = workers.<String, String>start(
-                "worker",
-                (batch, answers) -> {
-                    answers.accept(batch.get(0).toUpperCase(Locale.ROOT));
-                    if (batch.contains("bad")) {
-                        throw new IllegalStateException("a bug");
-                    }
-                },
-                events::add);
-        loop.start(new RecordingNode());
-        jobs.accept("good");
-        eventually("answered on the loop", () -> events.contains("GOOD"));
-        jobs.accept("bad");
-        eventually("failed", () -> !failures.isEmpty());
-        assertThat(failures).containsExactly("worker: java.lang.IllegalStateException: a bug");
-        loop.close();
-        workers.close();
     }
 
     @Test

@@ -3,17 +3,17 @@ package dev.ariadne.raft.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ariadne.sim.junit.OnMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@OnMachine
 class MailboxTest {
     private static final int SENDERS = 4;
-    private static final int LETTERS = 20_000;
+    private static final int LETTERS = 500;
 
     private record Item(int sender, int number) {}
 

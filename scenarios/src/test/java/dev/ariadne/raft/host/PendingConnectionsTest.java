@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -14,13 +15,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("live")
-@Timeout(60)
+@OnMachine
 class PendingConnectionsTest {
     @Test
     void connection_without_a_timely_handshake_is_closed() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.sim.junit.OnMachine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,12 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client with access to the peer ports must not be able to stall the cluster. */
 @Tag("live")
-@Timeout(60)
+@OnMachine
 class HostilePeersTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId NINE = NodeId.of(9);
