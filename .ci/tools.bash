@@ -8,6 +8,10 @@ version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' "$home/pom.xml")
 bin=${JAVA_HOME:+$JAVA_HOME/bin/}
 mvn=(mvn -q -B -ntp)
 
+# The builds are too short for the optimizing compiler and a concurrent garbage collector to pay off.
+[[ ${MAVEN_OPTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-} == *+Use*GC* ]] ||
+  export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:MetaspaceSize=256m ${MAVEN_OPTS:-}"
+
 # The exit status of 'fail'. A script that reserves 1 for a failed check sets it to 2.
 failure_status=1
 
