@@ -85,10 +85,16 @@ final class Transformer implements ClassFileTransformer {
             byte[] file = in == null ? null : in.readAllBytes();
             return file != null
                     && (References.toCallsOf(new ClassReader(file), rules, Journal.DIRECT)
+                            || sharesMonitorsWithItsThread(type, new ClassReader(file))
                             || (TestLibraries.isShared(type)
                                     && hasInitializer(file)
                                     && InitHooks.awaitsInitialization(loaded)));
         }
+    }
+
+    /** If a class of a test library starts a thread, that thread could block on one of its monitors where the scheduler cannot see it. */
+    private static boolean sharesMonitorsWithItsThread(String type, ClassReader reader) {
+        return TestLibraries.isShared(type) && References.toThreadStart(reader);
     }
 
     private static boolean isShared(@Nullable ClassLoader loader, String type) {
@@ -189,6 +195,7 @@ final class Transformer implements ClassFileTransformer {
                     || ((!isLoaded || TestLibraries.isShared(type)) && hasInitializer(file))
                     || type.equals("java/lang/Thread")
                     || view.isThread(String.valueOf(reader.getSuperName()))
+                    || sharesMonitorsWithItsThread(type, reader)
                     || References.toWaiting(reader);
             if (needsAll) {
                 return JdkClass.rewrite(file, rules, view, type, isLoaded);

@@ -72,6 +72,11 @@ public class References {
         return methods;
     }
 
+    /** Whether a class calls {@link Thread#start}. */
+    public static boolean toThreadStart(ClassReader reader) {
+        return methodsCalledBy(reader).contains("java/lang/Thread.start()V");
+    }
+
     /** Whether a class calls {@code wait}, {@code notify} or {@code notifyAll}. */
     public static boolean toWaiting(ClassReader reader) {
         char[] buffer = new char[reader.getMaxStringLength()];
