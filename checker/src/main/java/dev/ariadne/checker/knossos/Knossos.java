@@ -60,9 +60,17 @@ public final class Knossos {
         return (Map<Keyword, @Nullable Object>) facade("analysis").invoke(model, initial, operations, steps);
     }
 
+    /** Clojure loads its code through the context class loader, which on a simulated machine has another copy of Clojure. */
     private static IFn facade(String function) {
-        Clojure.var("clojure.core", "require").invoke(Clojure.read(FACADE));
-        return Clojure.var(FACADE, function);
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(Knossos.class.getClassLoader());
+        try {
+            Clojure.var("clojure.core", "require").invoke(Clojure.read(FACADE));
+            return Clojure.var(FACADE, function);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
     }
 
     private record ClojureEngine(IFn function) implements Engine {

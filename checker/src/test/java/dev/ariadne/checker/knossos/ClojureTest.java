@@ -30,10 +30,6 @@ class ClojureTest {
                 .toList();
     }
 
-    /**
-     * Some tests show that a search stops. They run on a separate thread, because a runaway search may ignore
-     * interrupts.
-     */
     @ParameterizedTest
     @MethodSource("testNamespaces")
     @Tag("live")
