@@ -39,7 +39,7 @@ class EpisodeReportsTest {
     }
 
     @Test
-    @Tag("live")
+    @Tag("nightly")
     void failure_in_a_later_episode_is_shrunk_and_replays_from_its_replay_line() {
         String report = samples.report("torn_ledger", "seeds=2..2");
         assertThat(report).containsPattern("\\(seed 2, episode (?!1,)\\d+, at ").contains("Minimal faults (1 of");

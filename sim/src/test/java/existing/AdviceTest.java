@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class AdviceTest {
     }
 
     @Test
+    @Tag("live")
     void each_oracle_reports_its_bug_once_and_the_build_stays_green() throws IOException {
         assertThat(run(NotesExamples.Buggy.class, "sim.all=faults").values()).containsOnly("SUCCESSFUL");
 
@@ -80,6 +82,7 @@ class AdviceTest {
     }
 
     @Test
+    @Tag("live")
     void broken_test_still_fails_and_a_test_without_steps_is_named() throws IOException {
         assertThat(run(NotesExamples.WithoutSteps.class, "sim.all=faults").get("is_broken()"))
                 .startsWith("FAILED");

@@ -17,10 +17,7 @@ class RacesTest {
     private static final Launches SAMPLES = new Launches(RaceSamples.class);
 
     private static String firstLine(String test) {
-        return SAMPLES.report(test, "failures=1", "shrink=0")
-                .lines()
-                .findFirst()
-                .orElseThrow();
+        return SAMPLES.report(test, "failures=1").lines().findFirst().orElseThrow();
     }
 
     private static String line(String mark) {

@@ -6,7 +6,7 @@ import dev.ariadne.scenarios.cli.Console;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("live")
+@Tag("nightly")
 class BenchSearchCommandTest {
     @Test
     void default_scheduling_finds_every_race_and_spares_the_correct_program() {

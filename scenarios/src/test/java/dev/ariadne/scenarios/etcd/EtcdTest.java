@@ -87,6 +87,7 @@ class EtcdTest {
 
     /** Two servers lose their data and found the cluster again, while the third server keeps a different log. */
     @Test
+    @Tag("nightly")
     void servers_with_different_keys_fail_the_agreement_check() throws Exception {
         RunReport report = run("""
                 knob duration-millis 5000

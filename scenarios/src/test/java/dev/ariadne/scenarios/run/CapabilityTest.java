@@ -58,7 +58,7 @@ class CapabilityTest {
     }
 
     @Test
-    @Tag("live")
+    @Tag("nightly")
     void healing_the_core_leaves_the_other_nodes_faulty() {
         List<List<String>> stories = new ArrayList<>();
         for (long seed = 1; stories.size() < 3 && seed <= 60; seed++) {

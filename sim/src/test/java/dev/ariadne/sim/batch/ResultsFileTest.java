@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import programs.Ticker;
@@ -174,6 +175,7 @@ class ResultsFileTest {
     }
 
     @Test
+    @Tag("live")
     void call_of_a_custom_fault_is_not_listed_as_a_scripted_fault() throws IOException {
         SeedBatch batch = batch(Map.of("sim.seeds", "1"), sim -> {
             sim.server("shop", Ticker.class);

@@ -71,7 +71,7 @@ class GuidedFuzzTest {
     }
 
     @Test
-    @Tag("live")
+    @Tag("nightly")
     void guided_batch_is_the_same_on_any_number_of_threads_and_reuses_its_corpus() throws IOException {
         String one = hashes("one", "1");
         assertThat(out.toString()).containsPattern("guided search: \\d+ seeds, [1-9]\\d* continuations;");
