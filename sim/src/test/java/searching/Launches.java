@@ -7,6 +7,7 @@ import static org.junit.platform.commons.support.ReflectionSupport.findMethods;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import com.google.common.collect.ObjectArrays;
 import dev.ariadne.sim.settings.ReplayLine;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -80,9 +81,7 @@ public record Launches(Class<?> samples) {
         var request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(tests)
                 .filters(EngineFilter.includeEngines("junit-jupiter"))
-                .configurationParameter("launched", "true")
-                // Each further thread would load and compile its own copy of the sample.
-                .configurationParameter("sim.threads", "1");
+                .configurationParameter("launched", "true");
         for (String option : options) {
             String[] parts = option.split("=", 2);
             request.configurationParameter("sim." + parts[0], parts[1]);
@@ -95,8 +94,10 @@ public record Launches(Class<?> samples) {
         return execute(request(method, options)).stream().map(Result::toString).toList();
     }
 
+    /** Uses one thread unless an option requests more, because each further thread would load its own copy of the sample. */
     public List<Throwable> exceptions(String method, String... options) {
-        return execute(request(method, options)).stream()
+        String[] all = ObjectArrays.concat("threads=1", options);
+        return execute(request(method, all)).stream()
                 .flatMap(result -> Stream.ofNullable(result.thrown()))
                 .toList();
     }
