@@ -125,6 +125,9 @@ final class TourCommand extends BaseCommand implements Callable<Integer> {
                 "-javaagent:" + agent,
                 "-XX:-PrintWarnings", // Hides the JVM's note that the agent restricts class data sharing.
                 "-Dsim.command=" + command()));
+        if (properties.isEmpty()) {
+            java.add("-XX:ActiveProcessorCount=1"); // In so short a search, a second thread would only repeat work.
+        }
         properties.forEach((name, value) -> java.add("-D" + name + "=" + value));
         java.addAll(classOptions);
         java.addAll(List.of(TourRunner.class.getName(), TourProject.TEST_CLASS));
