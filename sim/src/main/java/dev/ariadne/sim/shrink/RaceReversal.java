@@ -78,7 +78,14 @@ public final class RaceReversal implements Races.Reversal {
                 return false;
             }
         }
-        return true; // only the removal of the hold reverses the accesses
+        // Only the removal of the hold reverses the accesses, but it also removes the delay.
+        return !passesInTheSameOrder(line, hold, otherNanos);
+    }
+
+    /** Returns whether the run passes with a much shorter hold that still outlasts the other access. The failure then needs the delay itself. */
+    private boolean passesInTheSameOrder(TimedFault line, Hold hold, long otherNanos) {
+        Hold shorter = new Hold(hold.node(), hold.site(), hold.nth(), hold.nanos() / 8);
+        return shorter.nanos() > otherNanos + FIRST_LEAD_NANOS && passes(line, List.of(shorter), probeOf(hold));
     }
 
     private static HoldProbe probeOf(Hold hold) {
