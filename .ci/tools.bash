@@ -128,3 +128,8 @@ has_passed() {
 record_pass() {
   [[ ! $2 || $2 != "$(inputs "${@:3}")" ]] || echo "$2 $conditions $1" >>"$passed"
 }
+
+# found_by RESULTS: prints the parts of the search that have found the failures in a results.json.
+found_by() {
+  tr -d ' \n' <"$1" | grep -o '"foundBy":\[[^]]*' | cut -d '[' -f 2 | tr -d '"' | paste -sd ' '
+}

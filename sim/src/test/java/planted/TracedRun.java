@@ -12,6 +12,7 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.run.Frames;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,14 @@ record TracedRun(Sim sim, Chronicle chronicle) {
                 Sim run = new Runs(type).seed(method, seed, settings.apply(new Trace(chronicle)));
                 listener.accept(run);
                 return new Rerun(run.violation() == null ? Reruns.Result.PASSES : Reruns.Result.FAILS, chronicle);
+            }
+
+            @Override
+            public boolean failsWithOtherChoicesAfter(long time) {
+                Runs runs = new Runs(type);
+                return runs.plan(method, runs.seed(method, seed).plan().withReseeds(List.of(new Reseed(time + 1, 1))))
+                                .violation()
+                        != null;
             }
 
             @Override

@@ -130,6 +130,7 @@ class DocumentedBlocksTest {
                     install.md | gradle test | .ci/release/check
                     install.md | mvn package | .ci/release/archive
                     install.md | tar xzf | .ci/release/archive
+                    search.md | Tolerated: | example
                     search.md | InvoicesTest.test | example
                     search.md | The failure became | example
                     junit.md | @OnMachine | not run

@@ -10,18 +10,19 @@ import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.SweepSummary;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Statistics;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.FailureRate;
 import dev.ariadne.sim.search.SweepCoverage;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.story.Sentences;
-import dev.ariadne.sim.story.Warnings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -49,9 +50,13 @@ public final class BatchResults {
     private final BatchTally tally = new BatchTally();
     private final Statistics statistics = new Statistics();
     private final Coverage coverage = new Coverage();
-    private final Map<Long, List<String>> warnings = new TreeMap<>();
+    private final BatchWarnings warnings;
+    final ToleratedList tolerated;
     private final TreeMap<Long, RuntimeException> skipped = new TreeMap<>();
     final FailureGroups<RunResult> groups = new FailureGroups<>();
+
+    /** The parts of the search that have chosen the first run of each kind of failure. */
+    final Map<FailureKind, List<String>> origins = new LinkedHashMap<>();
 
     /** A line with the seed and the hash of each run. */
     final List<String> hashes = new ArrayList<>();
@@ -69,6 +74,9 @@ public final class BatchResults {
 
     /** The coverage of the sweep, or null if the batch had none. */
     SweepCoverage.@Nullable Report sweep;
+
+    /** Equals {@link #sweep}, or else is the coverage of a test that has machines but no faults. */
+    SweepCoverage.@Nullable Report codeCoverage;
 
     double seconds;
 
@@ -91,6 +99,10 @@ public final class BatchResults {
 
     private boolean hasDataRace;
 
+    private int denseRuns;
+    private int failedDenseRuns;
+    private long stalls;
+    private boolean isStrict;
     private boolean hasHung;
     private int skippedRuns;
     private int kinds;
@@ -98,7 +110,9 @@ public final class BatchResults {
     private int seedsSinceNew;
     private long eventsSinceNew;
 
-    BatchResults(long firstSeed, List<Long> regressions, Options options) {
+    BatchResults(Runner runner, long firstSeed, List<Long> regressions, Options options) {
+        warnings = new BatchWarnings(runner);
+        tolerated = new ToleratedList(runner);
         this.firstSeed = firstSeed;
         this.regressions = regressions;
         failuresMax = options.number(SimOption.FAILURES, 999_999_999, Integer.MAX_VALUE);
@@ -113,13 +127,19 @@ public final class BatchResults {
         Sim sim = run.sim();
         FailureKind kind = run.kind();
         Group<RunResult> group = kind == null ? null : groups.add(kind, run, run.seed(), run.given() == null);
+        if (kind != null) {
+            origins.putIfAbsent(kind, branch.origins());
+        }
         tally.add(sim, run.failure());
         addRun(run);
         if (sim == null) {
             hasHung = true;
             return group;
         }
-        repeated = repeated == null && run.seed() == firstSeed && !(branch instanceof Branch.Swept) ? run : repeated;
+        repeated = repeated == null && run.seed() == firstSeed && !(branch instanceof Branch.Swept) && !branch.isDense()
+                ? run
+                : repeated;
+        isStrict |= Simulator.of(sim).alarms().isStrict();
         hasConcurrentOwnCode |= Simulator.of(sim).schedule().hasConcurrentOwnCode();
         RuntimeException assumption = run.assumption();
         if (assumption != null) {
@@ -127,9 +147,7 @@ public final class BatchResults {
             skippedRuns++;
         } else {
             coverage.add(sim, branch.generatesFaults() || branch instanceof Branch.Swept);
-            if (!sim.warnings().isEmpty()) {
-                warnings.put(run.seed(), sim.warnings());
-            }
+            addObservations(run, sim);
         }
         boolean hidesOthers =
                 group != null && group.size() > 1 && !Simulator.of(sim).alarms().hasOnlyKnownFindings();
@@ -148,6 +166,33 @@ public final class BatchResults {
         }
         eventsSinceNew += sim.world().steps() * run.eventCost();
         return group;
+    }
+
+    private void addObservations(RunResult run, Sim sim) {
+        warnings.add(run, sim);
+        tolerated.add(RunId.of(run), sim);
+    }
+
+    /** Adds a dense run, and returns its group if it fails the test. Only such a run counts in the totals of the batch. */
+    @Nullable
+    Group<RunResult> addDenseRun(Branch branch, RunResult run) {
+        Sim sim = run.sim();
+        denseRuns++;
+        stalls += sim == null ? 0 : DenseRuns.stallsOf(sim);
+        failedDenseRuns += run.failure() == null ? 0 : 1;
+        if (run.failure() != null && isStrict) {
+            return add(branch, run);
+        } else if (run.failure() != null) {
+            warnings.addFailure(run);
+        } else if (run.hasPassed()) {
+            addObservations(run, Objects.requireNonNull(sim));
+        }
+        return null;
+    }
+
+    /** Returns the number of runs in the totals that are not dense runs. */
+    long seedsRun() {
+        return statistics.runs() - (isStrict ? failedDenseRuns : 0);
     }
 
     SimilarFailures similarTo(Group<RunResult> group) {
@@ -215,7 +260,7 @@ public final class BatchResults {
     }
 
     List<String> warnings() {
-        return Warnings.ofSeeds(warnings);
+        return warnings.lines();
     }
 
     public double seconds() {
@@ -277,7 +322,7 @@ public final class BatchResults {
 
     List<String> summary(String test) {
         BatchReport report = tally.report();
-        List<Long> failed = strategy == null && sweep == null
+        List<Long> failed = strategy == null && sweep == null && denseRuns == 0
                 ? report.failures().stream().map(SeedFailure::seed).toList()
                 : groups.inOrder().stream()
                         .flatMap(group -> group.seeds().stream())
@@ -286,9 +331,19 @@ public final class BatchResults {
         if (strategy != null) {
             lines.add(strategy);
         }
-        lines.addAll(sweepLines());
+        if (sweep != null) {
+            lines.addAll(new SweepSummary(sweep).faultLines());
+        }
+        if (denseRuns > 0) {
+            lines.add("Dense runs: " + (denseRuns - failedDenseRuns) + " of "
+                    + Sentences.count(denseRuns, "further run") + " passed, with " + Sentences.count(stalls, "stall"));
+        }
         if (dataRaceRuns > 0 && statistics.failures() == 0) {
             lines.add("Data races: " + Sentences.count(dataRaceRuns, "further run") + " passed");
+        }
+        tolerated.lines().forEach(entry -> lines.add("Tolerated: " + entry));
+        if (codeCoverage != null) {
+            lines.addAll(new SweepSummary(codeCoverage).gapLines());
         }
         if (skippedRuns > 0) {
             lines.add("Skipped: " + count(skippedRuns) + " ("
@@ -315,6 +370,9 @@ public final class BatchResults {
         if (hasDataRace && statistics.failures() == 1) {
             return count(statistics.runs() - 1) + " passed, but run " + dataRaceRuns
                     + " of the search for data races failed";
+        } else if (isStrict && failedDenseRuns == statistics.failures()) {
+            return count(seedsRun()) + " passed, but " + derived + " of " + Sentences.count(denseRuns, "dense run")
+                    + " failed";
         } else if (strategy != null) {
             return (failed.size() + derived) + " of " + count(statistics.runs()) + " failed, "
                     + (failed.isEmpty() ? "none" : failed.size()) + " of them with an ordinary seed";
@@ -323,7 +381,7 @@ public final class BatchResults {
         String ofSweep = derived == 0
                 ? ""
                 : (failed.isEmpty() ? "" : " and ")
-                        + (hasContinuedSeeds || hasDataRace
+                        + (hasContinuedSeeds || hasDataRace || seedsRun() < statistics.runs()
                                 ? Sentences.count(derived, "later run")
                                 : Sentences.count(derived, "run") + " of the sweep");
         return (failed.size() + derived) + " of " + statistics.runs() + " failed: " + names

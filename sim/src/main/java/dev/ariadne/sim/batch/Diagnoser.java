@@ -185,9 +185,10 @@ public final class Diagnoser {
     }
 
     private Section lateness() {
-        return Section.remark(
-                "The deadline of " + options.name(SimOption.TIME) + " left no time to complete this report. Add "
-                        + options.name(SimOption.SHRINK) + "=true to the replay command for the rest.");
+        boolean limitsCpu = options.get(SimOption.CPU).isPresent();
+        String limits = options.name(SimOption.TIME) + (limitsCpu ? " or " + options.name(SimOption.CPU) : "");
+        return Section.remark("The deadline of " + limits + " left no time to complete this report. Add "
+                + options.name(SimOption.SHRINK) + "=true to the replay command for the rest.");
     }
 
     private ReplayLine commandOf(Shrunk shrunk, RunResult whole, String stem, ReplayLine ofWhole) {
@@ -275,6 +276,7 @@ public final class Diagnoser {
         if (failsAgain) {
             examined.lastEvents().ifPresent(evidence::add);
             adviceOnOutages(Objects.requireNonNull(shown.sim())).ifPresent(remarks::add);
+            DenseRuns.describe(shown).ifPresent(remarks::add);
             if (inevitabilityRuns > 0 && !deadline.hasPassed()) {
                 remarks.add(Section.remark(plotInevitability(traced).lines()));
             }

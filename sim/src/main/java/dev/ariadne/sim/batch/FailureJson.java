@@ -28,12 +28,13 @@ final class FailureJson {
     private final Map<String, @Nullable Object> json = new LinkedHashMap<>();
 
     /** @param replay the command that replays the group's first run */
-    FailureJson(Group<RunResult> group, String replay) {
+    FailureJson(Group<RunResult> group, String replay, List<String> origins) {
         RunResult first = group.first();
         json.put("title", first.headline());
         json.put("check", first.violation().check());
         json.put("message", String.join("\n", Abbreviation.of(first.violation().detail())));
         json.put("seed", first.seed());
+        json.put("foundBy", origins);
         json.put("runs", group.size());
         json.put("seeds", group.seeds().stream().limit(SEEDS_MAX).toList());
         json.put("replay", replay);

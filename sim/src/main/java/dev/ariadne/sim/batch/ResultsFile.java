@@ -57,10 +57,16 @@ final class ResultsFile {
         json.put("situations", totals.totals(Statistics.SITUATION, 0));
         json.put("effectiveFaults", totals.totals(Statistics.EFFECT, Statistics.FELT));
         json.put("coverage", results.sweep == null ? null : new SweepSummary(results.sweep).json());
+        json.put("tolerated", results.tolerated.lines());
         json.put("warnings", results.warnings());
         for (Group<RunResult> group : results.groups.inOrder()) {
             Path plans = copy == null ? null : copy.toAbsolutePath().getParent();
-            failures.put(group.kind(), new FailureJson(group, runner.command(group.first(), plans)));
+            failures.put(
+                    group.kind(),
+                    new FailureJson(
+                            group,
+                            runner.command(group.first(), plans),
+                            results.origins.getOrDefault(group.kind(), List.of())));
         }
     }
 

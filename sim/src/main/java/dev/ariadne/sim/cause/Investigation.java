@@ -13,6 +13,7 @@ import dev.ariadne.sim.story.InjectedFault;
 import dev.ariadne.sim.story.ListedFault;
 import dev.ariadne.sim.story.Section;
 import dev.ariadne.sim.story.SourceFile;
+import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /** Collects the evidence for one failing run, and tests its possible causes. The cheapest and most useful runs come first, because the budget can end at any time. */
 public final class Investigation {
@@ -92,12 +94,25 @@ public final class Investigation {
     private void testHypotheses() {
         List<Cause> patterns = Patterns.of(run);
         cause = switches.filter(Cause::concernsFailure)
-                .or(() -> interventions.confirm(patterns))
-                .or(() -> RestartedState.find(run, reruns));
+                .or(() -> interventions
+                        .confirm(patterns)
+                        .or(() -> RestartedState.find(run, reruns))
+                        .filter(this::survivesControl));
         anomaly = patterns.stream()
                 .filter(pattern -> ANOMALIES.contains(pattern.kind()))
                 .findFirst()
                 .filter(pattern -> !isUsual(pattern.kind()));
+    }
+
+    /** The interventions for a lost response and for a pause include a control of their own. */
+    private boolean survivesControl(Cause found) {
+        long end = LongStream.concat(
+                        found.activities().stream().mapToLong(Activity::time),
+                        experiments.stream().mapToLong(each -> each.fault.time()))
+                .reduce(found.time(), Math::max);
+        return found.kind() == Cause.Kind.LOST_RESPONSE
+                || found.kind() == Cause.Kind.PAUSE
+                || reruns.failsWithOtherChoicesAfter(end);
     }
 
     private boolean isUsual(Cause.Kind kind) {

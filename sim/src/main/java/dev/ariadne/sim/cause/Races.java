@@ -42,7 +42,14 @@ public final class Races {
          */
         boolean changesResult(Fault.Hold hold, long otherNanos);
 
-        boolean passesWithoutWakeUps();
+        /** Returns whether the run passes without its spurious wake-ups, but still fails with further ones. */
+        boolean needsWakeUps();
+
+        /** See {@link Reruns#failsWithOtherChoicesAfter}. */
+        boolean failsWithOtherChoicesAfter(long time);
+
+        /** Returns whether a hold of the given duration is a stall. */
+        boolean isStall(long nanos);
     }
 
     private final List<HeldPass> passes;
@@ -122,7 +129,7 @@ public final class Races {
         Optional<Activity> wakeUp = switches.stream()
                 .filter(step -> step.kind() == Kind.SPURIOUS_WAKE_UP)
                 .findFirst()
-                .filter(any -> reversal.passesWithoutWakeUps());
+                .filter(first -> reversal.needsWakeUps() && reversal.failsWithOtherChoicesAfter(first.time()));
         Optional<Conflict> conflict = switches.stream()
                 .filter(step -> step.kind() == Kind.HOLD)
                 .flatMap(hold -> conflict(hold).stream())
@@ -149,6 +156,12 @@ public final class Races {
             Stream.of(other, main)
                     .filter(access -> access.origin().frames().size() > 2)
                     .forEach(access -> details.add(thread(access) + " was at " + Places.stack(access.origin())));
+        } else if (!isNeededDelay(main, switches, reversal)) {
+            summary = "The failure depends on the order of the threads in " + run.name(main.machine()) + ".";
+        } else if (reversal.isStall(main.position())) {
+            summary = "The failure needs a stall of " + Sentences.duration(main.position()) + " in "
+                    + run.name(main.machine()) + " before " + step(main) + ".";
+
         } else {
             summary = "The failure needs a delay in " + run.name(main.machine()) + " before " + step(main) + ".";
             details.add(
@@ -200,9 +213,19 @@ public final class Races {
     private boolean isDecisive(Conflict conflict, Reversal reversal) {
         Activity hold = conflict.hold();
         return passes.stream()
-                .filter(pass -> pass.activity() == hold.number())
-                .map(pass -> new Fault.Hold(hold.machine(), pass.site(), pass.nth(), hold.position()))
-                .anyMatch(line -> reversal.changesResult(line, conflict.other().time() - hold.time()));
+                        .filter(pass -> pass.activity() == hold.number())
+                        .map(pass -> new Fault.Hold(hold.machine(), pass.site(), pass.nth(), hold.position()))
+                        .anyMatch(line ->
+                                reversal.changesResult(line, conflict.other().time() - hold.time()))
+                && reversal.failsWithOtherChoicesAfter(
+                        Math.max(conflict.other().time(), hold.time() + hold.position()));
+    }
+
+    /** Among many switches, a hold may be needed only because its removal would shift the later ones. */
+    private static boolean isNeededDelay(Activity hold, List<Activity> switches, Reversal reversal) {
+        return hold.kind() == Kind.HOLD
+                && switches.size() <= ROWS_MAX
+                && (switches.size() == 1 || reversal.failsWithOtherChoicesAfter(hold.time() + hold.position()));
     }
 
     private boolean isOfFailingStatement(Conflict conflict) {

@@ -37,4 +37,10 @@ public interface Reruns {
 
     /** Repeats the run with any number of other faults in the place of one of its faults. */
     Rerun replacing(TimedFault fault, List<TimedFault> replacement);
+
+    /**
+     * Returns whether the run still fails if all random choices after a simulated time change. This is the control for an intervention at that time,
+     * which also changes the later schedule. If any such change removes the failure, the intervention proves nothing.
+     */
+    boolean failsWithOtherChoicesAfter(long time);
 }

@@ -1,12 +1,16 @@
 package dev.ariadne.sim.harness;
 
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.thread.Stacks;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Waits in simulated time, and explains a wait that times out. */
@@ -59,6 +63,27 @@ final class Waits {
     /** Returns a line about each machine, for the end of a message. */
     static String states(List<Machine> machines) {
         return machines.stream().map(machine -> "\n" + Services.state(machine)).collect(Collectors.joining());
+    }
+
+    /** Returns a hint for the end of a message if a thread of the machines waits for its peer without a timeout. */
+    static String noteOnReads(List<Machine> machines) {
+        boolean isReading = threadsOf(machines)
+                .filter(thread -> !thread.blockedWithoutTimeout().isZero())
+                .flatMap(thread -> Stream.of(Stacks.of(thread.thread())).takeWhile(frame -> !Stacks.isOfProgram(frame)))
+                .anyMatch(frame -> (frame.getClassName() + "." + frame.getMethodName())
+                        .matches(".*(Socket.*\\.read|HttpClient.*\\.send)"));
+        return isReading ? "\nNote that a read without a timeout waits forever if its peer loses power." : "";
+    }
+
+    /** Returns whether every thread of the machines waits for another thread, so that more time cannot help. */
+    static boolean areDeadlocked(List<Machine> machines) {
+        return threadsOf(machines).allMatch(SimThread::waitsForOtherThread);
+    }
+
+    private static Stream<SimThread> threadsOf(List<Machine> machines) {
+        return machines.stream()
+                .flatMap(machine -> RunningProcess.of(machine).stream())
+                .flatMap(process -> process.threads().stream());
     }
 
     static String seconds(Duration time) {

@@ -99,6 +99,14 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
         return new Options(context::getConfigurationParameter);
     }
 
+    boolean isStrict() {
+        boolean isDeclared = nearest(node, SimTest.class)
+                .map(SimTest::strict)
+                .or(() -> nearest(node, OnMachine.class).map(OnMachine::strict))
+                .orElse(false);
+        return options().isOn(SimOption.STRICT, isDeclared);
+    }
+
     /** Returns the limit in real time that {@code @Timeout} or JUnit's most specific default gives the test. */
     Optional<Duration> timeout() {
         String kind = AnnotationSupport.isAnnotated(method(), TestTemplate.class)
@@ -137,12 +145,12 @@ record AnnotatedTest(TestDescriptor node, ExtensionContext context) {
         return new BadSettingException(type().getName() + "." + method().getName() + ": " + reason);
     }
 
-    /** Returns the command that runs the test again, with the options for threads and limits that the user has set. */
+    /** Returns the command that runs the test again, with the options for threads, limits and warnings that the user has set. */
     ReplayLine replayLine() {
         ReplayLine command = JupiterIds.replayLine(node.getUniqueId(), type(), method().getName());
         for (SimOption option : SimOption.values()) {
             String value = options().get(option).orElse(null);
-            if (value != null && option.scope == SimOption.Scope.SCHEDULE) {
+            if (value != null && (option.scope == SimOption.Scope.SCHEDULE || option == SimOption.STRICT)) {
                 command = command.with(option, value.isEmpty() ? "true" : value);
             }
         }

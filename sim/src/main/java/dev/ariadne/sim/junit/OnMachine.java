@@ -44,4 +44,7 @@ public @interface OnMachine {
      * this limit.
      */
     long hangSeconds() default 60;
+
+    /** Whether every warning of a run fails the test. {@code -Dsim.strict} replaces this setting. */
+    boolean strict() default false;
 }

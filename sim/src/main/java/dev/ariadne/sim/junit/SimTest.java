@@ -66,6 +66,12 @@ public @interface SimTest {
     /** The first seed. */
     long from() default 1;
 
+    /**
+     * Whether every warning of a run fails the test, including the failures of dense runs. A strict test can fail after an upgrade that adds a check.
+     * {@code -Dsim.strict} replaces this setting.
+     */
+    boolean strict() default false;
+
     /** Seeds that failed in the past. They run first. */
     long[] regressions() default {};
 

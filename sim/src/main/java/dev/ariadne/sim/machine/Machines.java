@@ -4,6 +4,7 @@ import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.agent.install.ProgramClasses;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.Checks;
+import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.disk.DiskTiming;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.loading.ProgramSource;
@@ -17,8 +18,10 @@ import dev.ariadne.sim.socket.HostNames;
 import dev.ariadne.sim.thread.Monitors;
 import dev.ariadne.sim.thread.Relay;
 import dev.ariadne.sim.world.World;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -46,6 +49,8 @@ public final class Machines {
     private final Relay relay;
     final ScriptedFaults scriptedFaults;
     final SwallowedAssertions swallowed = new SwallowedAssertions();
+    final DroppedErrors dropped = new DroppedErrors();
+    private final Map<String, Tolerated> tolerated = new LinkedHashMap<>();
     final RecordedOperations recorded = new RecordedOperations();
 
     private final Set<String> warnings = new LinkedHashSet<>();
@@ -89,6 +94,19 @@ public final class Machines {
     /** Must be called when the run has ended, even with a violation. */
     public void reportSwallowedAssertion() {
         swallowed.report(checks, alarms);
+    }
+
+    /** Must be called when the test has reached its end. An error of a run that was cut short may still be on its way to a handler. */
+    public void reportDroppedErrors(DroppedErrors.FileDamage damage) {
+        dropped.report(alarms, damage, this::tolerate);
+    }
+
+    void tolerate(Tolerated error) {
+        tolerated.putIfAbsent(error.key(), error);
+    }
+
+    public List<Tolerated> tolerated() {
+        return List.copyOf(tolerated.values());
     }
 
     /** Returns whether the test has injected a fault itself, for example with {@link Machine#kill}. */
@@ -163,6 +181,7 @@ public final class Machines {
     public void close() {
         lastProcesses().forEach(MachineProcess::ended);
         relay.end();
+        dropped.clear();
     }
 
     /** Returns the warnings of this run, each once, in the order in which they first occurred. */

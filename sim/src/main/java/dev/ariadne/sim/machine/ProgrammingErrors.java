@@ -5,11 +5,14 @@ import dev.ariadne.sim.thread.Stacks;
 import java.nio.BufferOverflowException;
 import java.nio.BufferUnderflowException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.ConcurrentModificationException;
 import java.util.EmptyStackException;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Recognizes the exceptions that no API uses to report an outage. The methods run no code of the program, so they do not affect a run. */
 final class ProgrammingErrors {
@@ -31,6 +34,10 @@ final class ProgrammingErrors {
             NegativeArraySizeException.class,
             NullPointerException.class,
             StackOverflowError.class);
+
+    /** Matches the utilities that throw on behalf of their caller. */
+    private static final Pattern CHECKS =
+            Pattern.compile(".*\\.((Preconditions|Validate|Asserts?|Args)\\.\\w+|orElseThrow)");
 
     private ProgrammingErrors() {}
 
@@ -59,6 +66,44 @@ final class ProgrammingErrors {
             return TraceHooks.causeOf(thrown) == null;
         }
         return TYPES.stream().anyMatch(listed -> listed.isInstance(thrown));
+    }
+
+    /** Returns whether an exception has a type for which {@link #isUnintended} can hold. */
+    static boolean hasSuspectType(Throwable thrown) {
+        return isRejection(thrown) || TYPES.stream().anyMatch(listed -> listed.isInstance(thrown));
+    }
+
+    private static boolean isRejection(Throwable thrown) {
+        return List.of(IllegalStateException.class, IllegalArgumentException.class, NoSuchElementException.class)
+                        .contains(thrown.getClass())
+                && TraceHooks.causeOf(thrown) == null;
+    }
+
+    /**
+     * Returns whether an exception that no caller has handled is a programming error. The user's code rejects bad requests on purpose. If a library or
+     * the JDK rejects a call of the user's code, however, that code has broken a contract.
+     */
+    static boolean isUnintended(Throwable thrown, Predicate<String> isUserClass) {
+        List<StackTraceElement> stack = Arrays.stream(Stacks.of(thrown))
+                .dropWhile(frame -> CHECKS.matcher(frame.getClassName() + "." + frame.getMethodName())
+                        .matches())
+                .toList();
+        return hasSuspectType(thrown)
+                && !(isRejection(thrown)
+                        && (stack.isEmpty() || isUserClass.test(stack.get(0).getClassName())));
+    }
+
+    static boolean canComeFromBadData(Throwable error) {
+        return error instanceof IndexOutOfBoundsException
+                || error instanceof BufferUnderflowException
+                || error instanceof NegativeArraySizeException
+                || isRejection(error);
+    }
+
+    /** Returns the type and the message of an exception. */
+    static String describe(Throwable thrown) {
+        String message = TraceHooks.messageOf(thrown);
+        return thrown.getClass().getSimpleName() + (message == null ? "" : ": " + message);
     }
 
     private static boolean isFromCollection(Throwable thrown) {

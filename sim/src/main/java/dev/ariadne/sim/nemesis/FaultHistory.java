@@ -73,6 +73,15 @@ public final class FaultHistory {
         return Collections.unmodifiableList(begun);
     }
 
+    /** Returns whether a crash or a disk fault has hit a machine, or all machines, by the given time. */
+    public boolean mayHaveDamagedFiles(int machine, long time) {
+        return begun.stream()
+                .filter(each ->
+                        each.time <= time && FaultVariants.nodeOf(each.fault).orElse(machine) == machine)
+                .map(each -> FaultVariants.groupOf(each.fault))
+                .anyMatch(group -> group == FaultVariants.Group.CRASH || group == FaultVariants.Group.DISK);
+    }
+
     /** Returns the first time after the given one at which all faults were ended, or else the end of the run. */
     public long healAfter(long time, long endOfRun) {
         return heals.stream().filter(heal -> heal > time).findFirst().orElse(endOfRun);

@@ -95,11 +95,13 @@ public final class CoveragePage {
                 .computeIfAbsent(frame.getLineNumber(), any -> new Line());
     }
 
-    public static String html(String test, Report report, SourceFile.Finder sources) {
+    public static String html(String test, Report report, List<String> tolerated, SourceFile.Finder sources) {
         CoveragePage page = new CoveragePage(report);
-        page.body.append("<ul>\n");
-        new SweepSummary(report).lines().forEach(line -> page.body.append("<li>" + escape(line) + "</li>\n"));
-        page.body.append("</ul>\n").append(LEGEND);
+        SweepSummary summary = new SweepSummary(report);
+        page.addList("", report.runs() == 0 ? List.of("The test requests no faults.") : summary.faultLines());
+        page.addList("<h2>Tolerated</h2>\n", tolerated);
+        page.addList("<h2>Not covered</h2>\n", summary.gapLines());
+        page.body.append(report.steps().isEmpty() ? "" : LEGEND);
         page.files.forEach((file, lines) -> {
             String name = file.substring(file.indexOf('/') + 1);
             page.addFile(
@@ -112,6 +114,14 @@ public final class CoveragePage {
                     "<h2>Steps without a caller in your code</h2>\n<p>" + page.ofLibraries.labels() + "</p>\n");
         }
         return PAGE.formatted(escape(test), page.body);
+    }
+
+    private void addList(String heading, List<String> items) {
+        if (!items.isEmpty()) {
+            body.append(heading).append("<ul>\n");
+            items.forEach(item -> body.append("<li>" + escape(item) + "</li>\n"));
+            body.append("</ul>\n");
+        }
     }
 
     private void addFile(SourceFile source, Map<Integer, Line> marked) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** States what a sweep has tried and what it has not, as text and as JSON. */
 public final class SweepSummary {
@@ -34,6 +35,14 @@ public final class SweepSummary {
     }
 
     public List<String> lines() {
+        return Stream.concat(faultLines().stream(), gapLines().stream()).toList();
+    }
+
+    /** Returns what the sweep has tried, or no lines if the test requests no faults. */
+    public List<String> faultLines() {
+        if (report.runs() == 0) {
+            return List.of();
+        }
         String steps = report.steps().isEmpty()
                 ? "found no send or file change at which a fault can begin"
                 : "tried " + share(triedSteps, report.steps().size(), "step") + " and "
@@ -50,6 +59,12 @@ public final class SweepSummary {
         }
         lines.add("Longest outage: "
                 + (report.longestOutage() == 0 ? "none" : Sentences.duration(report.longestOutage())));
+        return lines;
+    }
+
+    /** Returns the timeouts, handlers and kinds of faults that the search has not covered. */
+    public List<String> gapLines() {
+        List<String> lines = new ArrayList<>();
         addList(
                 lines,
                 "Timeouts that never expired",

@@ -56,7 +56,7 @@ public record OutputFolder(String test, Path folder, Path base) {
     }
 
     /** Saves a plan under a name that depends on its contents, and returns the file's path. */
-    String save(Plan plan) {
+    public String save(Plan plan) {
         String text = PlanText.write(plan);
         String name = plan.scenario() + "-" + plan.seed() + "-" + HexFormat.of().toHexDigits(text.hashCode()) + ".plan";
         write(name, text);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +109,11 @@ public abstract class Runner {
     /** Returns the invariant that a check guards as a sentence, or an empty string if it is not known. */
     public String invariant(String check) {
         return "";
+    }
+
+    /** Returns the class that declares the test, or nothing for a scenario. */
+    public Optional<Class<?>> testClass() {
+        return Optional.empty();
     }
 
     /** Returns the version of the code, for the results of a shard. */

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.run;
 
 import dev.ariadne.sim.harness.Simulation;
+import java.util.Optional;
 
 /** A test method that a test framework offers for many runs. A run is isolated if it has its own copy of the test's classes. */
 public interface SeededTest extends Simulation {
@@ -18,4 +19,8 @@ public interface SeededTest extends Simulation {
 
     /** Throws the error in the test's declaration, if a run has found one. */
     default void throwIfRejected() {}
+
+    default Optional<Class<?>> testClass() {
+        return Optional.empty();
+    }
 }

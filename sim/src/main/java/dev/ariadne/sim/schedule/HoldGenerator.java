@@ -134,9 +134,13 @@ final class HoldGenerator {
 
     /** Generates the duration of a hold and charges it. Returns {@link Schedule#NO_HOLD} if it exceeds the budget. */
     private long duration(Draws draws) {
-        long limit = Math.max(2, longestNanos >> draws.nextInt(OCTAVES));
-        long nanos = draws.nextLong(limit / 2, limit);
+        long nanos = randomDuration(draws, longestNanos);
         return charge(nanos) ? nanos : Schedule.NO_HOLD;
+    }
+
+    static long randomDuration(Draws draws, long longestNanos) {
+        long limit = Math.max(2, longestNanos >> draws.nextInt(OCTAVES));
+        return draws.nextLong(limit / 2, limit);
     }
 
     private long begin(Site site, long context, int thread, Draws draws) {

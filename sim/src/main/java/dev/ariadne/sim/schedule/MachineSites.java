@@ -17,6 +17,9 @@ public final class MachineSites {
 
     private static final Pattern CALLERS_SUFFIX = Pattern.compile("~\\p{XDigit}{8}$");
 
+    /** The delays of this machine's threads. */
+    public final HeldTime heldTime;
+
     private final Schedule schedule;
     private final int machine;
 
@@ -29,10 +32,12 @@ public final class MachineSites {
     private final Map<String, Site> variants = new LinkedHashMap<>();
     private final Map<String, Pending> pending = new LinkedHashMap<>();
     private boolean hasPendingVariant;
+    private boolean startsPromptly;
 
     MachineSites(Schedule schedule, int machine) {
         this.schedule = schedule;
         this.machine = machine;
+        heldTime = new HeldTime(schedule::now);
     }
 
     /** Returns the site with the index of a {@link CodeSite}, or null if the machine has not reached it. */
@@ -64,6 +69,16 @@ public final class MachineSites {
         int index = call.code.step(kind).index();
         Site site = find(index);
         return site == null ? add(index) : site;
+    }
+
+    /** Keeps the seed from delaying the machine's first bind. */
+    public void startPromptly() {
+        startsPromptly = true;
+    }
+
+    /** Returns whether the seed may delay the pass of a step that has just been counted. */
+    public boolean mayDelay(Site step, CodeSite.Kind kind) {
+        return !(startsPromptly && kind == CodeSite.Kind.BIND && step.passes == 1);
     }
 
     /** Returns whether the search or a fault uses the variants of {@link #withCallers}. Finding the callers takes a stack walk. */

@@ -44,6 +44,9 @@ public final class Site {
     @Nullable
     List<HoldGenerator.Rule> rules;
 
+    /** The passes that the {@link DenseSchedule} has counted. */
+    long densePasses;
+
     /** How often the {@link LagGenerator} has made a choice here. */
     int lagChoices;
 

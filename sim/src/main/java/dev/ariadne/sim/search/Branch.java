@@ -10,6 +10,7 @@ import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.schedule.DenseStyle;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.world.Reseed;
 import java.util.ArrayList;
@@ -139,6 +140,11 @@ public sealed interface Branch {
         return new Calm(emptyPlan(seed));
     }
 
+    /** Returns the run of a seed whose workloads run in rounds without pauses and without the test's faults. */
+    static Branch dense(long seed, DenseStyle style) {
+        return new Calm(emptyPlan(seed).withKnob(DenseStyle.KNOB, style.label()));
+    }
+
     /** Returns the run that a plan describes. It is a {@link Replay}, unless the plan has a knob that {@link #asPlan} adds. */
     static Branch replaying(Plan plan) {
         String from = plan.knobs().getOrDefault(FROM_KNOB, Long.toString(Long.MAX_VALUE));
@@ -193,6 +199,26 @@ public sealed interface Branch {
         return this instanceof Fresh
                 && !searchesDataRaces()
                 && given().knobs().keySet().stream().noneMatch(knob -> knob.startsWith(Alarms.KNOWN_KNOB));
+    }
+
+    /** Returns the names of the parts of the search that have chosen this run. */
+    default List<String> origins() {
+        List<String> origins = new ArrayList<>();
+        if (this instanceof Swept swept) {
+            swept.script.rules().forEach(rule -> origins.add("sweep-" + rule.label()));
+        } else if (isDense()) {
+            origins.add("dense-" + given().knobs().get(DenseStyle.KNOB));
+        } else if (!(this instanceof Calm)) {
+            origins.add(this instanceof Fresh ? "random" : "derived");
+        }
+        if (searchesDataRaces()) {
+            origins.add("data-races");
+        }
+        return origins.isEmpty() ? List.of("no-faults") : origins;
+    }
+
+    default boolean isDense() {
+        return given().knobs().containsKey(DenseStyle.KNOB);
     }
 
     default boolean searchesDataRaces() {

@@ -80,7 +80,7 @@ public final class DiskCallTrials {
             List<Line> lines = List.of(new Line(0, kind.get().name(), crash));
             Group group = Group.of(phase, call.node(), "crash at a disk call");
             int rank = Ranks.EARLY + trials.size() / Ranks.DISK_CALLS_PER_RANK;
-            trials.add(Trial.inExactRun(group, rank, lines, DOWN_NANOS, new Exact(seed, lines)));
+            trials.add(Trial.inExactRun(Rule.DISK_CALL, group, rank, lines, DOWN_NANOS, new Exact(seed, lines)));
         }
         return trials;
     }

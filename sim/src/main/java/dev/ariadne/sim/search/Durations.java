@@ -63,6 +63,11 @@ record Durations(long usual, long veryLong, List<Long> above, List<Long> below) 
         return all;
     }
 
+    /** Returns the rule that has chosen one of the {@linkplain #variantsOf variants} of a fault. */
+    Rule ruleOf(Choice variant, Choice choice, Rule ofUsual) {
+        return variant.equals(choice) ? ofUsual : variant.nanos() == veryLong ? Rule.VERY_LONG : Rule.AROUND_TIMEOUT;
+    }
+
     private static long justAbove(long nanos) {
         return nanos + nanos / 10;
     }

@@ -109,7 +109,7 @@ final class MixedRuns {
                 .toList();
         return lines.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Script(phase.window(), Optional.of(phase.space()), lines));
+                : Optional.of(new Script(phase.window(), Optional.of(phase.space()), lines, Rule.MIXED));
     }
 
     private static <T> T any(Collection<T> all, Draws draws) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The trials of one run. They follow each other, with time for the system to recover between them. */
@@ -165,7 +166,13 @@ final class Pack {
                 .mapToLong(line -> line.offset()
                         + FaultVariants.immediate(line.fault()).duration().orElse(0))
                 .reduce(exact == null ? placed.get(placed.size() - 1).end() : 0, Math::max);
-        return new Script(group.phase().window(), Optional.of(group.phase().space()), lines, end);
+        List<Rule> rules = Stream.concat(
+                        placed.stream().map(each -> each.trial.rule()),
+                        secondCrashNanos > 0 ? Stream.of(Rule.SECOND_CRASH) : Stream.empty())
+                .distinct()
+                .sorted()
+                .toList();
+        return new Script(group.phase().window(), Optional.of(group.phase().space()), lines, end, rules);
     }
 
     private List<Line> lines() {

@@ -103,6 +103,6 @@ final class RareStepTrials {
         List<Line> placed = List.of(first, second);
         List<Line> lines =
                 placed.stream().map(line -> line.shiftedBy(-first.offset())).toList();
-        trials.add(Trial.inExactRun(group, Ranks.RARE_STEP, lines, usual, new Exact(seed, placed)));
+        trials.add(Trial.inExactRun(Rule.RARE_STEP, group, Ranks.RARE_STEP, lines, usual, new Exact(seed, placed)));
     }
 }

@@ -13,14 +13,15 @@ import java.util.Optional;
  * @param window the position of the window that gets the faults, from 0
  * @param space the faults and machines of that window in the run without faults; empty if the script comes from a saved plan
  * @param end the offset at which the last fault is expected to end
+ * @param rules the rules that have chosen the faults
  */
-public record Script(int window, Optional<FaultSpace> space, List<Line> lines, long end) {
+public record Script(int window, Optional<FaultSpace> space, List<Line> lines, long end, List<Rule> rules) {
     /** The script of a run that only records its steps. */
     static final Script EMPTY = new Script(0, Optional.empty(), List.of());
 
     /** Creates a script that needs the whole window. */
-    Script(int window, Optional<FaultSpace> space, List<Line> lines) {
-        this(window, space, lines, Long.MAX_VALUE);
+    Script(int window, Optional<FaultSpace> space, List<Line> lines, Rule... rules) {
+        this(window, space, lines, Long.MAX_VALUE, List.of(rules));
     }
 
     /**

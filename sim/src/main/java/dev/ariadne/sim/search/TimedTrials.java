@@ -65,7 +65,12 @@ final class TimedTrials {
                     all.add(choice.lasting(durations.veryLong(), choice.rank() + Ranks.VERY_LONG));
                 }
                 Group group = group(victim, choice.label());
-                all.forEach(each -> add(group, each.rank(), List.of(each.at(0)), each.nanos()));
+                all.forEach(each -> add(
+                        durations.ruleOf(each, choice, Rule.TIMED_OUTAGE),
+                        group,
+                        each.rank(),
+                        List.of(each.at(0)),
+                        each.nanos()));
             }
         }
     }
@@ -76,7 +81,8 @@ final class TimedTrials {
             List<Line> lines = List.of(choice.at(Math.max(0, phase.length() - FINAL_LEAD_NANOS)));
             if (choice.label().equals(StepFaults.POWER_LOSS) && known.add(lines)) {
                 Group group = Group.of(phase, Group.ANY_MACHINE, "final power loss");
-                trials.add(Trial.inExactRun(group, Ranks.COMBINATION, lines, /* span= */ 0, new Exact(seed, lines)));
+                trials.add(Trial.inExactRun(
+                        Rule.FINAL_POWER_LOSS, group, Ranks.COMBINATION, lines, /* span= */ 0, new Exact(seed, lines)));
             }
         }
     }
@@ -129,6 +135,7 @@ final class TimedTrials {
                 String label = (isAlone ? second.get(0).kind() : "restart") + " during " + first.label();
                 Group group = group(victim, label).toward(peer);
                 add(
+                        Rule.TIMED_PAIR,
                         isAlone ? group.alone() : group,
                         Ranks.COMBINATION,
                         Stream.concat(Stream.of(first.at(0)), second.stream()).toList(),
@@ -143,15 +150,15 @@ final class TimedTrials {
         return phase.endsEarly() ? group.alone() : group;
     }
 
-    private void add(Group group, int rank, List<Line> lines, long span) {
+    private void add(Rule rule, Group group, int rank, List<Line> lines, long span) {
         if (known.add(lines)) {
             List<Line> placed = lines.stream()
                     .map(line -> line.shiftedBy(phase.usableLength() / 3))
                     .toList();
             trials.add(
                     group.isAlone()
-                            ? Trial.inExactRun(group, rank, lines, span, new Exact(seed, placed))
-                            : Trial.atAnyTime(group, rank, lines, span));
+                            ? Trial.inExactRun(rule, group, rank, lines, span, new Exact(seed, placed))
+                            : Trial.atAnyTime(rule, group, rank, lines, span));
         }
     }
 }

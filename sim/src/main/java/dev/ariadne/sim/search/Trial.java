@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param exact a run in which the fault is certain to begin, or null
  */
 record Trial(
+        Rule rule,
         Group group,
         Stage stage,
         int rank,
@@ -60,13 +61,14 @@ record Trial(
     record Exact(long seed, List<Line> lines) {}
 
     /** Returns a trial that needs no step, so that any seed can run it at any time. */
-    static Trial atAnyTime(Group group, int rank, List<Line> lines, long span) {
-        return new Trial(group, stageWithoutStep(group, lines, span), rank, lines, List.of(), span, null, null);
+    static Trial atAnyTime(Rule rule, Group group, int rank, List<Line> lines, long span) {
+        return new Trial(rule, group, stageWithoutStep(group, lines, span), rank, lines, List.of(), span, null, null);
     }
 
     /** Returns a trial that needs a run of its own, because it suits only the given run. */
-    static Trial inExactRun(Group group, int rank, List<Line> lines, long span, Exact run) {
-        return new Trial(group.alone(), stageWithoutStep(group, lines, span), rank, lines, List.of(), span, null, run);
+    static Trial inExactRun(Rule rule, Group group, int rank, List<Line> lines, long span, Exact run) {
+        return new Trial(
+                rule, group.alone(), stageWithoutStep(group, lines, span), rank, lines, List.of(), span, null, run);
     }
 
     private static Stage stageWithoutStep(Group group, List<Line> lines, long span) {
@@ -75,7 +77,7 @@ record Trial(
 
     /** Returns this trial for a run of its own, which repeats the run that has reached its step. */
     Trial repeatedExactly() {
-        return new Trial(group.alone(), stage, rank + Ranks.EXACT_RUN, lines, times, span, goal, exact);
+        return new Trial(rule, group.alone(), stage, rank + Ranks.EXACT_RUN, lines, times, span, goal, exact);
     }
 
     /** Returns the run that this trial repeats, or null if it can use any seed. */

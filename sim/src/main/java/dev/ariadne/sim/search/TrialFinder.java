@@ -206,6 +206,7 @@ final class TrialFinder {
             Stage stage = stageOf(seen, isNewPoint, choice, choices);
             for (Choice each : variesDuration ? durations.variantsOf(choice, longDelay) : List.of(choice)) {
                 add(
+                        durations.ruleOf(each, choice, Rule.AT_STEP),
                         seen,
                         step.name(visits.peer(), isOfRole),
                         each,
@@ -227,7 +228,7 @@ final class TrialFinder {
                 : Stage.OTHER_FAULTS;
     }
 
-    private void add(Sighting seen, Step.Name name, Choice choice, Stage stage, int rank) {
+    private void add(Rule rule, Sighting seen, Step.Name name, Choice choice, Stage stage, int rank) {
         StepVisits visits = seen.visits;
         Applied cause = seen.cause;
         long window = seen.phase.space().timing().window();
@@ -243,12 +244,20 @@ final class TrialFinder {
         Group group = Group.of(seen.phase, machine, choice.label()).toward(isOfLink ? visits.peer() : Step.NO_PEER);
         Goal goal = new Goal(visits.step(), choice.label());
         if (cause == null) {
-            sink.accept(new Trial(group, stage, rank, lines, times, choice.nanos(), goal, exact));
+            sink.accept(new Trial(rule, group, stage, rank, lines, times, choice.nanos(), goal, exact));
         } else {
             long span = Math.max(cause.trial.span(), pass - cause.firstEffect + choice.nanos());
             int delay = span > window ? Ranks.OVERRUN : Ranks.NO_DELAY;
-            sink.accept(
-                    new Trial(group.afterFault(), stage, rank + delay, lines, cause.trial.times(), span, goal, exact));
+            sink.accept(new Trial(
+                    Rule.AFTER_FAULT,
+                    group.afterFault(),
+                    stage,
+                    rank + delay,
+                    lines,
+                    cause.trial.times(),
+                    span,
+                    goal,
+                    exact));
         }
     }
 
@@ -284,7 +293,7 @@ final class TrialFinder {
                         .afterFault()
                         .alone();
                 List<Line> lines = List.of(line, line.shiftedBy(nanos / 2));
-                sink.accept(Trial.atAnyTime(group, rank + outage.rank(), lines, nanos + nanos / 2));
+                sink.accept(Trial.atAnyTime(Rule.HANDOVER, group, rank + outage.rank(), lines, nanos + nanos / 2));
             }
         }
     }

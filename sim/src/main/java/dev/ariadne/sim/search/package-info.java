@@ -26,7 +26,8 @@
  *
  * <p>The default strategy, {@code SweepingStrategy}, leaves the first seeds and a share of the later ones their random faults. These find shallow
  * bugs cheaply, combine faults freely, and include the kinds that {@link dev.ariadne.sim.nemesis.KindInfo} places at no step. The
- * {@link dev.ariadne.sim.search.Sweep} gets the other seeds.
+ * {@link dev.ariadne.sim.search.Sweep} gets the other seeds. Between two generations, {@code DenseRuns} searches the thread schedules of a
+ * workload; see {@link dev.ariadne.sim.schedule.DenseSchedule}.
  *
  * <h2>A round of the sweep</h2>
  *

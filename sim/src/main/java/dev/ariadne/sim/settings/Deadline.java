@@ -1,29 +1,73 @@
 package dev.ariadne.sim.settings;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
-/** The real time at which a test must end. Without {@code -Dsim.time}, it is never reached, so nothing depends on the speed of the computer. */
+/**
+ * The real time or the CPU time at which a test must end. Without {@code -Dsim.time} and {@code -Dsim.cpu}, it is never reached, so nothing depends on
+ * the speed of the computer.
+ */
 public final class Deadline {
-    private final LongSupplier clock;
-    private final long end;
+    private final List<Limit> limits;
+
+    private record Limit(LongSupplier clock, long end) {
+        long leftNanos() {
+            return Math.max(0, end - clock.getAsLong());
+        }
+
+        Limit share(int percent) {
+            return new Limit(
+                    clock,
+                    clock.getAsLong()
+                            + Duration.ofNanos(leftNanos())
+                                    .multipliedBy(percent)
+                                    .dividedBy(100)
+                                    .toNanos());
+        }
+    }
 
     /** @param clock returns nanoseconds */
     public Deadline(LongSupplier clock, Duration left) {
-        this.clock = clock;
-        end = clock.getAsLong() + (left.compareTo(Options.UNLIMITED) < 0 ? left : Options.UNLIMITED).toNanos();
+        this(List.of(new Limit(
+                clock,
+                clock.getAsLong() + Comparators.min(left, Options.UNLIMITED).toNanos())));
+    }
+
+    private Deadline(List<Limit> limits) {
+        this.limits = limits;
     }
 
     public static Deadline after(Duration time) {
         return new Deadline(System::nanoTime, time);
     }
 
+    public static Deadline afterCpuTime(Duration time) {
+        return time.equals(Options.UNLIMITED)
+                ? none()
+                : new Deadline(() -> cpuTime().toNanos(), time);
+    }
+
     public static Deadline none() {
         return after(Options.UNLIMITED);
     }
 
+    /** Returns the CPU time of this JVM, or a real time if the system does not report it. */
+    public static Duration cpuTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseGet(() -> Duration.ofNanos(System.nanoTime()));
+    }
+
+    /** Returns the deadline that has passed as soon as this one or the other has. */
+    public Deadline or(Deadline other) {
+        return new Deadline(
+                Stream.concat(limits.stream(), other.limits.stream()).toList());
+    }
+
     public Duration left() {
-        return Duration.ofNanos(Math.max(0, end - clock.getAsLong()));
+        return Duration.ofNanos(
+                limits.stream().mapToLong(Limit::leftNanos).min().orElseThrow());
     }
 
     public boolean hasPassed() {
@@ -32,6 +76,6 @@ public final class Deadline {
 
     /** Returns the deadline after a share of the remaining time. */
     public Deadline share(int percent) {
-        return new Deadline(clock, left().multipliedBy(percent).dividedBy(100));
+        return new Deadline(limits.stream().map(limit -> limit.share(percent)).toList());
     }
 }

@@ -24,6 +24,7 @@ public final class OptionCheck {
             SimOption.RESULTS,
             SimOption.HASHES,
             SimOption.SWEEP,
+            SimOption.DENSE,
             SimOption.PROGRESS,
             SimOption.KEEP_GOING,
             SimOption.FAILURES,
@@ -37,8 +38,8 @@ public final class OptionCheck {
 
     /** A way to run tests in the simulator. */
     public enum TestKind {
-        SIM_TEST("@SimTest", Scope.BATCH, Scope.REPLAY, Scope.SIM_TEST),
-        ON_MACHINE("@OnMachine"),
+        SIM_TEST("@SimTest", Scope.BATCH, Scope.REPLAY, Scope.ANNOTATED, Scope.SIM_TEST),
+        ON_MACHINE("@OnMachine", Scope.ANNOTATED),
         EXISTING("-Dsim.all", Scope.BATCH, Scope.REPLAY, Scope.EXISTING_TESTS);
 
         private final String label;

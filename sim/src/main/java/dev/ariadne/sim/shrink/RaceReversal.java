@@ -1,15 +1,19 @@
 package dev.ariadne.sim.shrink;
 
 import dev.ariadne.sim.cause.Races;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Fault.Hold;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.HoldProbe;
 import dev.ariadne.sim.world.Trace;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -57,7 +61,32 @@ public final class RaceReversal implements Races.Reversal {
     }
 
     @Override
-    public boolean passesWithoutWakeUps() {
+    public boolean failsWithOtherChoicesAfter(long time) {
+        return variants.failsWithOtherChoicesAfter(failed, time);
+    }
+
+    @Override
+    public boolean isStall(long nanos) {
+        return Simulator.of(Objects.requireNonNull(failed.sim())).schedule().isStall(nanos);
+    }
+
+    @Override
+    public boolean needsWakeUps() {
+        return passesWithoutWakeUps() && failsWithFurtherWakeUps();
+    }
+
+    /** If a wait is in a loop, its wake-up only shifts the later switches, and a second wake-up shifts them again. */
+    private boolean failsWithFurtherWakeUps() {
+        List<TimedFault> switches = new ArrayList<>(Switches.of(failed.plan()));
+        for (TimedFault line : Switches.of(failed.plan())) {
+            if (line.fault() instanceof Fault.WakeUp wakeUp) {
+                switches.add(new TimedFault(0, new Fault.WakeUp(wakeUp.node(), wakeUp.site(), wakeUp.nth() + 1)));
+            }
+        }
+        return variants.failingLike(failed, Switches.withOnly(failed.plan(), switches)) != null;
+    }
+
+    private boolean passesWithoutWakeUps() {
         Plan plan = failed.plan();
         RunResult run = variants.perform(
                 plan.withFaults(plan.faults().stream()

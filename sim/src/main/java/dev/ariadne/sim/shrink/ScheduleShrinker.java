@@ -7,6 +7,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.world.Activity;
 import java.util.List;
@@ -33,9 +34,8 @@ public final class ScheduleShrinker {
         if (sim == null || failed.failure() == null || !mayBeRace(sim, isExplained)) {
             return Optional.empty();
         }
-        List<Plan> expansions =
-                Switches.expansions(sim.plan(), Simulator.of(sim).schedule().switches());
-        if (expansions.isEmpty() && !isFlaky) {
+        Schedule schedule = Simulator.of(sim).schedule();
+        if (schedule.switches().isEmpty() && !isFlaky) {
             return Optional.empty();
         }
         RunResult undisturbed = variants.failingLike(failed, Switches.withOnly(sim.plan(), List.of()));
@@ -44,6 +44,9 @@ public final class ScheduleShrinker {
                     ? LateThread.find(variants, undisturbed).map(run -> new Shrunk(run, true, Map.of()))
                     : Optional.empty();
         }
+        List<Plan> expansions = schedule.dense()
+                .map(dense -> DecisiveRound.expansions(variants, failed, dense.round()))
+                .orElseGet(() -> Switches.expansions(sim.plan(), schedule.switches()));
         for (Plan plan : expansions) {
             RunResult planned = variants.failingLike(failed, plan);
             if (planned != null) {

@@ -8,15 +8,21 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Performs the runs of changed plans within a budget. */
 public final class Variants {
+    /** A second control saves a true cause whose damage does not always show. More controls would let a wrong cause through by chance. */
+    private static final int CONTROLS = 2;
+
     /** A traced run without a page or an analysis. */
     record Run(RunResult result, Chronicle chronicle) {}
 
@@ -76,6 +82,17 @@ public final class Variants {
                                 .hasOnlyKnownFindings());
     }
 
+    /** See {@link Reruns#failsWithOtherChoicesAfter}. */
+    boolean failsWithOtherChoicesAfter(RunResult failed, long time) {
+        List<Reseed> earlier = failed.plan().reseeds().stream()
+                .filter(reseed -> reseed.at() <= time)
+                .toList();
+        return LongStream.rangeClosed(1, CONTROLS)
+                .mapToObj(salt -> Stream.concat(earlier.stream(), Stream.of(new Reseed(time + 1, salt)))
+                        .toList())
+                .anyMatch(reseeds -> failingLike(failed, failed.plan().withReseeds(reseeds)) != null);
+    }
+
     /** Returns the means to repeat a failing run within this budget. */
     public Reruns rerunsOf(RunResult failed) {
         return new Reruns() {
@@ -87,6 +104,11 @@ public final class Variants {
             @Override
             public Rerun replacing(TimedFault fault, List<TimedFault> replacement) {
                 return classify(run(replace(failed.plan(), fault, replacement)), replacement);
+            }
+
+            @Override
+            public boolean failsWithOtherChoicesAfter(long time) {
+                return Variants.this.failsWithOtherChoicesAfter(failed, time);
             }
 
             /** A run that has ended its faults before a new one says nothing about that fault. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Abbreviates warnings for reports. Warnings whose first lines differ only in numbers, such as those of threads, count as duplicates. */
@@ -27,16 +28,27 @@ public final class Warnings {
 
     /** Returns the first few distinct warnings of a batch, each with the first seed that shows it. */
     public static List<String> ofSeeds(Map<Long, List<String>> warningsBySeed) {
+        return ofRuns(warningsBySeed, seed -> "seed " + seed, seed -> "");
+    }
+
+    /**
+     * Returns the first few distinct warnings of several runs, each with the first run that shows it.
+     *
+     * @param suffix returns the text that follows a warning of a run. It is called only for the warnings that are shown.
+     */
+    public static <R> List<String> ofRuns(
+            Map<R, List<String>> warningsByRun, Function<R, String> name, Function<R, String> suffix) {
         Map<String, String> examples = new LinkedHashMap<>();
-        Map<String, List<Long>> seeds = new LinkedHashMap<>();
-        warningsBySeed.forEach((seed, warnings) -> kinds(warnings).forEach((kind, same) -> {
+        Map<String, List<R>> runs = new LinkedHashMap<>();
+        warningsByRun.forEach((run, warnings) -> kinds(warnings).forEach((kind, same) -> {
             examples.putIfAbsent(kind, same.get(0));
-            seeds.computeIfAbsent(kind, any -> new ArrayList<>()).add(seed);
+            runs.computeIfAbsent(kind, any -> new ArrayList<>()).add(run);
         }));
         List<String> lines = new ArrayList<>();
-        seeds.forEach((kind, all) -> lines.add("warning (seed " + all.get(0)
-                + (all.size() == 1 ? "" : " and " + (all.size() - 1) + " more") + "): "
-                + abbreviate(examples.getOrDefault(kind, kind))));
+        runs.forEach((kind, all) -> lines.add(
+                "warning (" + name.apply(all.get(0)) + (all.size() == 1 ? "" : " and " + (all.size() - 1) + " more")
+                        + "): " + abbreviate(examples.getOrDefault(kind, kind))
+                        + (lines.size() < SHOWN_MAX ? suffix.apply(all.get(0)) : "")));
         return limit(lines);
     }
 

@@ -1,18 +1,19 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.settings.Deadline;
 import java.time.Duration;
 
 /** The CPU time that a search may use from now on. */
 final class CpuBudget {
     private final Examination examination;
-    private final Duration start = cpuTime();
+    private final Duration start = Deadline.cpuTime();
 
     CpuBudget(Examination examination) {
         this.examination = examination;
     }
 
     Duration spent() {
-        return cpuTime().minus(start);
+        return Deadline.cpuTime().minus(start);
     }
 
     /** Returns whether the search must end, and shows its results so far as the progress. */
@@ -22,10 +23,5 @@ final class CpuBudget {
         examination.settings.progress.setPhase(
                 spent.toSeconds() + " of " + limit.toSeconds() + " CPU-seconds, " + results);
         return spent.compareTo(limit) >= 0 || examination.isLate();
-    }
-
-    /** Returns the CPU time of this JVM, or a real time if the system does not report it. */
-    private static Duration cpuTime() {
-        return ProcessHandle.current().info().totalCpuDuration().orElseGet(() -> Duration.ofNanos(System.nanoTime()));
     }
 }

@@ -139,7 +139,10 @@ final class Computation {
     private void computeFor(long nanos) {
         if (cpuNanos >= busyLoopAt) {
             busyLoopAt = Long.MAX_VALUE;
-            thread.raise(GenericCheck.BUSY_LOOP, "it has been spinning for 2 s without waiting.");
+            // A thread may spin while it waits for a stalled one.
+            if (!threads.schedule.heldTime().hasStalledSince(threads.host.worldNow() - BUSY_LOOP_NANOS)) {
+                thread.raise(GenericCheck.BUSY_LOOP, "it has been spinning for 2 s without waiting.");
+            }
         }
         isComputing = true;
         useProcessor(nanos);

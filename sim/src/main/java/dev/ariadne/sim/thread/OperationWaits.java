@@ -27,6 +27,10 @@ public final class OperationWaits {
         this.thread = thread;
     }
 
+    public boolean isInOperation() {
+        return depth > 0;
+    }
+
     /** @param id is empty if the operation has no ID */
     public void enter(String id) {
         if (depth++ == 0) {

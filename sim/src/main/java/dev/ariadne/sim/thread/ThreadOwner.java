@@ -109,6 +109,11 @@ public interface ThreadOwner {
         return false;
     }
 
+    /** Returns false for a program that Ariadne supplies, such as a database. */
+    default boolean isUnderTest() {
+        return true;
+    }
+
     /** Returns a checksum of the file of a class, or 0 if the class has no file. */
     default long checksumOf(String className) {
         return 0;

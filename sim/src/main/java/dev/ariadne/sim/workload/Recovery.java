@@ -140,6 +140,8 @@ final class Recovery {
                         GenericCheck.RECOVERY,
                         "No operation of " + load.workload.name
                                 + " succeeds, even without faults. The last one failed with " + failure.text());
+            } else if (failure != null && usualPerMille() < 1_000 && load.workload.expected.isEmpty()) {
+                load.errors.failsWithoutFaults(failure, usualPerMille());
             }
         } else if (oldest.isPresent() && now - oldest.get().start() >= ENDLESS.toNanos()) {
             raiseEndless(load, oldest.get(), since);

@@ -3,10 +3,13 @@ package dev.ariadne.sim.workload;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.machine.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +44,7 @@ public final class Workload {
 
     boolean retries;
     boolean probesCapacity;
+    boolean allowsDenseRuns = true;
     boolean hasStarted;
 
     /** One use of the system under test. */
@@ -111,6 +115,14 @@ public final class Workload {
         return change(() -> expected.add(type));
     }
 
+    /**
+     * Turns the test's dense runs off. Their rounds have no pauses, and each ends only when all its operations have. That does not suit a rate limit, or
+     * an operation that waits for a later one.
+     */
+    public Workload withoutDenseRuns() {
+        return change(() -> allowsDenseRuns = false);
+    }
+
     /** Returns the IDs of the operations that have succeeded, in the order in which they ended. */
     public List<String> acknowledged() {
         return List.copyOf(acknowledged);
@@ -124,6 +136,13 @@ public final class Workload {
     /** Returns the machine that runs the operation. */
     public Machine machine() {
         return machine;
+    }
+
+    /** Returns whether the test has declared an exception, which a future may have wrapped. */
+    boolean expects(@Nullable Throwable thrown) {
+        return expected.stream().anyMatch(type -> type.isInstance(thrown))
+                || ((thrown instanceof ExecutionException || thrown instanceof CompletionException)
+                        && expects(TraceHooks.causeOf(thrown)));
     }
 
     private static void checkTime(String method, Duration time) {

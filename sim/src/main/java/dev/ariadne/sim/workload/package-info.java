@@ -6,13 +6,13 @@
  *
  * <ol>
  *   <li>The setup runs without faults.
- *   <li>The load runs during the fault window.
+ *   <li>The load runs during the fault window. In a dense run, it runs in {@code DenseRounds} instead.
  *   <li>The load continues until it has recovered; see {@code Recovery}.
  *   <li>If the test requests it, {@code CapacityProbe} counts the usable connections.
  *   <li>In a few runs, the load pauses for {@code IdleInspection}, and must then recover again.
  * </ol>
  *
- * <p>A check first decides from the run alone whether anything is unusual. Only then does it consult the {@code Reference}, which costs one more run
+ * <p>{@code ErrorRule} decides whether a fault explains a failed or late operation. A check first decides from the run alone whether anything is unusual. Only then does it consult the {@code Reference}, which costs one more run
  * for the whole test. Most tests need that run only for the idle inspection.
  */
 @NullMarked

@@ -28,6 +28,8 @@ class InvestigationTest {
     private static final int SERVER = 2;
     private static final TimedFault RESET = new TimedFault(4 * MILLI + 500, new Fault.Reset(CLIENT, SERVER));
 
+    private boolean anyChangeRemovesFailure;
+
     private static void add(Trace trace, long millis, int machine, Kind kind, String target, long id, String text) {
         Origin origin =
                 new Origin("main", List.of(new StackTraceElement("Shop", "run", "Shop.java", (int) millis)), false);
@@ -74,7 +76,7 @@ class InvestigationTest {
         return chronicle;
     }
 
-    private static Conclusion investigate(
+    private Conclusion investigate(
             Chronicle failing, TimedFault fault, Predicate<TimedFault> fails, Predicate<KeptData> passes) {
         Reruns reruns = new Reruns() {
             @Override
@@ -85,6 +87,11 @@ class InvestigationTest {
             @Override
             public Rerun replacing(TimedFault line, List<TimedFault> replacement) {
                 return result(replacement.stream().anyMatch(fails));
+            }
+
+            @Override
+            public boolean failsWithOtherChoicesAfter(long time) {
+                return !anyChangeRemovesFailure;
             }
 
             private Rerun result(boolean isFailure) {
@@ -98,7 +105,7 @@ class InvestigationTest {
                 .conclude(new AssertionError(), frame -> false);
     }
 
-    private static Conclusion investigate(TimedFault fault, Predicate<TimedFault> fails) {
+    private Conclusion investigate(TimedFault fault, Predicate<TimedFault> fails) {
         return investigate(run(true), fault, fails, kept -> false);
     }
 
@@ -141,6 +148,10 @@ class InvestigationTest {
                     .contains("bytes of " + file);
         }
         assertThat(investigate(failing, loss, fault -> true, kept -> false).cause())
+                .isEmpty();
+        anyChangeRemovesFailure = true;
+        assertThat(investigate(failing, loss, fault -> true, kept -> true).cause())
+                .as("the control passes too")
                 .isEmpty();
     }
 

@@ -51,9 +51,9 @@ class OptionCheckTest {
                         options(Map.of("sim.all", "true", "sim.guided", "", "sim.seeds", "3")), TestKind.EXISTING))
                 .containsExactly(
                         "-Dsim.guided has no effect on the tests that run with -Dsim.all. It applies to @SimTest.");
-        assertThat(OptionCheck.withoutEffect(options(Map.of("sim.cpu", "1m")), TestKind.SIM_TEST))
+        assertThat(OptionCheck.withoutEffect(options(Map.of("sim.zone", "UTC")), TestKind.SIM_TEST))
                 .hasSize(1);
-        assertThat(OptionCheck.withoutEffect(options(Map.of("sim.cpu", "1m", "sim.all", "hunt")), TestKind.SIM_TEST))
+        assertThat(OptionCheck.withoutEffect(options(Map.of("sim.zone", "UTC", "sim.all", "hunt")), TestKind.SIM_TEST))
                 .isEmpty();
     }
 

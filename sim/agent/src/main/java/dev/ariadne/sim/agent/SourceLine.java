@@ -18,6 +18,7 @@ public final class SourceLine {
     private final StackTraceElement frame;
     private final SourceLine first;
     private volatile boolean isHandler;
+    private volatile boolean catchesEverything;
 
     private SourceLine(int index, StackTraceElement frame, @Nullable SourceLine first) {
         this.index = index;
@@ -59,6 +60,15 @@ public final class SourceLine {
     /** Returns whether this is the first line of a catch clause. */
     public boolean isHandler() {
         return isHandler;
+    }
+
+    public void markAsCatchingEverything() {
+        catchesEverything = true;
+    }
+
+    /** Returns whether this line begins a catch clause for a general type such as {@code Exception}, which shows no intent to handle a particular error. */
+    public boolean catchesEverything() {
+        return catchesEverything;
     }
 
     public int index() {

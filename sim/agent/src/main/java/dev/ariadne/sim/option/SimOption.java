@@ -26,6 +26,12 @@ public enum SimOption {
             BATCH,
             "10m",
             "Sets a [deadline](failures.md#the-budget) in real time for the search and its reports."),
+    CPU(
+            "sim.cpu",
+            DURATION,
+            BATCH,
+            "120s 30m",
+            "Limits the CPU time that the JVM spends on each `@SimTest` and its reports. It is also the budget of `hunt`, `reproduce` and `faults`, whose default is five minutes."),
     THREADS(
             "sim.threads",
             NUMBER,
@@ -144,6 +150,12 @@ public enum SimOption {
             "600",
             "Sets the real time after which a run is abandoned. It replaces the annotation's limit. With `-Dsim.all`, it applies to each test, also on a plain JVM, and its default is 180."),
 
+    STRICT(
+            "sim.strict",
+            FLAG,
+            Scope.ANNOTATED,
+            "true false",
+            "Turns every warning of a run into a [failure](workloads.md#strict-tests). It replaces the annotation's setting."),
     KEEP_GOING(
             "sim.keepGoing",
             FLAG,
@@ -162,7 +174,8 @@ public enum SimOption {
             FLAG,
             SIM_TEST,
             "false",
-            "With `false`, every run has the random faults of its seed, and the [sweep](search.md) is off."),
+            "With `false`, every run has the random faults of its seed, so there is no [sweep](search.md) and no dense run."),
+    DENSE("sim.dense", FLAG, SIM_TEST, "false", "With `false`, workloads get no [dense runs](races.md#dense-runs)."),
     PROGRESS("sim.progress", PATH, SIM_TEST, "DIR", "[Resumes the sweep](ci.md#resume-the-sweep) from this folder."),
     GUIDED("sim.guided", FLAG, SIM_TEST, "", "Turns the [guided search](search.md#guided-search) on."),
     CORPUS(
@@ -184,12 +197,7 @@ public enum SimOption {
             EXISTING_TESTS,
             "true fast hunt reproduce faults",
             "Runs the existing tests on machines, in the given [mode](existing-tests.md#choose-a-mode)."),
-    CPU(
-            "sim.cpu",
-            DURATION,
-            EXISTING_TESTS,
-            "30m",
-            "Sets the CPU budget of `hunt`, `reproduce` and `faults`. The default is five minutes."),
+
     ACCEPT(
             "sim.accept",
             FLAG,
@@ -335,6 +343,7 @@ public enum SimOption {
         REPLAY("Replays", "`@SimTest` and `-Dsim.all`"),
         DEBUGGING("Debugging", "replays of all simulated tests"),
         SCHEDULE("Threads and limits", "all simulated tests"),
+        ANNOTATED("Warnings", "`@SimTest` and `@OnMachine`"),
         SIM_TEST("Searches with faults", "`@SimTest`"),
         EXISTING_TESTS("Existing tests", "`-Dsim.all`"),
         JVM("Machines and native servers", "all simulations in the JVM"),

@@ -15,6 +15,9 @@ import org.objectweb.asm.Opcodes;
  * the lines. The reports are not scheduling points.
  */
 final class LineReports extends MethodVisitor {
+    private static final Set<String> GENERAL_TYPES =
+            Set.of("java/lang/Throwable", "java/lang/Error", "java/lang/Exception", "java/lang/RuntimeException");
+
     private final ProgramMethod method;
     private final String className;
     private final String name;
@@ -23,6 +26,8 @@ final class LineReports extends MethodVisitor {
     private final Set<Label> catchClauses = new HashSet<>();
 
     private final Set<Label> writtenClauses = new HashSet<>();
+    private final Set<Label> generalClauses = new HashSet<>();
+    private final ThresholdReports thresholds = new ThresholdReports();
     private @Nullable SourceLine first;
     private @Nullable SourceLine line;
     private boolean isLineDue;
@@ -55,6 +60,9 @@ final class LineReports extends MethodVisitor {
         if (type != null) {
             catchClauses.add(handler);
         }
+        if (type != null && GENERAL_TYPES.contains(type)) {
+            generalClauses.add(handler);
+        }
         // The compiler generates clauses for Throwable, for example in try-with-resources.
         if (type != null && !type.equals("java/lang/Throwable")) {
             writtenClauses.add(handler);
@@ -76,11 +84,14 @@ final class LineReports extends MethodVisitor {
         if (writtenClauses.contains(start)) {
             line.markAsHandler();
         }
+        if (generalClauses.contains(start)) {
+            line.markAsCatchingEverything();
+        }
         isLineDue = true;
     }
 
     /** Emits the reports that are due. This happens only now, because the stack map frame of a label follows its line number. */
-    private void beforeInstruction() {
+    private void beforeInstruction(int opcode) {
         if (line != null && isCatchDue) {
             reportException("catches", line);
         }
@@ -89,6 +100,9 @@ final class LineReports extends MethodVisitor {
             isLineDue = false;
             SwitchPoints.push(method.output(), line.index());
             Rules.hook("TraceHooks.line").emitCall(method.output(), "(I)V");
+        }
+        if (line != null) {
+            thresholds.before(opcode, method.output(), line);
         }
     }
 
@@ -100,31 +114,31 @@ final class LineReports extends MethodVisitor {
 
     @Override
     public void visitInsn(int opcode) {
-        beforeInstruction();
+        beforeInstruction(opcode);
         super.visitInsn(opcode);
     }
 
     @Override
     public void visitVarInsn(int opcode, int slot) {
-        beforeInstruction();
+        beforeInstruction(opcode);
         super.visitVarInsn(opcode, slot);
     }
 
     @Override
     public void visitIincInsn(int slot, int increment) {
-        beforeInstruction();
+        beforeInstruction(Opcodes.IINC);
         super.visitIincInsn(slot, increment);
     }
 
     @Override
     public void visitFieldInsn(int opcode, String type, String field, String descriptor) {
-        beforeInstruction();
+        beforeInstruction(opcode);
         super.visitFieldInsn(opcode, type, field, descriptor);
     }
 
     @Override
     public void visitMethodInsn(int opcode, String type, String called, String descriptor, boolean isInterface) {
-        beforeInstruction();
+        beforeInstruction(opcode);
         super.visitMethodInsn(opcode, type, called, descriptor, isInterface);
     }
 
@@ -133,32 +147,32 @@ final class LineReports extends MethodVisitor {
         if (opcode == Opcodes.NEW) { // frames refer to this instruction by its label, so nothing may precede it
             isCatchDue = false;
         } else {
-            beforeInstruction();
+            beforeInstruction(opcode);
         }
         super.visitTypeInsn(opcode, type);
     }
 
     @Override
     public void visitIntInsn(int opcode, int operand) {
-        beforeInstruction();
+        beforeInstruction(opcode);
         super.visitIntInsn(opcode, operand);
     }
 
     @Override
     public void visitLdcInsn(Object value) {
-        beforeInstruction();
+        beforeInstruction(Opcodes.LDC);
         super.visitLdcInsn(value);
     }
 
     @Override
     public void visitJumpInsn(int opcode, Label label) {
-        beforeInstruction();
+        beforeInstruction(opcode);
         super.visitJumpInsn(opcode, label);
     }
 
     @Override
     public void visitInvokeDynamicInsn(String called, String descriptor, Handle bootstrap, Object... arguments) {
-        beforeInstruction();
+        beforeInstruction(Opcodes.INVOKEDYNAMIC);
         super.visitInvokeDynamicInsn(called, descriptor, bootstrap, arguments);
     }
 }

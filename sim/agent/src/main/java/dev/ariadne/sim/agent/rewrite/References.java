@@ -57,6 +57,11 @@ public class References {
         return false;
     }
 
+    /** Returns the methods that a class file refers to, such as {@code java/util/List.get(I)Ljava/lang/Object;}. */
+    public static List<String> methodsCalledBy(byte[] file) {
+        return methodsCalledBy(new ClassReader(file));
+    }
+
     private static List<String> methodsCalledBy(ClassReader reader) {
         char[] buffer = new char[reader.getMaxStringLength()];
         List<String> methods = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.ariadne.sim.lockstep;
 
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
@@ -70,6 +71,10 @@ public final class Bridge<S extends RealServer> {
         this.port = port;
         String key = "%016x".formatted(keys.incrementAndGet());
         machine = sim.server(name, Relay.class, key).readyOnPort(port);
+        // The relay binds its port in its first turn, so only a generated delay could make it late.
+        Simulator simulator = Simulator.of(sim);
+        simulator.addInfrastructure(
+                machine, () -> simulator.schedule().sitesOf(machine.id()).startPromptly());
         setClocks(sim.world().now(), sim.world().epochNanos() + sim.world().now());
         server = factory.apply(this);
         Services.notReadyWhile(machine, () -> isRunning && server.isRecovering(currentMonotonicNanos() / 1_000));

@@ -1,0 +1,52 @@
+package dev.ariadne.sim.batch;
+
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.schedule.DenseStyle;
+import dev.ariadne.sim.settings.ReplayLine;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies a run of a batch without keeping its simulation alive.
+ *
+ * @param plan null if the seed alone replays the run
+ */
+record RunId(long seed, @Nullable Plan plan) {
+    /** A seed is easier to replay than a plan. */
+    static final Comparator<RunId> SIMPLEST_FIRST = Comparator.comparing((RunId run) -> run.plan != null)
+            .thenComparing(RunId::isDense)
+            .thenComparingLong(RunId::seed);
+
+    static RunId of(RunResult run) {
+        return new RunId(run.seed(), run.given());
+    }
+
+    private boolean isDense() {
+        return plan != null && plan.knobs().containsKey(DenseStyle.KNOB);
+    }
+
+    String name() {
+        return (isDense() ? "dense run " : "seed ") + seed;
+    }
+
+    private SimOption option() {
+        return plan == null ? SimOption.SEED : SimOption.PLAN;
+    }
+
+    /** Saves the plan if there is one. */
+    private String value(Runner runner) {
+        return plan == null ? Long.toString(seed) : runner.folder.save(plan);
+    }
+
+    /** Returns the option that replays the run. */
+    String argument(Runner runner) {
+        return option() + "=" + value(runner);
+    }
+
+    ReplayLine command(Runner runner) {
+        return runner.replay.with(option(), value(runner));
+    }
+}

@@ -1,0 +1,105 @@
+package dev.ariadne.sim.batch;
+
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
+import dev.ariadne.sim.agent.SourceLine;
+import dev.ariadne.sim.check.Tolerated;
+import dev.ariadne.sim.check.Tolerated.Kind;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.schedule.Thresholds;
+import dev.ariadne.sim.story.Abbreviation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Ranks the errors and gaps that a batch has tolerated. They often show which assertion or operation a test lacks. */
+final class ToleratedList {
+    private static final int ENTRIES_MAX = 5;
+    private static final int WIDTH = 160;
+
+    /** Bounds the memory for a program whose error messages never repeat. */
+    private static final int ERRORS_MAX = 1_000;
+
+    private final Runner runner;
+    private final Map<String, Entry> errors = new LinkedHashMap<>();
+    private final Map<SourceLine, Entry> thresholds = new LinkedHashMap<>();
+    private final Set<SourceLine> reachedThresholds = new LinkedHashSet<>();
+    private final Set<SourceLine> counters = new LinkedHashSet<>();
+    private boolean hasMachines;
+
+    /**
+     * One line of the list.
+     *
+     * @param run null if the entry applies to all runs
+     * @param rank orders the entries of one kind, the lowest first. A rare error is more suspicious than one that every outage causes.
+     */
+    private record Entry(Kind kind, String text, @Nullable RunId run, double rank) {
+        Entry plus(Entry other) {
+            Entry simpler =
+                    RunId.SIMPLEST_FIRST.compare(Objects.requireNonNull(run), Objects.requireNonNull(other.run)) <= 0
+                            ? this
+                            : other;
+            return new Entry(kind, simpler.text, simpler.run, rank + other.rank);
+        }
+    }
+
+    ToleratedList(Runner runner) {
+        this.runner = runner;
+    }
+
+    void add(RunId run, Sim sim) {
+        hasMachines |= sim.hasMachines();
+        for (Tolerated error : Simulator.of(sim).tolerated()) {
+            if (errors.size() < ERRORS_MAX || error.kind() != Kind.ERROR_LOG) {
+                errors.merge(error.key(), new Entry(error.kind(), error.description(), run, 1), Entry::plus);
+            }
+        }
+        Simulator.of(sim).schedule().thresholds().all().forEach(comparison -> add(run, comparison));
+    }
+
+    private void add(RunId run, Thresholds.Comparison comparison) {
+        if (!comparison.staysBelowFixedLimit()) {
+            reachedThresholds.add(comparison.line);
+            return;
+        } else if (comparison.isOfCounter()) {
+            counters.add(comparison.line);
+        }
+        String text = "The counter at " + comparison.line + " reached " + comparison.peak()
+                + ", but never its threshold of " + comparison.limit;
+        Entry entry = new Entry(
+                Kind.UNREACHED_THRESHOLD, text, run, (double) comparison.limit / Math.max(1, comparison.peak()));
+        thresholds.merge(comparison.line, entry, (earlier, later) -> later.rank < earlier.rank ? later : earlier);
+    }
+
+    /** Returns the best entry of each kind, and then further entries until the list is full. A built-in scenario has oracles instead. */
+    List<String> lines() {
+        if (!hasMachines || runner.hasCompletePlans()) {
+            return List.of();
+        }
+        List<Entry> all = new ArrayList<>(errors.values());
+        all.addAll(Maps.filterKeys(thresholds, line -> counters.contains(line) && !reachedThresholds.contains(line))
+                .values());
+        runner.testClass()
+                .map(UncalledMethods::of)
+                .orElse(List.of())
+                .forEach(text -> all.add(new Entry(Kind.UNCALLED_METHODS, text, null, 0)));
+        all.sort(Comparator.comparing(Entry::kind).thenComparingDouble(Entry::rank));
+        ListMultimap<Kind, Entry> byKind = Multimaps.index(all, Entry::kind);
+        return all.stream()
+                .sorted(Comparator.comparingInt(entry -> byKind.get(entry.kind).indexOf(entry)))
+                .limit(ENTRIES_MAX)
+                .sorted(Comparator.comparing(Entry::kind))
+                .map(entry -> Abbreviation.middle(entry.text.replaceAll("\\s+", " "), WIDTH)
+                        + (entry.run == null ? "" : " (" + entry.run.argument(runner) + ")"))
+                .toList();
+    }
+}

@@ -1,0 +1,20 @@
+package dev.ariadne.sim.check;
+
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/**
+ * An error that a run has seen, and that no check counts as a finding.
+ *
+ * @param key is equal for the errors that a summary lists as one
+ */
+@Internal
+public record Tolerated(Kind kind, String key, String description) {
+    /** The kinds are declared in the order of their importance. */
+    public enum Kind {
+        SWALLOWED_WRITE_ERROR,
+        UNCHECKED_EXCEPTION,
+        ERROR_LOG,
+        UNREACHED_THRESHOLD,
+        UNCALLED_METHODS,
+    }
+}

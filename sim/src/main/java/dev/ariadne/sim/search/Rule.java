@@ -1,0 +1,23 @@
+package dev.ariadne.sim.search;
+
+import java.util.Locale;
+
+/** The rules by which the sweep chooses faults. The results of a batch name the rules of each failure's first run, which shows what each rule is worth. */
+public enum Rule {
+    AT_STEP,
+    AROUND_TIMEOUT,
+    VERY_LONG,
+    AFTER_FAULT,
+    HANDOVER,
+    TIMED_OUTAGE,
+    TIMED_PAIR,
+    FINAL_POWER_LOSS,
+    RARE_STEP,
+    DISK_CALL,
+    SECOND_CRASH,
+    MIXED;
+
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,146 @@
+package dev.ariadne.sim.workload;
+
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.schedule.HeldTime;
+import dev.ariadne.sim.thread.Stacks;
+import dev.ariadne.sim.workload.Load.Call;
+import dev.ariadne.sim.workload.Load.Failure;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the rule that an error needs a fault that can explain it, to the failed and the late operations of one load. Times are nanoseconds.
+ *
+ * <p>A fault on any machine can make an operation fail, and its effects last until the system has recovered. Only a fault or a hold on the workload's
+ * own machine can delay a timeout.
+ */
+final class ErrorRule {
+    /** Many timers check their deadlines only every 100 ms. */
+    private static final long TIMER_SLACK = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final Load load;
+    private final Harness harness;
+    private final HeldTime held;
+    final HeldTime heldLocally;
+
+    /** Whether holds have made an operation time out. That can break a connection, like any other fault. */
+    private boolean hasForcedTimeout;
+
+    /** The first failure that preceded all faults of a run at the usual pace. */
+    private @Nullable Failure unprovoked;
+
+    ErrorRule(Load load, Harness harness) {
+        this.load = load;
+        this.harness = harness;
+        held = harness.schedule().heldTime();
+        heldLocally = harness.schedule().sitesOf(load.workload.machine.id()).heldTime;
+    }
+
+    /** Checks an ordinary failure that the test has not declared. */
+    void failed(Call call, Failure failure) {
+        if (unprovoked == null
+                && harness.isUndisturbed()
+                && harness.schedule().dense().isEmpty()) {
+            unprovoked = failure;
+        }
+        hasForcedTimeout |= held.hasForcedTimeoutSince(call.start());
+        if (!hasForcedTimeout && !hasFaultSince(call.start() - Recovery.LIMIT.toNanos())) {
+            suspect(
+                    failure,
+                    "The operation " + failure.id() + " failed with " + failure.text()
+                            + "\nNo fault can explain that.");
+        }
+    }
+
+    private boolean hasFaultSince(long time) {
+        return held.hasStalledSince(time)
+                || harness.hasUnlistedFaults()
+                || harness.faults().begun().stream().anyMatch(fault -> fault.end() >= time);
+    }
+
+    /** Must be called when a recovery has accepted failures because the reference run has some too. */
+    void failsWithoutFaults(Failure failure, long successesPerMille) {
+        suspect(
+                failure,
+                "Only " + successesPerMille / 10 + "% of the operations of " + load.workload.name
+                        + " succeed without faults. One failed with " + failure.text());
+    }
+
+    private void suspect(Failure failure, String detail) {
+        harness.alarms()
+                .suspect(
+                        GenericCheck.FAILURE_WITHOUT_FAULT,
+                        detail + " If the failure is intended, declare it with Workload.expecting.",
+                        Stacks.of(failure.thrown()),
+                        failure.thrown());
+    }
+
+    /** A failure that depends on the schedule is certain enough to fail a test that is not strict. Only the test's thread may call this. */
+    void compareWithReference() {
+        Failure failure = unprovoked;
+        if (failure != null
+                && harness.alarms().fails(GenericCheck.FAILURE_WITHOUT_FAULT)
+                && Recovery.usualPerMille(load, harness).orElse(0) == 1_000) {
+            load.raiseAt(
+                    failure,
+                    GenericCheck.FAILURE_WITHOUT_FAULT,
+                    "The operation " + failure.id() + " failed at " + Load.seconds(failure.at())
+                            + ", before any fault, with " + failure.text()
+                            + "\nNo operation fails in the reference run, whose threads are not held.");
+        }
+    }
+
+    /** Raises an alarm if an operation that begins now is still running well after its limit. */
+    void limitTime(Call call, Duration limit, BooleanSupplier isRunning) {
+        long tolerated = limit.toNanos() + Math.max(TimeUnit.SECONDS.toNanos(1), limit.toNanos() / 10);
+        LongSupplier left =
+                () -> tolerated - elapsed(call) + (harness.schedule().dense().isPresent() ? heldDuring(call) : 0);
+        harness.world().schedule(harness.world().now() + Math.max(left.getAsLong(), TIMER_SLACK), () -> {
+            if (!isRunning.getAsBoolean() || wasSuspended(call)) {
+                return;
+            } else if (left.getAsLong() > 0) {
+                limitTime(call, limit, isRunning);
+            } else {
+                load.raiseAt(call, GenericCheck.TIME_LIMIT, "has been running for " + describeExcess(call, limit));
+            }
+        });
+    }
+
+    /** Checks the duration of an operation that has just ended. */
+    void ended(Call call, Duration limit, @Nullable Throwable thrown) {
+        if (elapsed(call) - heldDuring(call) > limit.toNanos() + TIMER_SLACK && !wasSuspended(call)) {
+            harness.alarms()
+                    .suspect(
+                            GenericCheck.TIME_LIMIT,
+                            "The operation " + call.id() + " ended after " + describeExcess(call, limit),
+                            thrown == null ? new StackTraceElement[0] : Stacks.of(thrown),
+                            thrown);
+        }
+    }
+
+    private String describeExcess(Call call, Duration limit) {
+        return elapsed(call) / 1_000_000 + " ms, but its limit is " + limit.toMillis() + " ms."
+                + (heldLocally.hasStalledSince(call.start())
+                        ? " Stalled threads explain at most " + heldDuring(call) / 1_000_000 + " ms."
+                        : "");
+    }
+
+    private long elapsed(Call call) {
+        return harness.world().now() - call.start();
+    }
+
+    private long heldDuring(Call call) {
+        return heldLocally.nanos() - call.heldBefore();
+    }
+
+    /** Returns whether a fault of the workload's own machine, such as a pause, can explain a delay. */
+    private boolean wasSuspended(Call call) {
+        return harness.faults().begun().stream()
+                .anyMatch(begun -> begun.end() >= call.start()
+                        && FaultVariants.nodeOf(begun.fault()).orElse(0) == load.workload.machine.id());
+    }
+}

@@ -1,0 +1,148 @@
+package workloads;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.workload.Workload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.condition.EnabledIf;
+import searching.Launches;
+
+/** Programs whose bugs need dense runs, and tests that tolerate errors. {@link DenseRunsTest} launches them. */
+@EnabledIf(Launches.IS_LAUNCHED)
+class DenseSamples {
+    /** A lock whose waiter can miss its signal. The next release rescues that waiter. */
+    private static final class Turnstile {
+        private final AtomicBoolean isTaken = new AtomicBoolean();
+
+        void pass() throws InterruptedException {
+            while (isTaken.getAndSet(true)) {
+                synchronized (this) {
+                    wait();
+                }
+            }
+            isTaken.set(false);
+            synchronized (this) {
+                notifyAll();
+            }
+        }
+    }
+
+    @SimTest(seeds = 8)
+    void lost_signal(Sim sim) {
+        sim.workload("app", () -> {
+                    Turnstile turnstile = new Turnstile();
+                    return id -> turnstile.pass();
+                })
+                .threads(2);
+        sim.run();
+    }
+
+    /** A request holds a slot, which either its response or its timeout releases. */
+    private static final class Request {
+        private final AtomicBoolean isDone = new AtomicBoolean();
+        private final AtomicInteger releases = new AtomicInteger();
+
+        void complete(boolean isAtomic) {
+            if (isAtomic ? !isDone.getAndSet(true) : !isDone.get()) {
+                isDone.set(true);
+                releases.incrementAndGet();
+            }
+        }
+    }
+
+    private static Workload requests(Sim sim, boolean isAtomic) {
+        return sim.workload("app", () -> {
+                    ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+                    return id -> {
+                        Request request = new Request();
+                        Future<?> timeout = timer.schedule(() -> request.complete(isAtomic), 2, TimeUnit.SECONDS);
+                        request.complete(isAtomic);
+                        assertThat(request.releases.get()).as("releases").isLessThan(2);
+                        if (!timeout.cancel(false)) {
+                            throw new TimeoutException();
+                        }
+                    };
+                })
+                .threads(2)
+                .within(ofSeconds(2));
+    }
+
+    @SimTest(seeds = 8)
+    void double_release(Sim sim) {
+        requests(sim, false);
+        sim.run();
+    }
+
+    @SimTest(seeds = 8, strict = true)
+    void double_release_without_dense_runs(Sim sim) {
+        requests(sim, false).withoutDenseRuns();
+        sim.run();
+    }
+
+    @SimTest(seeds = 8, strict = true)
+    void single_release(Sim sim) {
+        requests(sim, true);
+        sim.run();
+    }
+
+    @SimTest(seeds = 8)
+    void two_assertions(Sim sim) {
+        sim.workload("app", id -> {
+            assertThat(id).as("early").isNotEqualTo("app-1");
+            assertThat(id).as("late").isNotEqualTo("app-9");
+        });
+        sim.run();
+    }
+
+    /** Compacts itself after more appends than a test makes. */
+    public static final class Journal {
+        private long appends;
+
+        public void append(String id) {
+            try {
+                Files.writeString(Path.of("missing", "journal"), id);
+            } catch (IOException e) {
+                System.err.println("ERROR cannot append " + id);
+            }
+            if (++appends >= 5_000) {
+                compact();
+            }
+        }
+
+        public void compact() {
+            appends = 0;
+        }
+
+        public void truncate() {
+            appends = 0;
+        }
+    }
+
+    @SimTest(seeds = 8, strict = true)
+    void tolerates(Sim sim) {
+        sim.workload("app", () -> new Journal()::append).threads(1).withoutDenseRuns();
+        sim.run();
+    }
+
+    @SimTest(seeds = 1, strict = true)
+    void warns(Sim sim) {
+        sim.server("server", () -> {
+            Thread.sleep(2_000);
+            System.exit(3);
+        });
+        sim.awaitReady();
+        sim.runFor(ofSeconds(2));
+    }
+}

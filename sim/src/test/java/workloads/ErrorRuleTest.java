@@ -1,0 +1,135 @@
+package workloads;
+
+import static com.google.common.base.Preconditions.checkArgument;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.workload.Workload;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import services.Runs;
+
+/** An error needs a fault that can explain it. These tests are not strict, so each finding is a warning. */
+@Tag("live")
+class ErrorRuleTest {
+    private static List<String> warnings(String method) {
+        Sim run = new Runs(ErrorRuleTest.class).seed(method, 1);
+        assertThat(Runs.describe(run)).isEqualTo("passed");
+        return run.warnings();
+    }
+
+    private static void run(Sim sim, Workload.Operation operation) {
+        sim.workload("app", operation).threads(1).within(ofSeconds(1));
+        sim.run();
+    }
+
+    private static void rejectSome(String id) throws ExecutionException {
+        if (id.endsWith("3")) {
+            throw new ExecutionException(new IOException("busy"));
+        }
+    }
+
+    static void failsSometimes(Sim sim) {
+        run(sim, ErrorRuleTest::rejectSome);
+    }
+
+    static void declaresFailures(Sim sim) {
+        sim.workload("app", ErrorRuleTest::rejectSome).expecting(IOException.class);
+        sim.run();
+    }
+
+    @Test
+    void failures_of_the_reference_run_do_not_become_the_standard_unless_they_are_declared() {
+        assertThat(warnings("failsSometimes"))
+                .singleElement()
+                .asString()
+                .startsWith("FAILURE_WITHOUT_FAULT: The operation app-3 failed");
+        assertThat(warnings("declaresFailures")).isEmpty();
+    }
+
+    static void endsLate(Sim sim) {
+        run(sim, id -> Thread.sleep(id.equals("app-2") ? 1_500 : 1_000));
+    }
+
+    @Test
+    void late_end_within_the_tolerance_is_a_finding() {
+        assertThat(warnings("endsLate"))
+                .containsExactly("TIME_LIMIT: The operation app-2 ended after 1500 ms, but its limit is 1000 ms.");
+    }
+
+    static void logsError(Sim sim) {
+        run(sim, id -> {
+            try {
+                System.out.println(id.substring(99));
+            } catch (RuntimeException e) {
+                System.err.println(e);
+            }
+        });
+    }
+
+    static void forgetsFuture(Sim sim) {
+        run(sim, id -> new FutureTask<>(() -> id.substring(99)).run());
+    }
+
+    @Test
+    void logged_or_dropped_programming_error_is_a_finding() {
+        assertThat(warnings("logsError"))
+                .singleElement()
+                .asString()
+                .contains("PROGRAMMING_ERROR: StringIndexOutOfBounds", "The handler at ErrorRuleTest.java");
+        assertThat(warnings("forgetsFuture")).singleElement().asString().contains("whose result was never retrieved");
+    }
+
+    static void handlesErrors(Sim sim) {
+        run(sim, id -> {
+            try {
+                System.out.println(id.substring(99));
+            } catch (IndexOutOfBoundsException e) {
+                System.out.println("too short");
+            }
+            try {
+                checkArgument(id.isEmpty(), "bad request");
+            } catch (RuntimeException e) {
+                System.out.println("rejected");
+            }
+            assertThatThrownBy(() -> id.substring(99)).isInstanceOf(IndexOutOfBoundsException.class);
+        });
+    }
+
+    @Test
+    void intended_exceptions_are_not_findings() {
+        assertThat(warnings("handlesErrors")).isEmpty();
+    }
+
+    static void waitsForLock(Sim sim) {
+        sim.client("app", () -> new Semaphore(0).acquire());
+        sim.run();
+    }
+
+    static void readsForever(Sim sim) {
+        sim.server("server", Echo.class);
+        sim.client(
+                "app",
+                () -> System.out.println(
+                        new Socket("server", 7000).getInputStream().read()));
+        sim.run();
+    }
+
+    @Test
+    void hint_about_reads_needs_a_thread_that_reads() {
+        Runs runs = new Runs(ErrorRuleTest.class);
+
+        assertThat(runs.failure("waitsForLock"))
+                .startsWith("Client did not finish")
+                .doesNotContain("read without a timeout", "more time");
+        assertThat(runs.failure("readsForever")).contains("read without a timeout");
+    }
+}
