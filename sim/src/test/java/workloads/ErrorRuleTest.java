@@ -9,6 +9,8 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.workload.Workload;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -68,8 +70,9 @@ class ErrorRuleTest {
     static void logsError(Sim sim) {
         run(sim, id -> {
             try {
-                System.out.println(id.substring(99));
-            } catch (RuntimeException e) {
+                // The handler first catches many ordinary failures, which must not crowd the bug out.
+                System.out.println(id.equals("app-30") ? id.substring(99) : Files.readString(Path.of("missing")));
+            } catch (Exception e) {
                 System.err.println(e);
             }
         });

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class DroppedErrors {
     /** Bounds the memory for a program that drops an error in every request. */
-    private static final int PER_LINE_MAX = 16;
+    private static final int SIMILAR_MAX = 16;
 
     private static final Pattern WRITES = Pattern.compile("(?i).*(write|flush|force|sync$).*");
 
@@ -67,17 +67,20 @@ public final class DroppedErrors {
         seen(thrown);
         boolean isCaught = sighting.passage == Passage.CAUGHT;
         boolean isHandled = isCaught && !Objects.requireNonNull(sighting.line).catchesEverything();
-        if (pending.stream()
-                        .filter(each -> Objects.equals(each.last.line, sighting.line))
-                        .count()
-                < PER_LINE_MAX) {
-            ProgrammingErrors.chain(thrown).stream()
-                    .filter(cause -> cause instanceof IOException
-                            ? isCaught
-                            : !isHandled && ProgrammingErrors.hasSuspectType(cause))
-                    .reduce((outer, inner) -> inner)
-                    .ifPresent(error -> pending.add(new Pending(error, sighting)));
-        }
+
+        ProgrammingErrors.chain(thrown).stream()
+                .filter(cause ->
+                        cause instanceof IOException ? isCaught : !isHandled && ProgrammingErrors.hasSuspectType(cause))
+                .reduce((outer, inner) -> inner)
+                .filter(error -> countSimilar(error, sighting) < SIMILAR_MAX)
+                .ifPresent(error -> pending.add(new Pending(error, sighting)));
+    }
+
+    private long countSimilar(Throwable error, Sighting sighting) {
+        return pending.stream()
+                .filter(each ->
+                        each.error.getClass() == error.getClass() && Objects.equals(each.last.line, sighting.line))
+                .count();
     }
 
     /** Must be called when an exception has reached a place at which it is no longer dropped. */
