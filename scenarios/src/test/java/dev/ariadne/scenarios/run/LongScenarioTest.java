@@ -65,7 +65,8 @@ class LongScenarioTest {
         }
     }
 
-    @SimTest(seeds = 200, reachAll = true)
+    /** Only one of these seeds abandons a snapshot transfer. */
+    @SimTest(seeds = 350, reachAll = true)
     void swarm(Sim sim) {
         RunReport report = play(Scenario.SWARM, sim);
         EXERCISED.forEach(count -> sim.sometimes(count.text(), report.counts().get(count) > 0));
