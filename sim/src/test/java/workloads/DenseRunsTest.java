@@ -71,6 +71,7 @@ class DenseRunsTest {
         assertThat(samples.summary("tolerates").replaceAll("java:\\d+", "java"))
                 .containsSubsequence(
                         "Tolerated: DenseSamples.java caught a failed write and continued: NoSuchFileException",
+                        "Tolerated: An attempt of reader failed before any fault, with NoSuchFileException",
                         "Tolerated: app logged ERROR cannot append app-1 (-Dsim.seed=1)",
                         "Tolerated: The counter at DenseSamples.java reached ",
                         "but never its threshold of 5000",

@@ -133,6 +133,7 @@ class DenseSamples {
     @SimTest(seeds = 8, strict = true)
     void tolerates(Sim sim) {
         sim.workload("app", () -> new Journal()::append).threads(1).withoutDenseRuns();
+        sim.client("reader", client -> client.attempt(() -> Files.readString(Path.of("journal"))));
         sim.run();
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Ranks the errors and gaps that a batch has tolerated. They often show which assertion or operation a test lacks. */
 final class ToleratedList {
     private static final int ENTRIES_MAX = 5;
-    private static final int WIDTH = 160;
+    private static final int WIDTH = 200;
 
     /** Bounds the memory for a program whose error messages never repeat. */
     private static final int ERRORS_MAX = 1_000;

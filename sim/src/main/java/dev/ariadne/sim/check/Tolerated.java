@@ -12,6 +12,7 @@ public record Tolerated(Kind kind, String key, String description) {
     /** The kinds are declared in the order of their importance. */
     public enum Kind {
         SWALLOWED_WRITE_ERROR,
+        ATTEMPT_WITHOUT_FAULT,
         UNCHECKED_EXCEPTION,
         ERROR_LOG,
         UNREACHED_THRESHOLD,
