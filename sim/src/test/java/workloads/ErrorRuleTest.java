@@ -117,6 +117,7 @@ class ErrorRuleTest {
         sim.run();
     }
 
+    @SuppressWarnings("AddressSelection") // a machine has one address
     static void readsForever(Sim sim) {
         sim.server("server", Echo.class);
         sim.client(
