@@ -65,6 +65,12 @@ class DenseRunsTest {
     }
 
     @Test
+    void ignored_assertion_is_not_stepped_over() {
+        assertThat(samples.failures("ignored_assertion", "shrink=0", "dense=false"))
+                .noneMatch(report -> report.contains("[late]"));
+    }
+
+    @Test
     void test_without_faults_lists_what_it_has_tolerated() throws IOException {
         assertThat(samples.failures("tolerates")).isEmpty();
 

@@ -106,6 +106,12 @@ class DenseSamples {
         sim.run();
     }
 
+    @SimTest(seeds = 8)
+    void ignored_assertion(Sim sim) {
+        sim.ignoreViolation("[early]");
+        two_assertions(sim);
+    }
+
     /** Compacts itself after more appends than a test makes. */
     public static final class Journal {
         private long appends;
