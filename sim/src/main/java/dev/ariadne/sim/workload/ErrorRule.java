@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.schedule.HeldTime;
 import dev.ariadne.sim.thread.Stacks;
@@ -56,10 +57,12 @@ final class ErrorRule {
         }
     }
 
+    /** A connection that was lost silently stays lost, so that fault never ends. */
     private boolean hasFaultSince(long time) {
         return held.hasStalledSince(time)
                 || harness.hasUnlistedFaults()
-                || harness.faults().begun().stream().anyMatch(fault -> fault.end() >= time);
+                || harness.faults().begun().stream()
+                        .anyMatch(fault -> fault.end() >= time || fault.fault() instanceof Fault.BlackHole);
     }
 
     /** Must be called when a recovery has accepted failures because the reference run has some too. */
