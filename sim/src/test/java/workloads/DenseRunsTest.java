@@ -71,7 +71,7 @@ class DenseRunsTest {
     }
 
     @Test
-    void test_without_faults_lists_what_it_has_tolerated() throws IOException {
+    void test_without_faults_lists_its_tolerated_errors() throws IOException {
         assertThat(samples.failures("tolerates")).isEmpty();
 
         assertThat(samples.summary("tolerates").replaceAll("java:\\d+", "java"))

@@ -38,7 +38,7 @@ public final class SweepSummary {
         return Stream.concat(faultLines().stream(), gapLines().stream()).toList();
     }
 
-    /** Returns what the sweep has tried, or no lines if the test requests no faults. */
+    /** Returns the lines about the sweep's progress, or no lines if the test requests no faults. */
     public List<String> faultLines() {
         if (report.runs() == 0) {
             return List.of();

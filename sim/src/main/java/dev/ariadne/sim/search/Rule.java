@@ -2,7 +2,7 @@ package dev.ariadne.sim.search;
 
 import java.util.Locale;
 
-/** The rules by which the sweep chooses faults. The results of a batch name the rules of each failure's first run, which shows what each rule is worth. */
+/** The rules by which the sweep chooses faults. The results of a batch name the rules of each failure's first run, so that a benchmark can count the bugs of each rule. */
 public enum Rule {
     AT_STEP,
     AROUND_TIMEOUT,
