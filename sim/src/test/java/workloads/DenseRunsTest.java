@@ -57,6 +57,12 @@ class DenseRunsTest {
     }
 
     @Test
+    void declared_limit_keeps_stalls_from_reaching_a_later_timer() {
+        assertThat(samples.failures("double_release_with_short_stalls")).isEmpty();
+        assertThat(samples.failures("double_release_with_short_faults")).isEmpty();
+    }
+
+    @Test
     void later_runs_step_over_a_known_assertion() {
         assertThat(samples.failures("two_assertions", "shrink=0", "dense=false"))
                 .satisfiesExactly(

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,6 +91,19 @@ class DenseSamples {
     void double_release_without_dense_runs(Sim sim) {
         requests(sim, false).withoutDenseRuns();
         sim.run();
+    }
+
+    @SimTest(seeds = 8, strict = true)
+    void double_release_with_short_stalls(Sim sim) {
+        sim.holdThreads(ofSeconds(1));
+        double_release(sim);
+    }
+
+    @SimTest(seeds = 8, strict = true)
+    void double_release_with_short_faults(Sim sim) {
+        sim.server("server", Echo.class);
+        requests(sim, false);
+        sim.run(Faults.of(FaultKind.PAUSE).lasting(ofSeconds(1)));
     }
 
     @SimTest(seeds = 8, strict = true)

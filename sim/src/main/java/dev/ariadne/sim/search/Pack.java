@@ -4,7 +4,6 @@ import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.search.Script.Line;
-import dev.ariadne.sim.world.Draws;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The trials of one run. They follow each other, with time for the system to recover between them. */
@@ -55,9 +53,6 @@ final class Pack {
     private final Function<Trial, Long> startOf;
     private final Map<Trial, Long> starts = new LinkedHashMap<>();
     private List<Placed> placed;
-
-    /** The time from the first trial's effect to a second crash, or 0 for none. */
-    private long secondCrashNanos;
 
     /** @param startOf returns the offset at which a trial would start in a run of its own */
     Pack(Trial first, Function<Trial, Long> startOf) {
@@ -140,17 +135,6 @@ final class Pack {
                 + group.phase().gap();
     }
 
-    /**
-     * Lets a power loss follow a single crash soon. The damage of a recovery is often temporary, because the next sync or snapshot repairs it. Has no
-     * effect on other faults.
-     */
-    void crashAgain(Draws draws) {
-        if (group.label().equals(StepFaults.KILL) || group.label().equals(StepFaults.POWER_LOSS)) {
-            secondCrashNanos = 1
-                    + draws.nextLong(Math.max(1, group.phase().space().timing().window() / 8));
-        }
-    }
-
     Trial.Group group() {
         return group;
     }
@@ -166,9 +150,8 @@ final class Pack {
                 .mapToLong(line -> line.offset()
                         + FaultVariants.immediate(line.fault()).duration().orElse(0))
                 .reduce(exact == null ? placed.get(placed.size() - 1).end() : 0, Math::max);
-        List<Rule> rules = Stream.concat(
-                        placed.stream().map(each -> each.trial.rule()),
-                        secondCrashNanos > 0 ? Stream.of(Rule.SECOND_CRASH) : Stream.empty())
+        List<Rule> rules = placed.stream()
+                .map(each -> each.trial.rule())
                 .distinct()
                 .sorted()
                 .toList();
@@ -181,34 +164,24 @@ final class Pack {
         Phase phase = group.phase();
         long last = phase.space().timing().window() - 1;
         Fault fault = FaultVariants.immediate(lines.get(lines.size() - 1).fault());
-        if (phase.endsEarly()) {
-            return lines;
-        } else if (FaultVariants.groupOf(fault) == FaultVariants.Group.DISK) {
+        if (!phase.endsEarly() && FaultVariants.groupOf(fault) == FaultVariants.Group.DISK) {
             // The damage of a disk error often stays hidden while the process has its data in memory.
             // A later snapshot can remove it, so each error is followed by a restart.
             for (int i = 0; i < placed.size(); i++) {
                 long delay = i == placed.size() - 1 ? 2 * phase.gap() : 2 * phase.gap() / 3;
-                crash(group.machine(), StepFaults.KILL, Math.min(placed.get(i).end() + delay, last))
-                        .ifPresent(lines::add);
+                crash(Math.min(placed.get(i).end() + delay, last)).ifPresent(lines::add);
             }
-        } else if (secondCrashNanos > 0) {
-            long offset = placed.get(0).end() + secondCrashNanos;
-            int machine = group.machine() == Trial.Group.ANY_MACHINE
-                    ? phase.space().victims().get(0)
-                    : group.machine();
-            crash(machine, StepFaults.POWER_LOSS, Math.min(offset, last)).ifPresent(lines::add);
         }
         return lines;
     }
 
-    /** Returns a crash of the preferred kind, or else of the other kind if the test has requested only that one. */
-    private Optional<Line> crash(int machine, String preferred, long offset) {
+    /** Returns a kill of the group's machine, or a power loss if the test has requested only that kind of crash. */
+    private Optional<Line> crash(long offset) {
         Phase phase = group.phase();
-        return StepFaults.instantFaultsOf(
-                        machine, phase.space(), phase.durations().usual())
+        return StepFaults.crashesOf(
+                        group.machine(), phase.space(), phase.durations().usual())
                 .stream()
-                .filter(choice -> !choice.label().equals(StepFaults.CLOCK_BACK))
-                .min(Comparator.comparing(choice -> !choice.label().equals(preferred)))
+                .min(Comparator.comparing(choice -> !choice.label().equals(StepFaults.KILL)))
                 .map(choice -> choice.at(offset));
     }
 }

@@ -20,12 +20,6 @@ final class Ranks {
     /** The faults whose effect an earlier fault usually includes, as a disk stall includes a pause at a disk call. */
     static final int LAST = 3;
 
-    /** Two faults at fixed times, and the final power loss. They follow the single faults, which are easier to explain. */
-    static final int COMBINATION = 2;
-
-    /** Each pair at a rare step needs a run of its own, so it follows all single faults at that step. */
-    static final int RARE_STEP = 4;
-
     static final int NO_DELAY = 0;
 
     /** The delay for a step whose source lines an earlier step shares, such as the second write of one call. */

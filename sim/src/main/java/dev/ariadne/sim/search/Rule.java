@@ -10,11 +10,9 @@ public enum Rule {
     AFTER_FAULT,
     HANDOVER,
     TIMED_OUTAGE,
-    TIMED_PAIR,
-    FINAL_POWER_LOSS,
-    RARE_STEP,
+
     DISK_CALL,
-    SECOND_CRASH,
+
     MIXED;
 
     public String label() {

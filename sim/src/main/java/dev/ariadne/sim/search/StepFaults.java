@@ -28,7 +28,7 @@ final class StepFaults {
 
     static final String KILL = "kill";
     static final String POWER_LOSS = "power loss";
-    static final String CLOCK_BACK = "wall clock back";
+
     static final String PAUSE = "pause";
     static final String RECEIVER_PAUSE = "pause of the receiver";
     static final String PARTITION = "partition";
@@ -95,11 +95,11 @@ final class StepFaults {
         return faults.choices;
     }
 
-    /** Returns the short crashes of a victim and the backward step of its wall clock. */
-    static List<Choice> instantFaultsOf(int machine, FaultSpace space, long outage) {
+    /** Returns the short crashes of a victim. */
+    static List<Choice> crashesOf(int machine, FaultSpace space, long outage) {
         StepFaults faults = new StepFaults(space, machine, outage);
         faults.addCrashes(Ranks.LATE);
-        faults.add(CLOCK_BACK, Ranks.LATE, new Fault.SetClock(machine, -outage), FaultKind.WALL_CLOCK);
+
         return faults.choices;
     }
 
@@ -133,7 +133,7 @@ final class StepFaults {
             addPartitions();
             add("clock jump", Ranks.LATE, new Fault.SkipClock(machine, outage), FaultKind.CLOCK_JUMP);
             add("wall clock forward", Ranks.LATE, new Fault.SetClock(machine, outage), FaultKind.WALL_CLOCK);
-            add(CLOCK_BACK, Ranks.LATE, new Fault.SetClock(machine, -outage), FaultKind.WALL_CLOCK);
+            add("wall clock back", Ranks.LATE, new Fault.SetClock(machine, -outage), FaultKind.WALL_CLOCK);
         }
         if (peer != machine && space.victims().contains(peer)) {
             // The receiver then acts on a message that has become old, such as the grant of a lease.

@@ -123,11 +123,6 @@ final class TrialFinder {
                                 && !visits.step().isDisk())
                         .toList();
                 TimedTrials.of(phase, sends, seed).forEach(sink);
-                List<StepVisits> steps = all.stream()
-                        .filter(visits -> visits.window() == phase.window())
-                        .toList();
-                RareStepTrials.of(phase, steps, windows.get(phase.window()).from(), seed)
-                        .forEach(sink);
             }
             addDiskCalls(phase, windows.get(phase.window()).from(), all, run, seed);
         }

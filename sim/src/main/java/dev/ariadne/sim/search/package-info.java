@@ -35,7 +35,7 @@
  *   <li>A run without faults records the steps, the timeouts and the length of each fault window, which is a {@code Phase}.
  *   <li>{@code TrialFinder} derives the trials. {@code StepFaults} lists the faults that suit a step, and {@code Durations} adds outages around
  *       the timeouts. It also adds one of several minutes, because the simulator cannot see a deadline that a program only compares with its clock.
- *       {@code TimedTrials} adds the faults that need no step, {@code RareStepTrials} adds pairs of faults, and {@code DiskCallTrials} covers
+ *       {@code TimedTrials} adds the faults that need no step, and {@code DiskCallTrials} covers
  *       the machines without steps, such as native servers.
  *   <li>{@code TrialQueue} orders the trials by the {@code SweepProgress} of earlier jobs, by their stages, and by their {@code Ranks}.
  *       It lets the faults and machines take turns, so that a small budget is spread

@@ -57,12 +57,20 @@ final class ErrorRule {
         }
     }
 
-    /** A connection that was lost silently stays lost, so that fault never ends. */
     private boolean hasFaultSince(long time) {
         return held.hasStalledSince(time)
                 || harness.hasUnlistedFaults()
                 || harness.faults().begun().stream()
-                        .anyMatch(fault -> fault.end() >= time || fault.fault() instanceof Fault.BlackHole);
+                        .anyMatch(fault -> fault.end() >= time || isPermanent(FaultVariants.immediate(fault.fault())));
+    }
+
+    /** Returns whether a fault leaves a lost connection, corrupted data or a wrong clock, which the program may first notice much later. */
+    private static boolean isPermanent(Fault fault) {
+        return fault instanceof Fault.BlackHole
+                || fault instanceof Fault.BitRot
+                || fault instanceof Fault.MisdirectedWrite
+                || fault instanceof Fault.Wipe
+                || fault instanceof Fault.SetClock;
     }
 
     /** Must be called when a recovery has accepted failures because the reference run has some too. */
