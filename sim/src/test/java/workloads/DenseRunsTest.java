@@ -52,6 +52,11 @@ class DenseRunsTest {
     }
 
     @Test
+    void failed_connects_of_dense_rounds_are_not_a_busy_loop() {
+        assertThat(samples.failures("probes_closed_ports")).isEmpty();
+    }
+
+    @Test
     void workload_can_turn_dense_runs_off() {
         assertThat(samples.failures("double_release_without_dense_runs")).isEmpty();
     }
@@ -71,6 +76,21 @@ class DenseRunsTest {
     }
 
     @Test
+    void known_assertion_inside_an_exception_causes_no_further_findings() {
+        assertThat(samples.failures("wrapped_assertion", "shrink=0", "dense=false"))
+                .singleElement()
+                .asString()
+                .contains("planted");
+    }
+
+    @Test
+    void race_between_the_tasks_of_one_operation_is_explained() {
+        assertThat(samples.report("opens_while_closing", "failures=1"))
+                .startsWith("Race on ")
+                .contains("app-worker-1-task-2");
+    }
+
+    @Test
     void ignored_assertion_is_not_stepped_over() {
         assertThat(samples.failures("ignored_assertion", "shrink=0", "dense=false"))
                 .noneMatch(report -> report.contains("[late]"));
@@ -85,9 +105,9 @@ class DenseRunsTest {
                         "Tolerated: DenseSamples.java caught a failed write and continued: NoSuchFileException",
                         "Tolerated: An attempt of reader failed before any fault, with NoSuchFileException",
                         "Tolerated: app logged ERROR cannot append app-1 (-Dsim.seed=1)",
-                        "Tolerated: The counter at DenseSamples.java reached ",
+                        "Not tested: The counter at DenseSamples.java reached ",
                         "but never its threshold of 5000",
-                        "Tolerated: The test class never calls Journal.truncate",
+                        "Not tested: The test class never calls Journal.truncate",
                         "coverage.html");
     }
 

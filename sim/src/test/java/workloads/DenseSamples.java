@@ -2,15 +2,21 @@ package workloads;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.workload.Concurrently;
 import dev.ariadne.sim.workload.Workload;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -102,8 +108,9 @@ class DenseSamples {
     @SimTest(seeds = 8, strict = true)
     void double_release_with_short_faults(Sim sim) {
         sim.server("server", Echo.class);
+        sim.workload("user", id -> Echo.once(id, 2_000)).threads(1);
         requests(sim, false);
-        sim.run(Faults.of(FaultKind.PAUSE).lasting(ofSeconds(1)));
+        sim.run(Faults.of(FaultKind.PAUSE).during(ofSeconds(4)).lasting(ofSeconds(1)));
     }
 
     @SimTest(seeds = 8, strict = true)
@@ -125,6 +132,41 @@ class DenseSamples {
     void ignored_assertion(Sim sim) {
         sim.ignoreViolation("[early]");
         two_assertions(sim);
+    }
+
+    @SimTest(seeds = 8, strict = true)
+    void wrapped_assertion(Sim sim) {
+        sim.workload("app", id -> {
+            throw new ExecutionException(new AssertionError("planted"));
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 8, strict = true)
+    void opens_while_closing(Sim sim) {
+        sim.workload("app", id -> {
+                    AtomicBoolean isClosed = new AtomicBoolean();
+                    AtomicInteger sessions = new AtomicInteger();
+                    Concurrently.run(() -> sessions.addAndGet(isClosed.get() ? 0 : 1), () -> {
+                        isClosed.set(true);
+                        sessions.set(0);
+                    });
+                    assertThat(sessions).as("sessions after close").hasValue(0);
+                })
+                .threads(1);
+        sim.run();
+    }
+
+    @SimTest(seeds = 8, strict = true)
+    void probes_closed_ports(Sim sim) {
+        sim.workload("app", id -> {
+                    for (int port : List.of(7000, 7001)) {
+                        assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
+                                .isInstanceOf(IOException.class);
+                    }
+                })
+                .threads(1);
+        sim.run();
     }
 
     /** Compacts itself after more appends than a test makes. */

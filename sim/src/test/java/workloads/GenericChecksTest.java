@@ -486,6 +486,27 @@ class GenericChecksTest {
                 .startsWith("TRAFFIC_COLLAPSE: After the faults, app sends 0 bytes");
     }
 
+    /** The sizes vary without faults too, and the operations after an outage happen to be small. */
+    static void sendsSmallRequestsLast(Sim sim) {
+        AtomicInteger calls = new AtomicInteger();
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        against(sim, () -> id -> {
+            int call = calls.incrementAndGet();
+            try {
+                Echo.once(call == 1 || (call > 15 && !hasFailed.get()) ? id.repeat(200) : id, TIMEOUT);
+            } catch (IOException e) {
+                hasFailed.set(true);
+                throw e;
+            }
+        });
+        killServer(sim);
+    }
+
+    @Test
+    void series_of_small_operations_is_not_a_collapse() {
+        assertThat(warnings("sendsSmallRequestsLast", 1)).isEmpty();
+    }
+
     static void reconnectsAtOnce(Sim sim) {
         Machine server = sim.server("server", Echo.class);
         sim.awaitReady();

@@ -11,8 +11,10 @@ import com.google.common.collect.ImmutableList;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.Faults;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -31,6 +33,26 @@ class SeveralBugsSamples {
                 })
                 .threads(1);
         sim.run(Faults.of(BLACK_HOLE).during(ofSeconds(4)));
+    }
+
+    /** The client stops sending after its first failure, so a probe would find no connection in use. */
+    @SimTest(seeds = 8)
+    void stays_offline(Sim sim) {
+        AtomicBoolean isOffline = new AtomicBoolean();
+        sim.server("server", Echo.class);
+        sim.workload("app", id -> {
+                    if (isOffline.get()) {
+                        throw new IOException("offline");
+                    }
+                    try {
+                        Echo.once(id, 500);
+                    } catch (IOException e) {
+                        isOffline.set(true);
+                    }
+                })
+                .threads(1)
+                .probeCapacity();
+        sim.run(Faults.of(KILL).during(ofSeconds(4)));
     }
 
     /** A thread that runs only code of Guava dies in every run, before the test's own check can fail. */

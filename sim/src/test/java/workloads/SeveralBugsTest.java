@@ -28,6 +28,14 @@ class SeveralBugsTest {
     }
 
     @Test
+    void failed_recovery_is_not_also_reported_as_lost_capacity() {
+        assertThat(samples.failures("stays_offline", "shrink=0", "dense=false"))
+                .singleElement()
+                .asString()
+                .startsWith("No recovery");
+    }
+
+    @Test
     void dying_thread_of_a_library_fails_the_test_but_does_not_end_the_search() {
         assertThat(samples.failures("dying_thread_and_lost_state", "shrink=0"))
                 .satisfiesExactly(

@@ -156,7 +156,7 @@ class DocumentedBlocksTest {
                     spring-boot.md | Anomaly | example
                     linux.md | @SimTest | ServersTest
                     linux.md | .ci/ | .ci/nightly
-                    races.md | Likely cause | example
+                    races.md |  | example
                     raft.md | mvn -P mutation | by hand
                     raft.md | cp -r | .ci/checks/template
                     raft.md | mvn -q compile | by hand

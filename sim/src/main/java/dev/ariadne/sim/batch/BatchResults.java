@@ -341,7 +341,7 @@ public final class BatchResults {
         if (dataRaceRuns > 0 && statistics.failures() == 0) {
             lines.add("Data races: " + Sentences.count(dataRaceRuns, "further run") + " passed");
         }
-        tolerated.lines().forEach(entry -> lines.add("Tolerated: " + entry));
+        lines.addAll(tolerated.summary());
         if (codeCoverage != null) {
             lines.addAll(new SweepSummary(codeCoverage).gapLines());
         }

@@ -13,6 +13,7 @@ import dev.ariadne.sim.schedule.Thresholds;
 import dev.ariadne.sim.story.Abbreviation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ToleratedList {
     private static final int ENTRIES_MAX = 5;
     private static final int WIDTH = 200;
+    private static final Set<Kind> GAPS = EnumSet.of(Kind.UNREACHED_THRESHOLD, Kind.UNCALLED_METHODS);
 
     /** Bounds the memory for a program whose error messages never repeat. */
     private static final int ERRORS_MAX = 1_000;
@@ -80,8 +82,24 @@ final class ToleratedList {
         thresholds.merge(comparison.line, entry, (earlier, later) -> later.rank < earlier.rank ? later : earlier);
     }
 
-    /** Returns the best entry of each kind, and then further entries until the list is full. A built-in scenario has oracles instead. */
     List<String> lines() {
+        return entries().stream().map(this::describe).toList();
+    }
+
+    /** Returns the lines with a label that distinguishes an error from a gap in the test. */
+    List<String> summary() {
+        return entries().stream()
+                .map(entry -> (GAPS.contains(entry.kind) ? "Not tested: " : "Tolerated: ") + describe(entry))
+                .toList();
+    }
+
+    private String describe(Entry entry) {
+        return Abbreviation.middle(entry.text.replaceAll("\\s+", " "), WIDTH)
+                + (entry.run == null ? "" : " (" + entry.run.argument(runner) + ")");
+    }
+
+    /** Returns the best entry of each kind, and then further entries until the list is full. A built-in scenario has oracles instead. */
+    private List<Entry> entries() {
         if (!hasMachines || runner.hasCompletePlans()) {
             return List.of();
         }
@@ -98,8 +116,6 @@ final class ToleratedList {
                 .sorted(Comparator.comparingInt(entry -> byKind.get(entry.kind).indexOf(entry)))
                 .limit(ENTRIES_MAX)
                 .sorted(Comparator.comparing(Entry::kind))
-                .map(entry -> Abbreviation.middle(entry.text.replaceAll("\\s+", " "), WIDTH)
-                        + (entry.run == null ? "" : " (" + entry.run.argument(runner) + ")"))
                 .toList();
     }
 }

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.URL;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +27,7 @@ final class UncalledMethods {
     private static final Pattern NOT_TESTED = Pattern.compile(
             "(\\[|javax?\\.|jdk\\.|com\\.sun\\.|kotlin\\.|dev\\.ariadne\\.(sim|checker)\\.).*|.*(Builder|Config|Configuration|Options|Settings|Logger)");
     private static final Pattern NOT_OPERATIONS =
-            Pattern.compile("(get|set|is|has|with|to)[A-Z].*|equals|hashCode|.*[$-].*");
+            Pattern.compile("(get|set|is|has|with|to)[A-Z].*|equals|hashCode|_.*|.*[$-].*");
 
     private UncalledMethods() {}
 
@@ -34,7 +35,11 @@ final class UncalledMethods {
     static List<String> of(Class<?> test) {
         try {
             SetMultimap<Class<?>, String> called = callsOf(test);
+            // A test of the project's own classes uses libraries only as tools.
+            boolean callsOwnTypes =
+                    called.keySet().stream().anyMatch(type -> isInFolder(type) && !type.isNestmateOf(test));
             return called.keySet().stream()
+                    .filter(type -> !callsOwnTypes || isInFolder(type))
                     .sorted(Comparator.comparingLong(type -> -operationsOf(type)
                             .filter(called.get(type)::contains)
                             .count()))
@@ -46,11 +51,19 @@ final class UncalledMethods {
         }
     }
 
+    private static boolean isInFolder(Class<?> type) {
+        URL file = type.getResource(fileOf(type));
+        return file != null && file.getProtocol().equals("file");
+    }
+
+    private static String fileOf(Class<?> type) {
+        return "/" + type.getName().replace('.', '/') + ".class";
+    }
+
     private static SetMultimap<Class<?>, String> callsOf(Class<?> test) throws IOException, ClassNotFoundException {
         SetMultimap<Class<?>, String> called = LinkedHashMultimap.create();
         for (Class<?> member : test.getNestMembers()) {
-            try (InputStream file =
-                    member.getResourceAsStream("/" + member.getName().replace('.', '/') + ".class")) {
+            try (InputStream file = member.getResourceAsStream(fileOf(member))) {
                 for (String method :
                         file == null ? List.<String>of() : References.methodsCalledBy(file.readAllBytes())) {
                     String owner = method.substring(0, method.indexOf('.')).replace('/', '.');

@@ -1,8 +1,9 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.machine.RunningProcess;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /** Detects operations that still succeed after the faults but no longer send their data, for example because they only fill a buffer. */
 final class TrafficCheck {
@@ -30,10 +31,7 @@ final class TrafficCheck {
     }
 
     private Totals totals() {
-        long bytes = RunningProcess.of(load.workload.machine)
-                .map(process -> process.sockets().sentBytes())
-                .orElse(0L);
-        return new Totals(bytes, load.workload.acknowledged.size());
+        return new Totals(load.sentBytes(), load.workload.acknowledged.size());
     }
 
     void faultsEnded() {
@@ -47,7 +45,7 @@ final class TrafficCheck {
         if (load.isEmbedded || before.isEmpty() || after.isEmpty()) {
             return; // a crash resets the count of bytes
         } else if (harness.reference().isBeingMeasured()) {
-            harness.reference().put(load.measurement(BYTES), after.getAsLong());
+            harness.reference().put(load.measurement(BYTES), leastBytesPerSuccess(after.getAsLong()));
         } else if (2 * after.getAsLong() <= before.getAsLong() && before.getAsLong() > 0) {
             long usual = harness.reference().get(load.measurement(BYTES)).orElse(0);
             if (4 * after.getAsLong() < usual) {
@@ -55,9 +53,18 @@ final class TrafficCheck {
                         .raise(
                                 GenericCheck.TRAFFIC_COLLAPSE,
                                 "After the faults, " + load.workload.name + " sends " + after.getAsLong()
-                                        + " bytes for each successful operation, but " + usual
+                                        + " bytes for each successful operation, but at least " + usual
                                         + " without faults. The operations may no longer have an effect.");
             }
         }
+    }
+
+    /** Operations differ in size, and a recovery has only a few. It is therefore compared with the quietest series of that length in the reference run. */
+    private long leastBytesPerSuccess(long ofLastSeries) {
+        List<Long> sent = load.bytesAtSuccesses;
+        int length = (int) (totals().successes - atEndOfFaults.successes);
+        return IntStream.range(length, sent.size())
+                .mapToLong(end -> (sent.get(end) - sent.get(end - length)) / length)
+                .reduce(ofLastSeries, Math::min);
     }
 }

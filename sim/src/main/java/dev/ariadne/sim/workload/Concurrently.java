@@ -1,0 +1,66 @@
+package dev.ariadne.sim.workload;
+
+import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.machine.Task;
+import dev.ariadne.sim.thread.SimThread;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/** Lets calls race within one operation, for example a request and the {@code close} of its client. */
+public final class Concurrently {
+    private Concurrently() {}
+
+    /**
+     * Runs each task in a new thread, and waits for all of them. Call this method on a machine, such as in the operation of a {@link Workload}.
+     *
+     * @throws Exception the unwrapped failure of a task, with the other failures as suppressed exceptions. An assertion or a programming error takes
+     *     precedence, so that an ordinary failure cannot hide it.
+     */
+    public static void run(Task... tasks) throws Exception {
+        CountDownLatch start = new CountDownLatch(1);
+        List<FutureTask<?>> results = new ArrayList<>();
+        for (Task task : tasks) {
+            FutureTask<?> result = new FutureTask<>(() -> {
+                start.await();
+                task.run();
+                return null;
+            });
+            results.add(result);
+            new Thread(result, Thread.currentThread().getName() + "-task-" + results.size()).start();
+        }
+        start.countDown();
+        List<Throwable> failures = new ArrayList<>();
+        for (FutureTask<?> result : results) {
+            try {
+                result.get();
+            } catch (ExecutionException e) {
+                failures.add(Objects.requireNonNull(e.getCause()));
+            }
+        }
+        if (!failures.isEmpty()) {
+            throwWorst(failures);
+        }
+    }
+
+    private static void throwWorst(List<Throwable> failures) throws Exception {
+        Throwable worst = SimThread.simulate(() -> Collections.max(
+                failures,
+                Comparator.comparing((Throwable failure) -> failure instanceof Error)
+                        .thenComparing(RunningProcess::isProgrammingError)));
+        for (Throwable failure : failures) {
+            if (!failure.equals(worst)) {
+                worst.addSuppressed(failure);
+            }
+        }
+        if (worst instanceof Error error) {
+            throw error;
+        }
+        throw (Exception) worst;
+    }
+}
