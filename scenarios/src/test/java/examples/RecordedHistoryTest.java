@@ -71,7 +71,7 @@ class RecordedHistoryTest {
         return sim.server("server", RegisterServer.class).readyOnPort(7000);
     }
 
-    @SimTest(seeds = 5)
+    @SimTest(seeds = 5, strict = true)
     void register_is_linearizable(Sim sim) {
         sim.server("server", RegisterServer.class).readyOnPort(7000);
 
@@ -90,7 +90,7 @@ class RecordedHistoryTest {
         Linearizability.assertHolds(Models.register(), history);
     }
 
-    @SimTest(seeds = 5)
+    @SimTest(seeds = 5, strict = true)
     void timeouts_and_a_killed_client_leave_the_history_linearizable(Sim sim) {
         Machine server = addServer(sim);
         Recorder history = new Recorder(sim.world()::now);
@@ -115,7 +115,7 @@ class RecordedHistoryTest {
                 .hasSize(40);
     }
 
-    @SimTest(seeds = 2)
+    @SimTest(seeds = 2, strict = true)
     void restart_of_an_in_memory_server_is_reported_as_a_lost_write(Sim sim) {
         Machine server = addServer(sim);
         Recorder history = new Recorder();
@@ -130,7 +130,7 @@ class RecordedHistoryTest {
                 .hasMessageStartingWith("The history is not linearizable: lost write.\n");
     }
 
-    @SimTest(seeds = 2)
+    @SimTest(seeds = 2, strict = true)
     void summary_counts_recorded_operations_separately_from_attempts(Sim sim) {
         Recorder history = new Recorder().treatAsFailed(NumberFormatException.class);
         sim.clients(2, client -> {

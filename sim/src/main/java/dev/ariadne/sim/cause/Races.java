@@ -29,6 +29,9 @@ public final class Races {
     private static final int ROWS_MAX = 12;
     private static final int CONFLICTING_ROWS_MAX = 4;
 
+    /** The simulated time of a thread's shortest turn. */
+    private static final long TURN_NANOS = 1_000;
+
     /** Each reversal costs several runs. */
     private static final int REVERSALS_MAX = 4;
 
@@ -137,7 +140,7 @@ public final class Races {
                         .thenComparingInt(each -> each.other().number())
                         .reversed())
                 .limit(wakeUp.isPresent() ? 0 : REVERSALS_MAX)
-                .filter(each -> isDecisive(each, reversal))
+                .filter(each -> !isAmbiguous(each) && isDecisive(each, reversal))
                 .findFirst();
         Activity main = wakeUp.or(() -> conflict.map(Conflict::hold))
                 .orElseGet(() -> Collections.max(
@@ -208,6 +211,19 @@ public final class Races {
                 .max(Comparator.comparing((Conflict each) -> isOfFailingStatement(each.other()))
                         .thenComparingLong(each -> each.other().time())
                         .thenComparingInt(each -> -each.other().number()));
+    }
+
+    /**
+     * A thread whose hold has ended still waits for its turn. If several threads overtake it then, a shorter hold reverses all their steps at once, so
+     * that experiment cannot distinguish the decisive step from a harmless one.
+     */
+    private boolean isAmbiguous(Conflict conflict) {
+        long end = conflict.hold().time() + conflict.hold().position();
+        Set<ThreadId> threads = new LinkedHashSet<>();
+        return !isOfFailingStatement(conflict.other())
+                && conflictingSteps(conflict.hold()).stream()
+                        .filter(step -> step.time() >= end - TURN_NANOS && threads.add(ThreadId.of(step)))
+                        .anyMatch(first -> !place(first).equals(place(conflict.other())));
     }
 
     private boolean isDecisive(Conflict conflict, Reversal reversal) {

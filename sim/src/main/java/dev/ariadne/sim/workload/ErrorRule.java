@@ -85,7 +85,7 @@ final class ErrorRule {
         harness.alarms()
                 .suspect(
                         GenericCheck.FAILURE_WITHOUT_FAULT,
-                        detail + " If the failure is intended, declare it with Workload.expecting.",
+                        detail + "\nIf the failure is intended, declare it with Workload.expecting.",
                         Stacks.of(failure.thrown()),
                         failure.thrown());
     }
