@@ -129,7 +129,7 @@ record_pass() {
   [[ ! $2 || $2 != "$(inputs "${@:3}")" ]] || echo "$2 $conditions $1" >>"$passed"
 }
 
-# found_by RESULTS: prints the parts of the search that have found the failures in a results.json.
+# found_by RESULTS...: prints the parts of the search that have found the failures in the given results.json files.
 found_by() {
-  tr -d ' \n' <"$1" | grep -o '"foundBy":\[[^]]*' | cut -d '[' -f 2 | tr -d '"' | paste -sd ' '
+  cat "$@" | tr -d ' \n' | grep -o '"foundBy":\[[^]]*' | cut -d '[' -f 2 | tr -d '"' | paste -sd ' '
 }

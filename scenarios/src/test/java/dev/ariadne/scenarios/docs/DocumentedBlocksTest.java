@@ -92,7 +92,7 @@ class DocumentedBlocksTest {
                     benchmarks.md | mvn -q -pl raft -Pbench | by hand
                     benchmarks.md | mvn -f scenarios/jetcd.xml | by hand
                     benchmarks.md | .ci/measure/incidents | .ci/nightly
-                    benchmarks.md | .ci/measure/shipped-bugs | .ci/nightly
+                    benchmarks.md | .ci/measure/shipped-bugs | by hand
                     benchmarks.md | .ci/nightly | by hand
                     benchmarks.md | .ci/measure/availability | by hand
                     benchmarks.md | .ci/measure/search-speed | by hand
