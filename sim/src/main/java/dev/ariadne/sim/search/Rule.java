@@ -10,9 +10,7 @@ public enum Rule {
     AFTER_FAULT,
     HANDOVER,
     TIMED_OUTAGE,
-
     DISK_CALL,
-
     MIXED;
 
     public String label() {

@@ -28,7 +28,6 @@ final class StepFaults {
 
     static final String KILL = "kill";
     static final String POWER_LOSS = "power loss";
-
     static final String PAUSE = "pause";
     static final String RECEIVER_PAUSE = "pause of the receiver";
     static final String PARTITION = "partition";
@@ -99,7 +98,6 @@ final class StepFaults {
     static List<Choice> crashesOf(int machine, FaultSpace space, long outage) {
         StepFaults faults = new StepFaults(space, machine, outage);
         faults.addCrashes(Ranks.LATE);
-
         return faults.choices;
     }
 
