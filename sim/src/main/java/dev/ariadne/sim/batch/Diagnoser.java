@@ -50,13 +50,15 @@ public final class Diagnoser {
     /** A run without machines has no experiments, and needs only the time for its trace. */
     private static final int WITHOUT_MACHINES_PERCENT = 95;
 
+    private static final String PURPOSE = "for the report of a failure";
+
     private final Runner runner;
     private final Options options;
     private final long shrinkBudget;
     private final int inevitabilityRuns;
     private final int threads;
     private boolean isFlaky;
-    private Deadline deadline = Deadline.none();
+    private Deadline deadline;
 
     /** @param shrinkBudget the value of {@code -Dsim.shrink}, which is zero if failures are not shrunk */
     public Diagnoser(Runner runner, long shrinkBudget, Options options) {
@@ -65,6 +67,11 @@ public final class Diagnoser {
         this.shrinkBudget = shrinkBudget;
         inevitabilityRuns = options.inevitabilityRuns();
         threads = options.threads();
+        // The flags of the command line limit only the search.
+        deadline = options.isCommandLine()
+                ? Deadline.none()
+                : Deadline.after(options.time())
+                        .or(Deadline.afterCpuTime(options.duration(SimOption.CPU, Options.UNLIMITED)));
     }
 
     /** Declares that the test has threads and no faults, and passes on other seeds. A failure without thread switches can then be a race too. */
@@ -73,7 +80,10 @@ public final class Diagnoser {
         return this;
     }
 
-    /** Lets no run begin after a deadline. The diagnosis then has only the results of the earlier runs. */
+    /**
+     * Replaces the deadline of the options, which counts from the creation of this object. Only one run may begin after the deadline: the run that
+     * writes the failure's logs, trace and page.
+     */
     public Diagnoser until(Deadline end) {
         deadline = end;
         return this;
@@ -86,6 +96,10 @@ public final class Diagnoser {
 
     /** Like {@link #ofBatch(RunResult)}, and lists the runs that fail in the same place but may show another bug. */
     Diagnosis ofBatch(RunResult inBatch, SimilarFailures similar) {
+        return runner.withPurpose(PURPOSE, () -> repeatAndDiagnose(inBatch, similar));
+    }
+
+    private Diagnosis repeatAndDiagnose(RunResult inBatch, SimilarFailures similar) {
         // Other seeds ran beside this one and before it. The report must show the run that its replay command gives.
         RunResult alone =
                 inBatch.sim() == null || deadline.hasPassed() ? inBatch : runner.run(inBatch.seed(), inBatch.given());
@@ -109,7 +123,7 @@ public final class Diagnoser {
 
     /** Diagnoses a run that ran alone. */
     public Diagnosis ofRun(RunResult failed) {
-        return ofRun(failed, new SimilarFailures());
+        return runner.withPurpose(PURPOSE, () -> ofRun(failed, new SimilarFailures()));
     }
 
     private Diagnosis ofRun(RunResult failed, SimilarFailures similar) {
@@ -138,7 +152,7 @@ public final class Diagnoser {
      * @param command the command that replays the run
      */
     Diagnosis ofReplay(TracedRun replayed, String stem, ReplayLine command) {
-        return diagnose(replayed.result(), replayed, stem, command, newVariants());
+        return runner.withPurpose(PURPOSE, () -> diagnose(replayed.result(), replayed, stem, command, newVariants()));
     }
 
     /** Describes a failed run as it is, without further runs or files. */
@@ -174,10 +188,7 @@ public final class Diagnoser {
         Shrunk shrunk = FaultShrinking.shrink(forShrinking(variants, percent), whole, threads);
         shrunk = deadline.hasPassed() ? shrunk : FaultShrinking.resolveSteps(runner, shrunk);
         ReplayLine replay = commandOf(shrunk, whole, stem, command);
-        if (deadline.hasPassed()) {
-            runner.folder.write(stem + ".plan", PlanText.write(shrunk.run().plan()));
-            return Diagnosis.of(shrunk.run(), stem, replay).withRemark(lateness());
-        }
+        // This run ignores the deadline, because its files are often all that remains of a CI job.
         TracedRun traced = replayed == null || !shrunk.run().equals(whole) ? trace(shrunk, stem) : replayed;
         Examined ofFaults = Examined.of(shrunk, replay, traced, Optional.empty(), variants);
         Diagnosis diagnosis = describe(whole, withFewerSwitches(ofFaults, stem, variants), stem);
@@ -265,11 +276,7 @@ public final class Diagnoser {
             evidence.add(new Section(
                     Section.Kind.INVARIANT, "", Sentences.wrap("Invariant: " + invariant, Explanation.WIDTH)));
         }
-        String limit = shrinkBudget == 0
-                ? null
-                : "shrinking reached its limit, which " + options.name(SimOption.SHRINK) + "=" + 10 * shrinkBudget
-                        + " raises";
-        evidence.addAll(new PlanSections(whole, shrunk, shown, limit)
+        evidence.addAll(new PlanSections(whole, shrunk, shown, shrinkingLimit())
                 .list(runner, traced.chronicle(), conclusion.faultNotes()));
         evidence.addAll(conclusion.evidence());
         List<Section> remarks = new ArrayList<>();
@@ -283,10 +290,24 @@ public final class Diagnoser {
         }
         if (!traced.result().isSameRun(shrunk.run())) {
             String effect = failsAgain ? "failed again, but with other events" : "did not fail in the same way";
-            remarks.add(Section.remark(new Nondeterminism(runner, shrunk.run())
-                    .explain("The run is not deterministic: its replay " + effect + ".", 1)));
+            String finding = "The run is not deterministic: its replay " + effect + ".";
+            remarks.add(
+                    deadline.hasPassed()
+                            ? Section.remark(finding)
+                            : Section.remark(new Nondeterminism(runner, shrunk.run()).explain(finding, 1)));
         }
         return new Diagnosis(shown, stem, examined.replay(), traced, evidence, conclusion, remarks, Map.of());
+    }
+
+    /** Returns the reason why a plan may not be minimal, or null if failures are not shrunk. */
+    private @Nullable String shrinkingLimit() {
+        if (shrinkBudget == 0) {
+            return null;
+        }
+        return deadline.hasPassed()
+                ? "shrinking reached the deadline"
+                : "shrinking reached its limit, which " + options.name(SimOption.SHRINK) + "=" + 10 * shrinkBudget
+                        + " raises";
     }
 
     /** A system may assume that outages are short, and only its test can say so. A built-in scenario has no such setting. */

@@ -53,7 +53,7 @@ final class DebugCommands {
                 .append('\n')
                 .append(atFailure)
                 .append('\n');
-        String name = traced.result().seed() + ".debug.txt";
+        String name = diagnosis.stem() + ".debug.txt";
         runner.folder.write(name, file.toString());
         String option = BuildTool.current() == BuildTool.GRADLE ? SimOption.STOP_AT.variable() : "-Dsim.stopAt";
         names.add(0, EventStop.FAILURE);

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.run;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
@@ -29,10 +30,15 @@ final class LongSeeds {
         this.out = out;
     }
 
-    /** Returns a simulation whose runs are watched. */
-    Simulation watching(Simulation simulation) {
+    /**
+     * Returns a watched simulation for one run. If that run needs a reference run, it calls the simulation a second time.
+     *
+     * @param purpose distinguishes the run from others with the same seed; empty for an ordinary run
+     */
+    Simulation watching(Simulation simulation, String purpose) {
+        AtomicBoolean hasBegun = new AtomicBoolean();
         return sim -> {
-            Run run = new Run(sim);
+            Run run = new Run(sim, hasBegun.getAndSet(true) ? "reference run without faults" : purpose);
             runs.add(run);
             try {
                 simulation.run(sim);
@@ -48,6 +54,7 @@ final class LongSeeds {
 
     private final class Run {
         private final Sim sim;
+        private final String purpose;
         private final long begun = clock.getAsLong();
         private long printed = begun;
 
@@ -56,8 +63,9 @@ final class LongSeeds {
 
         private int samples;
 
-        Run(Sim sim) {
+        Run(Sim sim, String purpose) {
             this.sim = sim;
+            this.purpose = purpose;
         }
 
         void sample() {
@@ -67,9 +75,10 @@ final class LongSeeds {
             if (now - printed >= INTERVAL_NANOS) {
                 out.accept(String.format(
                         Locale.ROOT,
-                        "%s: seed %d has simulated %.3f s in %d s%s",
+                        "%s: seed %d%s has simulated %.3f s in %d s%s",
                         test,
                         sim.seed(),
+                        purpose.isEmpty() ? "" : " (" + purpose + ")",
                         sim.world().now() / 1e9,
                         (now - begun) / 1_000_000_000,
                         turns.isEmpty() ? "" : "; busiest threads: " + busiest()));

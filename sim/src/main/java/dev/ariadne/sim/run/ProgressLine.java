@@ -60,13 +60,19 @@ public final class ProgressLine {
             double rate = done / seconds();
             show(String.format(
                     Locale.ROOT,
-                    "%,d of %,d seeds, %.1f per second, %.0f s left, %d failed",
+                    "%,d of %,d seeds, %s, %.0f s left, %d failed",
                     done,
                     total,
-                    rate,
+                    speed(rate),
                     Math.max(0, Math.min((total - done) / rate, limitSeconds - seconds())),
                     failures));
         }
+    }
+
+    static String speed(double seedsPerSecond) {
+        return seedsPerSecond >= 1
+                ? String.format(Locale.ROOT, "%.1f per second", seedsPerSecond)
+                : String.format(Locale.ROOT, "%.1f s per seed", 1 / seedsPerSecond);
     }
 
     /** Returns whether enough time has passed since the last line. */

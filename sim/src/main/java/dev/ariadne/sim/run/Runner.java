@@ -131,6 +131,11 @@ public abstract class Runner {
         return new ProgressLine(runs, out, folder.test() + ": ", 10);
     }
 
+    /** Performs runs whose progress lines show a purpose, such as "warm-up". */
+    public <T> T withPurpose(String purpose, Supplier<T> runs) {
+        return runs.get();
+    }
+
     /** Called several times a second while runs are in progress. */
     protected void poll() {}
 

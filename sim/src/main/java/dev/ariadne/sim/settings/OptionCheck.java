@@ -36,6 +36,9 @@ public final class OptionCheck {
             SimOption.PLAIN_JVM,
             SimOption.ACCEPT);
 
+    /** The options that also limit the report of a replayed {@code SimTest}. */
+    private static final Set<SimOption> DEADLINES = Sets.immutableEnumSet(SimOption.TIME, SimOption.CPU);
+
     /** A way to run tests in the simulator. */
     public enum TestKind {
         SIM_TEST("@SimTest", Scope.BATCH, Scope.REPLAY, Scope.ANNOTATED, Scope.SIM_TEST),
@@ -116,6 +119,7 @@ public final class OptionCheck {
     static List<String> ignoredByReplay(Options options, TestKind kind) {
         return OF_SEARCH.stream()
                 .filter(option -> options.isReplay() && kind.scopes.contains(option.scope))
+                .filter(option -> kind != TestKind.SIM_TEST || !DEADLINES.contains(option))
                 .filter(option -> options.get(option).isPresent())
                 .map(option -> option + " has no effect on a replay.")
                 .toList();

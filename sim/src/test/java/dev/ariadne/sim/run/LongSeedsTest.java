@@ -22,7 +22,7 @@ class LongSeedsTest {
                 seeds.sample();
             });
             sim.runFor(Duration.ofMillis(30));
-        }));
+        }, "warm-up"));
         realNanos *= 10;
         seeds.sample();
 
@@ -30,6 +30,12 @@ class LongSeedsTest {
                 .singleElement()
                 .asString()
                 .matches(
-                        "ShopTest.sells: seed 7 has simulated 0.0\\d\\d s in 20 s; busiest threads: main on shop \\(100 %\\)");
+                        "ShopTest.sells: seed 7 \\(warm-up\\) has simulated 0.0\\d\\d s in 20 s; busiest threads: main on shop \\(100 %\\)");
+    }
+
+    @Test
+    void slow_batch_shows_the_time_of_a_seed_instead_of_a_rate() {
+        assertThat(ProgressLine.speed(0.025)).isEqualTo("40.0 s per seed");
+        assertThat(ProgressLine.speed(2.5)).isEqualTo("2.5 per second");
     }
 }

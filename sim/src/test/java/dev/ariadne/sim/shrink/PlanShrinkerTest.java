@@ -148,15 +148,15 @@ class PlanShrinkerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 5})
-    void no_run_begins_after_the_deadline_and_the_report_still_has_a_replay(int seconds) {
+    void only_the_run_that_writes_the_page_and_the_trace_begins_after_the_deadline(int seconds) {
         Toy toy = new Toy(false, plan -> wipes(plan, 3) && wipes(plan, 6) ? "both" : "");
         RunResult failed = toy.run(1, WHOLE);
         runs.set(0);
         Deadline deadline = new Deadline(() -> runs.get() * 1_000_000_000L, Duration.ofSeconds(seconds));
         Diagnoser diagnoser = new Diagnoser(toy, 600, new Options(name -> Optional.empty())).until(deadline);
         assertThat(FailureReport.publish(diagnoser.ofBatch(failed), toy).getMessage())
-                .contains("Check \"both\" failed", "The deadline of -Dsim.time", "Replay: ");
-        assertThat(runs).hasValue(seconds);
+                .contains("Check \"both\" failed", "The deadline of -Dsim.time", "Replay: ", "Page: ", "Trace: ");
+        assertThat(runs).hasValueBetween(seconds, seconds + 1);
     }
 
     @ParameterizedTest
