@@ -1,5 +1,6 @@
 package dev.ariadne.checker.report;
 
+import java.util.stream.Stream;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.checker.edn.Keyword;
@@ -33,23 +34,90 @@ public final class Durability {
             Operation operation,
             @Nullable Object key,
             @Nullable Object value,
-            boolean replaces) {}
+            boolean replaces) {
+        boolean isDelete() {
+            return operation.function().equals("delete");
+        }
+
+        boolean precedes(Write other) {
+            return operation.deadline() < other.operation.invoked().event();
+        }
+    }
+
+    /** The values that a delete removes. Null matches any key or any element. */
+    private record Target(@Nullable Object key, @Nullable Object element) {}
 
     private Durability() {}
 
     /**
      * Asserts that {@code survivors} contains the value of every acknowledged write. Use this for logs, queues and sets, where writes
-     * do not replace each other. Keys are ignored.
+     * do not replace each other.
      *
-     * @throws AssertionError if a value is missing, or if no write was acknowledged
+     * <p>A {@code delete} removes the element that is its input, or else the values of its key. A value may be missing if a delete may have
+     * followed its write, and must be missing if an acknowledged delete has followed it. If {@code survivors} contains null, it is treated as a log
+     * with tombstones, from which a delete removes nothing.
+     *
+     * @throws AssertionError if a write or a delete was lost, or if no write was acknowledged
+     * @throws IllegalArgumentException if an acknowledged delete has neither a key nor an input
      */
     public static void assertHolds(Recorder history, Collection<?> survivors) {
         Set<@Nullable Object> present = elements(RecordedValues.copyOf(survivors));
         List<Write> writes = writes(history);
-        List<Write> lost = writes.stream()
+        List<Write> lost = present.contains(null) ? missing(writes, present) : lostDespiteDeletes(writes, present);
+        failIfAny(lost, writes, null);
+        if (!present.contains(null) && writes.stream().allMatch(write -> write.isDelete() || !write.operation.ok())) {
+            throw AssertionMessages.nothingToCheck("durability", "only deletes were acknowledged", history);
+        }
+    }
+
+    private static List<Write> missing(List<Write> writes, Set<@Nullable Object> present) {
+        return writes.stream()
                 .filter(write -> write.operation.ok() && !present.contains(write.value))
                 .toList();
-        failIfAny(lost, writes, null);
+    }
+
+    /** Returns the missing writes that no delete explains, and the acknowledged deletes whose value is still present. */
+    private static List<Write> lostDespiteDeletes(List<Write> writes, Set<@Nullable Object> present) {
+        Map<Target, List<Write>> deletes = deletesByTarget(writes);
+        Map<@Nullable Object, Integer> writesOfValue = new LinkedHashMap<>();
+        writes.forEach(write -> writesOfValue.merge(write.value, 1, Integer::sum));
+        Set<Write> lost = new LinkedHashSet<>();
+        for (Write write : writes) {
+            if (write.isDelete() || !write.operation.ok()) {
+                continue;
+            }
+            Stream<Write> ofValue = Stream.of(
+                            new Target(write.key, null), new Target(write.key, write.value), new Target(null, write.value))
+                    .flatMap(target -> deletes.getOrDefault(target, List.of()).stream());
+            if (!present.contains(write.value)) {
+                if (ofValue.allMatch(delete -> delete.precedes(write))) {
+                    lost.add(write);
+                }
+            } else if (writesOfValue.getOrDefault(write.value, 0) == 1) {
+                ofValue.filter(delete -> delete.operation.ok() && write.precedes(delete))
+                        .findFirst()
+                        .ifPresent(lost::add);
+            }
+        }
+        return List.copyOf(lost);
+    }
+
+    /** Omits the deletes that returned false, because they removed nothing. */
+    private static Map<Target, List<Write>> deletesByTarget(List<Write> writes) {
+        Map<Target, List<Write>> deletes = new LinkedHashMap<>();
+        for (Write write : writes) {
+            if (write.isDelete() && !Boolean.FALSE.equals(write.operation.output())) {
+                Target target = new Target(write.key, comparable(write.operation.input()));
+                if (target.key != null || target.element != null) {
+                    deletes.computeIfAbsent(target, unused -> new ArrayList<>()).add(write);
+                } else {
+                    checkArgument(
+                            !write.operation.ok(),
+                            "A delete has neither a key nor an input. Record it with a key, or with the element as its input.");
+                }
+            }
+        }
+        return deletes;
     }
 
     /**
@@ -102,10 +170,7 @@ public final class Durability {
                 "Elements were added to key %s, so its final value must be a collection, not %s",
                 Labels.value(writes.get(0).key),
                 Labels.value(finalValue));
-        Set<@Nullable Object> present = elements(finalValue);
-        return writes.stream()
-                .filter(write -> write.operation.ok() && !present.contains(write.value))
-                .toList();
+        return missing(writes, elements(finalValue));
     }
 
     /** Returns the writes that may have taken effect, in order of invocation. Fails if none was acknowledged. */
@@ -164,10 +229,10 @@ public final class Durability {
         long acknowledged =
                 writes.stream().filter(write -> write.operation.ok()).count();
         StringBuilder message = new StringBuilder("Acknowledged writes were lost: " + lost.size() + " of "
-                + acknowledged + ", starting with " + describe(lost.get(0)) + ".");
+                + acknowledged + ", starting with " + describe(lost.get(0), state) + ".");
         for (Write write : lost.subList(0, Math.min(SHOWN_MAX, lost.size()))) {
             message.append("\n  ")
-                    .append(describe(write))
+                    .append(describe(write, state))
                     .append(", acknowledged to client ")
                     .append(Labels.clean(write.operation.client()))
                     .append(AssertionMessages.completionTime(write.operation));
@@ -182,8 +247,13 @@ public final class Durability {
         throw new AssertionError(message.toString());
     }
 
-    private static String describe(Write write) {
-        return Labels.value(write.value) + (write.key == null ? "" : " for key " + Labels.value(write.key));
+    private static String describe(Write write, @Nullable Map<?, ?> state) {
+        String value = Labels.value(write.value);
+        if (write.isDelete() && state == null) {
+            Object element = write.operation.input();
+            value = element == null ? "the delete" : "the delete of " + Labels.value(element);
+        }
+        return value + (write.key == null ? "" : " for key " + Labels.value(write.key));
     }
 
     private static Set<@Nullable Object> elements(@Nullable Object collection) {

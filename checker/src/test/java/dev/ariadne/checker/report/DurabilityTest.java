@@ -1,5 +1,6 @@
 package dev.ariadne.checker.report;
 
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.checker.history.Recorder;
@@ -97,5 +98,47 @@ class DurabilityTest {
         assertThatThrownBy(() -> Durability.assertHolds(history, Map.of("x", "a")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("A write was recorded without a key.");
+    }
+
+    private void assertLostFrom(List<?> survivors, String first) {
+        assertThatThrownBy(() -> Durability.assertHolds(history, survivors))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("starting with " + first);
+    }
+
+    @Test
+    void delete_removes_only_the_earlier_values_of_its_key_from_a_collection() {
+        history.write(0, "x", "a", () -> {});
+        history.write(0, "y", "b", () -> {});
+        history.run(0, "y", "delete", null, () -> {});
+        history.write(0, "y", "c", () -> {});
+        Durability.assertHolds(history, List.of("a", "c"));
+        assertLostFrom(List.of("c"), "\"a\"");
+        assertLostFrom(List.of("a"), "\"c\"");
+        assertLostFrom(List.of("a", "b", "c"), "the delete for key \"y\"");
+
+        // A log with a tombstone keeps the deleted value.
+        Durability.assertHolds(history, Arrays.asList("a", "b", null, "c"));
+        assertLostFrom(Arrays.asList("a", null, "c"), "\"b\"");
+    }
+
+    @Test
+    void indeterminate_or_concurrent_delete_may_remove_its_element_but_an_unsuccessful_delete_may_not() {
+        history.run(0, "add", 1, () -> {});
+        history.run(0, "delete", 1, DurabilityTest::timeOut);
+        history.run(0, "add", 2, () -> history.run(1, "delete", 2, () -> {}));
+        history.run(0, "add", 3, () -> {});
+        history.call(0, "delete", 3, () -> false);
+        Durability.assertHolds(history, List.of(3));
+        Durability.assertHolds(history, List.of(1, 2, 3));
+        assertLostFrom(List.of(1, 2), "3");
+    }
+
+    @Test
+    void deletes_that_a_collection_cannot_confirm_are_rejected() {
+        history.run(0, "delete", 1, () -> {});
+        assertThatThrownBy(() -> Durability.assertHolds(history, List.of())).hasMessageContaining("only deletes");
+        history.run(0, "delete", null, () -> {});
+        assertThatThrownBy(() -> Durability.assertHolds(history, List.of())).isInstanceOf(IllegalArgumentException.class);
     }
 }
