@@ -177,4 +177,13 @@ class ClientsTest {
         assertThat(Runs.describe(sim)).startsWith("the server is silent");
         assertThat(sim.world().now() / 1e9).isBetween(3.0, 3.1);
     }
+
+    @SimTest(seeds = 1)
+    void condition_can_begin_to_use_a_client_in_the_middle_of_a_wait(Sim sim) {
+        boolean[] isDue = {false};
+        int[] calls = {0};
+        sim.after(ofSeconds(1), () -> isDue[0] = true);
+        sim.await("the third call", ofSeconds(5), () -> isDue[0] && sim.call(() -> ++calls[0]) == 3);
+        assertThat(sim.world().now()).isBetween(1_200_000_000L, 1_300_000_000L);
+    }
 }

@@ -51,6 +51,11 @@ class MySqlTest extends NeedsMySql {
         MySql db = MySql.on(sim, "db", Schema.sql(SCHEMA));
         db.execute("insert into orders values (1); insert into orders values (2)");
         assertThat(db.queryLong("select sum(id) from orders")).isEqualTo(3);
+        sim.await("the third order exists", Duration.ofSeconds(1), () -> {
+            boolean exists = db.queryLong("select count(*) from orders") == 3;
+            db.execute("insert ignore into orders values (3)");
+            return exists;
+        });
         assertThat(db.query("select null, 'größe', date(now()), length(repeat('x', 70000))"))
                 .containsExactly(Arrays.asList(null, "größe", "2026-01-01", "70000"));
         assertThat(db.queryColumn("select repeat('x', 70000)").get(0)).hasSize(70_000);

@@ -1,5 +1,6 @@
 package postgres;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static postgres.Jdbc.connect;
 import static postgres.Jdbc.sql;
@@ -62,5 +63,19 @@ class TestStatementsTest {
                 .isGreaterThanOrEqualTo(Long.parseLong(seen.get(0).get(0)))
                 .isPositive();
         assertThat(db.queryLong("select balance from account where id = 2")).isEqualTo(7);
+    }
+
+    @SimTest(seeds = 1)
+    void wait_needs_few_queries_and_checks_its_condition_at_the_timeout(Sim sim) {
+        Postgres db = Postgres.on(sim, "db", SCHEMA);
+        sim.awaitReady();
+        int[] queries = {0};
+        sim.after(Duration.ofSeconds(2), () -> db.execute("update account set balance = 7"));
+        sim.await("the update", Duration.ofSeconds(2), () -> {
+            assertThat(++queries[0]).isLessThan(100);
+            return db.queryLong(BALANCE) == 7;
+        });
+        assertThatThrownBy(() -> sim.await("another update", Duration.ofMillis(1), () -> db.queryLong(BALANCE) == 8))
+                .hasMessageStartingWith("Timed out after 0.001 s waiting until another update.");
     }
 }

@@ -33,6 +33,7 @@ public final class Console {
      * @throws IllegalStateException if the code throws an {@link IOException}
      */
     public <T> T call(String task, Callable<T> code) {
+        Simulator.of(sim).beforeNetworkQuery();
         return Simulator.of(sim).onDriver(() -> {
             sim.awaitReady();
             List<T> result = new ArrayList<>();
@@ -65,6 +66,7 @@ public final class Console {
     public void await(String task) {
         Machine used = machine;
         if (used != null && used.isUp()) {
+            Simulator.of(sim).beforeNetworkQuery();
             sim.await(task + " has finished", TIME_MAX, () -> !used.isUp());
         }
     }

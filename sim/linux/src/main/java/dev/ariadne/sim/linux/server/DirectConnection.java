@@ -42,6 +42,7 @@ public final class DirectConnection {
      */
     public boolean exchange(byte[] request, Supplier<String> task, Predicate<byte[]> reader) {
         boolean[] isComplete = {false};
+        server.announceQuery();
         socket.deliver(request);
         server.runUntil(
                 () -> {

@@ -196,6 +196,10 @@ public final class LinuxServer extends BootListener {
         return running;
     }
 
+    void announceQuery() {
+        Simulator.of(original == null ? sim : original.sim).beforeInstantQuery();
+    }
+
     private IllegalStateException failure(String what) {
         return new IllegalStateException(name() + " " + what + "." + Services.lastLogLines(machine));
     }

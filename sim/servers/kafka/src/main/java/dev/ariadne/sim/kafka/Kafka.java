@@ -159,6 +159,7 @@ public final class Kafka {
      * <p>An open transaction hides all later records of its partition, so this method waits until that transaction ends or times out.
      */
     public List<@Nullable String> values(String topic) {
+        Simulator.of(sim).beforeNetworkQuery();
         sim.awaitReady();
         String reader = broker(1).name() + "-reader" + ++readers;
         return Simulator.of(sim).onDriver(() -> TopicReader.read(sim, reader, bootstrapServers(), topic));

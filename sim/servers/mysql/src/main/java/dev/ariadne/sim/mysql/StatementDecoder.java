@@ -13,10 +13,7 @@ final class StatementDecoder extends FrameDecoder {
     private @Nullable String preparing;
     private @Nullable Response response;
 
-    /** Whether the open transaction has changed rows, and whether the latest request has ended such a transaction. */
-    private boolean hasWritten;
-
-    private boolean hasEndedWrites;
+    private final CommitDetector commits = new CommitDetector();
 
     StatementDecoder() {
         super(Packets::buffer);
@@ -34,14 +31,15 @@ final class StatementDecoder extends FrameDecoder {
             return "";
         }
         response = null;
-        hasEndedWrites = false;
+        commits.request("");
         switch (packet.get()) {
             case Packets.COM_QUERY -> {
                 response = new Response(clientFlags, false);
                 if ((clientFlags & Packets.CLIENT_QUERY_ATTRIBUTES) != 0 && packet.getChar() != 0x100) {
+                    commits.assumeWrite();
                     return "(statement with attributes)";
                 }
-                return Packets.text(packet, packet.remaining());
+                return executing(Packets.text(packet, packet.remaining()));
             }
             case Packets.COM_STMT_PREPARE -> {
                 preparing = Packets.text(packet, packet.remaining());
@@ -49,12 +47,17 @@ final class StatementDecoder extends FrameDecoder {
             }
             case Packets.COM_STMT_EXECUTE -> {
                 response = new Response(clientFlags, true);
-                return prepared.getOrDefault(packet.getInt(), "(unknown prepared statement)");
+                return executing(prepared.getOrDefault(packet.getInt(), "(unknown prepared statement)"));
             }
             default -> {
                 return "";
             }
         }
+    }
+
+    private String executing(String sql) {
+        commits.request(sql);
+        return sql;
     }
 
     @Override
@@ -67,11 +70,7 @@ final class StatementDecoder extends FrameDecoder {
                 return "";
             }
             response = current.hasMore ? current.next() : null;
-            hasWritten |= current.affectedRows > 0;
-            if (current.error == null && !current.isInTransaction) {
-                hasEndedWrites |= hasWritten;
-                hasWritten = false;
-            }
+            commits.response(current);
             return current.describe();
         } else if (packet.hasRemaining() && Packets.peek(packet) == Packets.ERROR) {
             return Packets.error(packet);
@@ -83,6 +82,6 @@ final class StatementDecoder extends FrameDecoder {
 
     @Override
     public boolean mayHaveCommitted() {
-        return hasEndedWrites;
+        return commits.mayHaveCommitted();
     }
 }

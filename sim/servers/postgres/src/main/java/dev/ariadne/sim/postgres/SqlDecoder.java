@@ -5,12 +5,10 @@ import dev.ariadne.sim.world.ProtocolDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Shows the data of a connection as statements and results, in the trace and on the page. It also detects the commits for the sweep. */
 final class SqlDecoder implements ProtocolDecoder, Conversation.Listener {
     private static final int TEXT_MAX = 1_000;
-    private static final Pattern SCHEMA_CHANGE = Pattern.compile("(CREATE|ALTER|DROP|TRUNCATE) .*");
 
     private final MessageStream requests = new MessageStream(true);
     private final Conversation conversation = new Conversation(() -> 0, new HashMap<>(), this);
@@ -53,15 +51,12 @@ final class SqlDecoder implements ProtocolDecoder, Conversation.Listener {
     @Override
     public void completed(Statement statement) {
         parts.add(statement.result());
+        hasCommitted |= statement.mayHaveCommittedMidway() || statement.ending.equals("PREPARE TRANSACTION");
     }
 
     @Override
     public void transactionEnded(List<Statement> statements, boolean isCommitted, long position) {
-        hasCommitted |= isCommitted
-                && statements.stream()
-                        .anyMatch(each -> each.hasWritten()
-                                || each.isFunctionCall()
-                                || SCHEMA_CHANGE.matcher(each.tag).matches());
+        hasCommitted |= isCommitted && statements.stream().anyMatch(Statement::mayHaveWritten);
     }
 
     @Override

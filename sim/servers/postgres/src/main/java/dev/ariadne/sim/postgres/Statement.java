@@ -1,5 +1,6 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.linux.server.SqlWords;
 import dev.ariadne.sim.linux.server.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,8 @@ final class Statement {
     private static final Pattern WRITE_IN_WITH =
             Pattern.compile("(?is)\\s*with\\b.*\\(\\s*(insert|update|delete)\\s.*");
 
-    private static final Pattern FUNCTION_CALL =
-            Pattern.compile("(?is)\\s*select\\s+(?:[\\w\\s,*]+\\sfrom\\s+)?[\\w.\"]+\\s*\\((?!.*\\sfrom\\s).*");
+    private static final Pattern OTHER_CHANGE_TAG =
+            Pattern.compile("(CREATE|ALTER|DROP|TRUNCATE|REFRESH|GRANT|REVOKE|COMMENT|NOTIFY|COMMIT PREPARED)\\b.*");
     private static final Pattern NEEDS_UNUSED_DATABASE = Pattern.compile(
             "(?i)\\b(create\\s+database\\b[^;]*\\btemplate|alter\\s+database\\b[^;]*\\brename|drop\\s+database)\\b");
 
@@ -49,6 +50,8 @@ final class Statement {
     String ending = "";
 
     private boolean hasWritten;
+    private boolean hasOtherChange;
+    private boolean hasCommitTag;
 
     @Nullable
     String error;
@@ -73,6 +76,8 @@ final class Statement {
 
     void addTag(String next) {
         tag = next;
+        hasOtherChange |= OTHER_CHANGE_TAG.matcher(next).matches();
+        hasCommitTag |= next.equals("COMMIT");
         if (ENDING_TAG.matcher(next).matches()) {
             ending = next;
         } else if (next.equals("BEGIN")
@@ -92,9 +97,26 @@ final class Statement {
         return hasWritten;
     }
 
-    /** Returns whether this is a query of a function instead of a table. The protocol does not show whether that function has changed rows. */
-    boolean isFunctionCall() {
-        return FUNCTION_CALL.matcher(sql).matches();
+    /** Returns whether the statement may have changed anything. The tag does not show the writes of a function or a nested statement. */
+    boolean mayHaveWritten() {
+        if (hasWritten || hasOtherChange) {
+            return true;
+        }
+        SqlWords words = words();
+        return words.callsUnknownFunction()
+                || words.hasAfter("(", "insert", "update", "delete", "merge")
+                || words.hasStatement("create", "execute")
+                || (words.hasStatement("select", "with") && words.has("into"))
+                || (words.hasStatement("explain") && words.has("analyze"));
+    }
+
+    /** Returns whether a commit may have preceded the end of the request. For example, a procedure can commit and then fail. */
+    boolean mayHaveCommittedMidway() {
+        return (hasCommitTag && !ending.equals("COMMIT")) || (error != null && words().hasStatement("call", "do"));
+    }
+
+    private SqlWords words() {
+        return new SqlWords(SqlToken.split(sql).stream().map(SqlToken::text));
     }
 
     /** Returns the identifier in PREPARE TRANSACTION, COMMIT PREPARED or ROLLBACK PREPARED. */

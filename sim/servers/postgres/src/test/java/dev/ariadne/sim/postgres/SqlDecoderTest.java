@@ -95,11 +95,36 @@ class SqlDecoderTest {
         assertThat(mayCommit)
                 .accepts(
                         "select transfer(1, 2)",
+                        "select pay(id) from orders",
+                        "/* job */ select id, coalesce(\"Pay\"(id), 0) from orders",
+                        "select count(*) from orders where shop.round(id)",
+                        "select * from orders o, lateral pay(o.id)",
+                        "values (pay(1))",
+                        "-- job\nwith gone as (delete from orders returning id) select id from gone",
+                        "select * into archive from orders",
+                        "create table archive as select * from orders",
+                        "execute payment",
                         "SELECT id, body FROM queue.pop ('jobs')",
                         "select * from pay($1) as result")
-                .rejects("select count(*) from orders", "select id from orders where id in (1, 2)", "select (1)");
+                .rejects("select count(*) from orders", "select id from orders where id in (1, 2)", "select (1)")
+                .rejects("select 'pay(1)', now() -- pay(2)", "with t (n) as (select 1) select n::bit(3) from t for update");
         assertThat(commits(connected(), "select transfer(1, 2)", "SELECT 1", 'T'))
                 .isFalse();
+    }
+
+    @Test
+    void a_request_may_commit_before_it_fails_or_begins_another_transaction() {
+        String error = "ESERROR\0CP0001\0Mfailed\0\0";
+        assertThat(commits("call pay(1)", "CCALL\0", "ZI")).isTrue();
+        assertThat(commits("call pay(1)", error, "ZI")).isTrue();
+        assertThat(commits("do $$ begin commit; raise 'failed'; end $$", error, "ZI")).isTrue();
+        assertThat(commits("select pay(1)", error, "ZI")).isFalse();
+        assertThat(commits("commit; begin", "CCOMMIT\0", "CBEGIN\0", "ZT")).isTrue();
+        assertThat(commits("commit prepared 'a'", "CCOMMIT PREPARED\0", "ZI")).isTrue();
+    }
+
+    private static boolean commits(String sql, String... responses) {
+        return commits(connected(), sql, messages(responses));
     }
 
     private static boolean commits(SqlDecoder decoder, String tag, char status) {
@@ -107,8 +132,11 @@ class SqlDecoderTest {
     }
 
     private static boolean commits(SqlDecoder decoder, String sql, String tag, char status) {
+        return commits(decoder, sql, messages("C" + tag + "\0", "Z" + status));
+    }
+
+    private static boolean commits(SqlDecoder decoder, String sql, byte[] response) {
         byte[] request = messages("Q" + sql + "\0");
-        byte[] response = messages("C" + tag + "\0", "Z" + status);
         decoder.request(request, request.length);
         decoder.response(response, response.length);
         return decoder.mayHaveCommitted();

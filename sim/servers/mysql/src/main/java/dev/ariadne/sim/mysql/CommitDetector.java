@@ -1,0 +1,58 @@
+package dev.ariadne.sim.mysql;
+
+import java.util.regex.Pattern;
+import dev.ariadne.sim.linux.server.SqlWords;
+import java.util.regex.MatchResult;
+/** Detects the requests of one connection that may commit a change. The number of affected rows omits the writes of routines and of schema changes. */
+final class CommitDetector {
+    /** The server executes a comment that begins with an exclamation mark, so only the start of such a comment is skipped. */
+    private static final Pattern TOKEN = Pattern.compile(
+            String.join(
+                    "|",
+                    "(/\\*!\\d*+|/\\*.*?\\*/|(?:#|--(?=\\s))[^\\n]*+)",
+                    "'(?:[^'\\\\]++|\\\\.)*+'",
+                    "\"(?:[^\"\\\\]++|\\\\.)*+\"",
+                    "`[^`]*+`",
+                    "[\\p{L}\\w$]++",
+                    "\\S"),
+            Pattern.DOTALL);
+
+    /** Whether the open transaction may have changed rows. */
+    private boolean hasWritten;
+
+    // These fields describe the latest request.
+    private boolean mayWrite;
+    private boolean endsTransaction;
+    private boolean hasCommitted;
+
+    /** @param sql the statements of the request; empty for other commands */
+    void request(String sql) {
+        SqlWords words = new SqlWords(
+                TOKEN.matcher(sql).results().filter(token -> token.group(1) == null).map(MatchResult::group));
+        // A procedure can commit at any point, even if it then fails or leaves another transaction open.
+        boolean runsHiddenStatements = words.hasStatement("call", "execute");
+        mayWrite = runsHiddenStatements || words.callsUnknownFunction();
+        endsTransaction = words.hasStatement("commit", "begin", "start", "lock");
+        hasCommitted = runsHiddenStatements
+                || words.hasStatement("create", "alter", "drop", "truncate", "rename", "grant", "revoke")
+                || words.hasAfter("xa", "prepare", "commit");
+    }
+
+    /** Declares that the statements of the latest request are unknown. */
+    void assumeWrite() {
+        mayWrite = true;
+    }
+
+    void response(Response response) {
+        if (response.error != null) {
+            return;
+        }
+        hasWritten |= mayWrite || response.affectedRows > 0;
+        hasCommitted |= hasWritten && (endsTransaction || !response.isInTransaction);
+        hasWritten &= response.isInTransaction;
+    }
+
+    boolean mayHaveCommitted() {
+        return hasCommitted;
+    }
+}
