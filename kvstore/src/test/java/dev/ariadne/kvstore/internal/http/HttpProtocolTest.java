@@ -94,10 +94,6 @@ class HttpProtocolTest implements EmptyBackend {
             Transfer-Encoding: gzip, chunked                  | 501
             Content-Encoding: gzip                            | 415
             Content-Range: bytes 0-0/2                        | 400
-            If-Unmodified-Since: Sat, 29 Oct 1994 19:43:31 GMT | 400
-            If: (["7"])                                       | 400
-            Idempotency-Key: "a"                              | 400
-            X-HTTP-Method-Override: DELETE                    | 400
             If-Match: 7                                       | 400
             If-Match: "7" "8"                                 | 400
             If-None-Match: *, "7"                             | 400
@@ -108,6 +104,13 @@ class HttpProtocolTest implements EmptyBackend {
                 .startsWith(MET + status + " ")
                 .contains(header.substring(0, header.indexOf(':')));
         assertThat(asked).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Idempotency-Key: \"a\"", "If-Unmodified-Since: Sat, 29 Oct 1994 19:43:31 GMT", "If: ([\"7\"])", "X-HTTP-Method-Override: DELETE"})
+    void header_that_http_lets_a_server_ignore_has_no_effect(String header) {
+        assertThat(say("PUT /v1/kv/a HTTP/1.1\r\nHost: a\r\n" + header + "\r\n\r\n")).startsWith(MET + "204 ");
+        assertThat(asked).isEqualTo(new Put(Bytes.utf8("a"), Bytes.EMPTY));
     }
 
     @Test
