@@ -1,5 +1,6 @@
 package workloads;
 
+import dev.ariadne.sim.nemesis.FaultKind;
 import static dev.ariadne.sim.nemesis.FaultKind.BLACK_HOLE;
 import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static dev.ariadne.sim.nemesis.FaultKind.KILL;
@@ -90,29 +91,26 @@ class SeveralBugsSamples {
         sim.run(Faults.of(CRASH).during(ofSeconds(4)));
     }
 
-    private static void pings(Sim sim, boolean reconnects) {
+    private static void pings(Sim sim, FaultKind kind) {
         sim.server("server", Echo.class);
         sim.client("app", client -> {
-            Echo[] echo = {new Echo(2_000)};
+            Echo echo = new Echo(2_000);
             while (client.faultsAreActive()) {
-                if (!client.attempt(() -> echo[0].call("ping")) && reconnects) {
-                    echo[0].close();
-                    echo[0] = new Echo(2_000);
-                }
+                client.attempt(() -> echo.call("ping"));
                 Thread.sleep(1_000);
             }
-            client.retry(() -> echo[0].call("last"));
+            client.retry(() -> echo.call("last"));
         });
-        sim.run(Faults.of(LATE_DELIVERY));
+        sim.run(Faults.of(kind));
     }
 
     @SimTest(seeds = 30)
     void keeps_a_silent_connection(Sim sim) {
-        pings(sim, false);
+        pings(sim, BLACK_HOLE);
     }
 
     @SimTest(seeds = 30)
-    void replaces_a_silent_connection(Sim sim) {
-        pings(sim, true);
+    void keeps_a_slow_connection(Sim sim) {
+        pings(sim, LATE_DELIVERY);
     }
 }

@@ -53,9 +53,10 @@ class SeveralBugsTest {
     }
 
     @Test
-    void late_delivery_becomes_permanent_only_for_a_client_that_keeps_using_the_connection() {
+    void only_a_black_hole_loses_a_connection_permanently() {
         assertThat(samples.report("keeps_a_silent_connection", "shrink=0", "failures=1"))
-                .contains("app did not finish", "one connection from app to server is silent for 30 s");
-        assertThat(samples.failures("replaces_a_silent_connection")).isEmpty();
+                .contains("app did not finish")
+                .doesNotContain("read without a timeout");
+        assertThat(samples.failures("keeps_a_slow_connection")).isEmpty();
     }
 }

@@ -20,12 +20,6 @@ final class StepFaults {
     /** A disk error lasts just long enough to hit the call of its step. */
     private static final long DISK_ERROR_NANOS = 1_000_000;
 
-    /** A silent connection lasts this many usual outages, so that it outlasts a client's timeouts more than once. */
-    private static final int STALL_OUTAGES = 3;
-
-    /** A send with this many passes is an ordinary request, as opposed to a handshake. */
-    private static final int REGULAR_PASSES = 10;
-
     static final String KILL = "kill";
     static final String POWER_LOSS = "power loss";
     static final String PAUSE = "pause";
@@ -143,7 +137,7 @@ final class StepFaults {
         if (space.takesPart(peer) && (isVictim || space.victims().contains(peer))) {
             Fault late = new Fault.LateDelivery(machine, peer, outage);
             add(LATE_DELIVERY, Ranks.EARLY, late, FaultKind.LATE_DELIVERY, FaultKind.CLOG, FaultKind.HANG);
-            addLostConnection(peer, visits.times().size());
+            add("lost connection", Ranks.EARLY, new Fault.BlackHole(machine, peer), FaultKind.BLACK_HOLE);
             add("outgoing cut", Ranks.EARLY, new Fault.CutLink(machine, peer, outage), FaultKind.CUT_LINK);
             add("incoming cut", Ranks.LATE, new Fault.CutLink(peer, machine, outage), FaultKind.CUT_LINK);
             add("reset", Ranks.LATE, new Fault.Reset(machine, peer), FaultKind.RESET);
@@ -157,22 +151,6 @@ final class StepFaults {
             if (isTargeted) {
                 choices.add(new Choice(kind, kind, new Fault.Custom(kind, target, outage), Ranks.LATE));
             }
-        }
-    }
-
-    /**
-     * A test that requests late messages has not agreed to lose a connection. If it has declared no limit on outages, it gets a stall instead, which
-     * becomes permanent only for a client that keeps sending requests on the silent connection.
-     */
-    private void addLostConnection(int peer, int passes) {
-        FaultSpace.Timing timing = space.timing();
-        if (space.has(FaultKind.BLACK_HOLE)) {
-            add("lost connection", Ranks.EARLY, new Fault.BlackHole(machine, peer), FaultKind.BLACK_HOLE);
-        } else if (passes >= REGULAR_PASSES
-                && space.clients().contains(machine)
-                && timing.outageLimit() > timing.outage()) {
-            Fault stall = new Fault.StallConnection(machine, peer, STALL_OUTAGES * timing.outage());
-            add("silent connection", Ranks.LATE, stall, FaultKind.LATE_DELIVERY);
         }
     }
 
