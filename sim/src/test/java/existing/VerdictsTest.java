@@ -75,6 +75,32 @@ class VerdictsTest {
     }
 
     @Test
+    void plain_jvm_leaves_the_real_files_as_they_were(@TempDir Path folder) throws IOException {
+        Path kept = Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("kept"), "real");
+        System.setProperty("existing.folder", folder.toString());
+        try {
+            Map<String, String> results = runAsGiven(
+                    List.of(FileExamples.Harmless.class, FileExamples.Tolerant.class, Undecided.BrokenCleanUp.class, FileExamples.Destructive.class),
+                    "sim.all=true sim.shrink=0");
+
+            assertThat(results.remove("passes()")).as("the log of an earlier class is no excuse").contains("It also fails on a plain JVM.");
+            assertThat(results.values()).containsOnly("SUCCESSFUL");
+        } finally {
+            System.clearProperty("existing.folder");
+        }
+        assertThat(kept).hasContent("real");
+        assertThat(folder.toFile().list()).containsOnly("data");
+        assertThat(summary()).contains("1 test that would change real files (FileExamples$Destructive.changes");
+    }
+
+    @Test
+    @Tag("nightly")
+    void deadline_ends_the_plain_jvm() throws IOException {
+        assertThat(only(runAsGiven(List.of(Undecided.EndlessOnPlainJvm.class), "sim.all=true sim.time=1s"))).isEqualTo("SUCCESSFUL");
+        assertThat(summary()).contains("Not checked on a plain JVM: 1 test beyond the limit of -Dsim.time.");
+    }
+
+    @Test
     void test_that_ends_only_on_a_machine_fails() {
         assertThat(only(runAsGiven(List.of(Undecided.EndlessOnPlainJvm.class), "sim.all=true sim.hangSeconds=5")))
                 .startsWith("FAILED It passes on a machine. On a plain JVM, it is still running after 5 s");

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Sim;
@@ -36,6 +37,9 @@ final class Examination {
 
     private static final int FURTHER_SEEDS_OF_STRESS_TEST = 3;
 
+    /** The search leaves the rest of {@code -Dsim.time} to the reports and the plain JVM. */
+    private static final int SEARCH_PERCENT = 75;
+
     private static final int SEEDS_FOR_RARE_PASS = 40;
     private static final Duration TIME_FOR_RARE_PASS = Duration.ofSeconds(5);
 
@@ -49,11 +53,13 @@ final class Examination {
     /** The lines for {@code -Dsim.hashes}, by the first class of their runs. */
     private final Map<String, StringBuilder> hashes = new TreeMap<>();
 
+    private final Deadline searchDeadline;
     private long runs;
     private long latestPasses;
 
     Examination(List<SelectedTest> tests, SuiteSettings settings) {
         this.settings = settings;
+        searchDeadline = settings.checksOnPlainJvm ? settings.deadline.share(SEARCH_PERCENT) : settings.deadline;
         ofBuild = new Setup(tests, settings.conditions, settings.intensity);
         tests.forEach(test -> evidence.put(test.id(), new Evidence(test)));
     }
@@ -91,7 +97,7 @@ final class Examination {
     }
 
     boolean isLate() {
-        return settings.deadline.hasPassed();
+        return searchDeadline.hasPassed();
     }
 
     /** Runs all tests in one process, as the build does. If a test ends the run, the remaining tests continue in a new process. */

@@ -1,5 +1,12 @@
 package dev.ariadne.sim.suite;
 
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.Comparator;
+import java.util.Collections;
+import dev.ariadne.sim.settings.Deadline;
+import java.io.File;
+import java.util.HashSet;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.Executions;
 import dev.ariadne.sim.junit.launch.Launchers;
@@ -26,7 +33,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** Runs tests in a new JVM without the simulator. That JVM has the options, the properties and the files of the build, but reaches no real server. */
+/**
+ * Runs tests in a new JVM without the simulator. That JVM has the options, the properties and the files of the build, but reaches no real server and
+ * changes no existing file outside the build folder.
+ */
 final class PlainJvm {
     private static final long POLL_MILLIS = 100;
     private static final Duration START_TIME = Duration.ofMinutes(1);
@@ -43,8 +53,11 @@ final class PlainJvm {
         NOT_RUN
     }
 
-    /** @param log the path of the JVM's output */
-    record Result(Ending ending, Execution execution, String log) {
+    /**
+     * @param log the path of the JVM's output
+     * @param changesFiles whether the fence has blocked a change of a real file
+     */
+    record Result(Ending ending, Execution execution, String log, boolean changesFiles) {
         /** Returns whether the test has failed, and has failed without the interference of the fence. */
         boolean isRed() {
             return execution.blocked.isEmpty()
@@ -67,6 +80,9 @@ final class PlainJvm {
     private final SuiteSettings settings;
     private final Executions executions;
     private final OutputFolder folder;
+    private final Deadline deadline;
+    private final Set<String> createdFiles;
+    private final Set<String> blockedFiles = new HashSet<>();
     private long lastProgress = System.nanoTime();
 
     /** The real time that the current test may take. */
@@ -75,8 +91,10 @@ final class PlainJvm {
     private boolean hasStarted;
     private PlainJvmMain.@Nullable Kind lastKind;
 
-    private PlainJvm(List<SelectedTest> tests, Function<SelectedTest, Duration> limits, SuiteSettings settings) {
+    private PlainJvm(List<SelectedTest> tests, Function<SelectedTest, Duration> limits, Deadline deadline, Set<String> createdFiles, SuiteSettings settings) {
         this.settings = settings;
+        this.deadline = deadline;
+        this.createdFiles = createdFiles;
         limit = limits.apply(tests.get(0));
         folder = new OutputFolder(tests.get(0).name());
         executions = new Executions(tests, () -> 0, () -> false, test -> {
@@ -88,15 +106,37 @@ final class PlainJvm {
 
     /**
      * Runs tests in the given order, and returns their results by their IDs. After a test that does not end, the others continue in a new JVM.
+     * A test that has not ended by the deadline has no result.
      *
      * @param limits returns the real time that a test may take
      */
     static Map<String, Result> run(
-            List<SelectedTest> tests, Function<SelectedTest, Duration> limits, SuiteSettings settings) {
+            List<SelectedTest> tests, Function<SelectedTest, Duration> limits, Deadline deadline, SuiteSettings settings) {
+        Set<String> createdFiles = new TreeSet<>(Comparator.reverseOrder()); // a file precedes its folder
+        try {
+            return run(tests, limits, deadline, createdFiles, settings);
+        } finally {
+            // A folder stays if another process has added a file to it.
+            createdFiles.stream().map(File::new).filter(PlainJvm::hasSameParent).forEach(File::delete);
+        }
+    }
+
+    /** Returns false if a test has replaced a folder above a created file with a link, so that the path now leads to another file. */
+    private static boolean hasSameParent(File file) {
+        try {
+            Path parent = Objects.requireNonNull(file.toPath().getParent());
+            return parent.toRealPath().equals(parent);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static Map<String, Result> run(
+            List<SelectedTest> tests, Function<SelectedTest, Duration> limits, Deadline deadline, Set<String> createdFiles, SuiteSettings settings) {
         Map<String, Result> results = new HashMap<>();
         settings.progress.setPhase("on a plain JVM, which allows each test " + settings.hang.toSeconds() + " s");
         for (List<SelectedTest> left = tests;
-                !left.isEmpty();
+                !left.isEmpty() && !deadline.hasPassed();
                 left = left.stream()
                         .filter(test -> !results.containsKey(test.id()))
                         .toList()) {
@@ -105,7 +145,7 @@ final class PlainJvm {
                 Progress.print("Ariadne runs " + Sentences.count(tests.size(), "test") + " on a plain JVM.");
             }
             try {
-                new PlainJvm(next, limits, settings).run(next, results);
+                new PlainJvm(next, limits, deadline, createdFiles, settings).run(next, results);
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot run tests on a plain JVM", e);
             } catch (InterruptedException e) {
@@ -118,11 +158,10 @@ final class PlainJvm {
 
     private void run(List<SelectedTest> tests, Map<String, Result> results) throws IOException, InterruptedException {
         boolean hasTimedOut = !execute(tests);
-        String log = folder.pathOf("plain-jvm.log");
         executions
                 .ended()
-                .forEach(execution -> results.put(execution.test.id(), new Result(Ending.FINISHED, execution, log)));
-        if (lastKind == PlainJvmMain.Kind.RESTART && executions.endedCount() > 0) {
+                .forEach(execution -> results.put(execution.test.id(), resultOf(Ending.FINISHED, execution)));
+        if ((lastKind == PlainJvmMain.Kind.RESTART && executions.endedCount() > 0) || (hasTimedOut && deadline.hasPassed())) {
             return;
         }
         boolean isDone = lastKind == PlainJvmMain.Kind.DONE || lastKind == PlainJvmMain.Kind.RESTART;
@@ -131,11 +170,15 @@ final class PlainJvm {
         for (SelectedTest test : isDone ? executions.notEnded() : executions.inProgress()) {
             Execution execution = executions.of(test);
             execution.blocked = executions.blocked();
-            results.put(test.id(), new Result(ending, execution, log));
+            results.put(test.id(), resultOf(ending, execution));
         }
     }
 
-    /** Returns false if a test has exceeded its time limit. */
+    private Result resultOf(Ending ending, Execution execution) {
+        return new Result(ending, execution, folder.pathOf("plain-jvm.log"), !Collections.disjoint(execution.blocked, blockedFiles));
+    }
+
+    /** Returns false if a test has exceeded its time limit, or the deadline has passed. */
     private boolean execute(List<SelectedTest> tests) throws IOException, InterruptedException {
         Path task = Files.createTempFile("ariadne-task", null);
         Path events = Files.createTempFile("ariadne-events", null);
@@ -147,7 +190,8 @@ final class PlainJvm {
                         Launchers.requestsFor(tests),
                         settings.setUpListeners,
                         settings.parameters,
-                        BuildContext.forPlainJvm()));
+                        BuildContext.forPlainJvm(),
+                        List.copyOf(createdFiles)));
             }
             process = ChildJvm.ofOrdinaryBuild(
                             PlainJvmMain.class.getName(), List.of(task.toString(), events.toString()))
@@ -162,7 +206,7 @@ final class PlainJvm {
                 // A shutdown hook of a test may never end.
                 Duration allowed =
                         lastKind == PlainJvmMain.Kind.DONE ? EXIT_TIME : hasStarted ? limit : limit.plus(START_TIME);
-                if (hasExited || System.nanoTime() - lastProgress > allowed.toNanos()) {
+                if (hasExited || deadline.hasPassed() || System.nanoTime() - lastProgress > allowed.toNanos()) {
                     return hasExited;
                 }
             }
@@ -199,6 +243,14 @@ final class PlainJvm {
         if (event.kind() == PlainJvmMain.Kind.BLOCKED) {
             executions.noteBlocked(event.text());
             return;
+        } else if (event.kind() == PlainJvmMain.Kind.BLOCKED_FILE) {
+            String target = "the real file " + event.text() + " for writing";
+            blockedFiles.add(target);
+            executions.noteBlocked(target);
+            return;
+        } else if (event.kind() == PlainJvmMain.Kind.CREATED_FILE) {
+            createdFiles.add(event.text());
+            return;
         }
         lastKind = event.kind();
         hasStarted = true;
@@ -210,7 +262,10 @@ final class PlainJvm {
                 executions.executionFinished(
                         Objects.requireNonNull(node),
                         failure == null ? TestExecutionResult.successful() : TestExecutionResult.failed(failure));
-            case BLOCKED, RESTART, DONE -> {}
+            case BLOCKED, BLOCKED_FILE, CREATED_FILE, RESTART, DONE -> {}
+        }
+        if (event.kind() == PlainJvmMain.Kind.FINISHED && PlainJvmMain.isGroup(Objects.requireNonNull(node))) {
+            executions.forgetBlocked(blockedFiles);
         }
     }
 }

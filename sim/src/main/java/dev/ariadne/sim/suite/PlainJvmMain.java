@@ -1,5 +1,9 @@
 package dev.ariadne.sim.suite;
 
+import java.util.ArrayList;
+import dev.ariadne.sim.settings.BuildTool;
+import dev.ariadne.sim.hook.file.RealFileFence;
+import java.nio.file.Path;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Ints;
 import dev.ariadne.sim.agent.install.FenceAgent;
@@ -29,7 +33,8 @@ public final class PlainJvmMain implements TestExecutionListener {
             List<Launchers.Request> requests,
             List<String> setUpListeners,
             Map<String, String> parameters,
-            Map<String, String> properties)
+            Map<String, String> properties,
+            List<String> createdFiles)
             implements Serializable {}
 
     enum Kind {
@@ -39,6 +44,9 @@ public final class PlainJvmMain implements TestExecutionListener {
         FINISHED,
         /** The fence has blocked a server or a program. */
         BLOCKED,
+        /** The fence has blocked a change of a real file. */
+        BLOCKED_FILE,
+        CREATED_FILE,
         /** The JVM ends, and the remaining tests need a new one. */
         RESTART,
         /** The JVM has executed all its tests. */
@@ -75,6 +83,10 @@ public final class PlainJvmMain implements TestExecutionListener {
     private final FileOutputStream events;
 
     private boolean hasBlocked;
+
+    /** Whether the current class has tried to change a real file. */
+    private boolean hasBlockedFile;
+
     private boolean hasFinishedGroup;
 
     private PlainJvmMain(FileOutputStream events) {
@@ -94,13 +106,36 @@ public final class PlainJvmMain implements TestExecutionListener {
             FenceAgent.install();
             PlainJvmMain listener = new PlainJvmMain(out);
             RealServerFence.onBlocked(listener::blocked);
+            RealFileFence.configure(
+                    outputs(),
+                    task.createdFiles().stream().map(Path::of).toList(),
+                    file -> listener.write(new Event(Kind.CREATED_FILE, null, file.toString(), null)),
+                    listener::blockedFile);
             Launchers.execute(task.requests(), task.setUpListeners(), task.parameters(), listener);
             listener.write(new Event(Kind.DONE, null, "", null));
+            System.exit(0); // shutdown hooks can still write events
         } catch (Throwable e) {
             e.printStackTrace();
             System.exit(1);
         }
-        System.exit(0);
+    }
+
+    /** Returns the build folder, and the file that jqwik rewrites in every run. */
+    private static List<Path> outputs() {
+        List<Path> outputs = new ArrayList<>(List.of(Path.of("target"), Path.of(".jqwik-database")));
+        if (BuildTool.gradleRoot().isPresent() || BuildTool.current() == BuildTool.GRADLE) {
+            outputs.add(Path.of("build")); // other projects may keep sources there
+        }
+        return outputs;
+    }
+
+    private synchronized void blockedFile(Path file) {
+        hasBlockedFile = true;
+        write(new Event(Kind.BLOCKED_FILE, null, file.toString(), null));
+    }
+
+    static boolean isGroup(TestIdentifier node) {
+        return node.getUniqueIdObject().getSegments().size() == 2;
     }
 
     private synchronized void blocked(String target) {
@@ -118,7 +153,7 @@ public final class PlainJvmMain implements TestExecutionListener {
         // A blocked server can spoil state that classes share, so the next class needs a new JVM.
         if (hasBlocked
                 && hasFinishedGroup
-                && node.getUniqueIdObject().getSegments().size() == 2) {
+                && isGroup(node)) {
             write(new Event(Kind.RESTART, null, "", null));
             Runtime.getRuntime().halt(0);
         }
@@ -133,7 +168,10 @@ public final class PlainJvmMain implements TestExecutionListener {
     @Override
     public synchronized void executionFinished(TestIdentifier node, TestExecutionResult result) {
         Throwable thrown = result.getThrowable().orElseGet(() -> new AssertionError("no exception was given"));
-        hasFinishedGroup |= node.getUniqueIdObject().getSegments().size() == 2;
+        hasFinishedGroup |= isGroup(node);
+        // A blocked file that the class has tolerated, such as a log, needs no new JVM.
+        hasBlocked |= hasBlockedFile && result.getStatus() != TestExecutionResult.Status.SUCCESSFUL;
+        hasBlockedFile &= !isGroup(node);
         switch (result.getStatus()) {
             case SUCCESSFUL -> write(new Event(Kind.FINISHED, node, "", null));
             case ABORTED -> executionSkipped(node, Objects.toString(thrown.getMessage(), ""));

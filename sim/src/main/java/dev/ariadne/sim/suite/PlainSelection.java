@@ -1,5 +1,7 @@
 package dev.ariadne.sim.suite;
 
+import org.jspecify.annotations.Nullable;
+import dev.ariadne.sim.settings.Deadline;
 import com.google.common.collect.Comparators;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.summary.PlainRun;
@@ -12,9 +14,13 @@ import java.util.Set;
 
 /** Chooses the tests that run on a plain JVM. By default, those are all tests that can run there. */
 final class PlainSelection {
+    /** The plain JVM gets this time even after the deadline. With less, it could not start and run short tests on a busy computer. */
+    private static final Duration TIME_MIN = Duration.ofSeconds(15);
+
     private final Examination examination;
     private final SuiteSettings settings;
     private final Map<SelectedTest, PlainRun> choices = new HashMap<>();
+    private final Set<SelectedTest> undecided;
 
     /**
      * @param undecided the tests on which the simulation has no verdict
@@ -23,6 +29,7 @@ final class PlainSelection {
     PlainSelection(Examination examination, Set<SelectedTest> undecided, Set<SelectedTest> skipped) {
         this.examination = examination;
         settings = examination.settings;
+        this.undecided = undecided;
         for (List<SelectedTest> group : SelectedTest.groupsOf(examination.ofBuild.tests)) {
             // A machine does not enforce the boundaries of modules, so their tests run in every mode.
             boolean isWanted = settings.checksOnPlainJvm
@@ -34,7 +41,7 @@ final class PlainSelection {
             boolean followsLongWait = false;
             for (SelectedTest test : group) {
                 boolean isNeeded = undecided.contains(test) || skipped.contains(test);
-                boolean waitsLong = waited(test).compareTo(settings.hang) >= 0;
+                boolean waitsLong = waited(test).compareTo(Comparators.min(settings.hang, timeLeft())) >= 0;
                 // A test in a declared order may need the omitted test before it.
                 boolean mustBeOmitted = waitsLong || (followsLongWait && !test.isMovable());
                 followsLongWait |= waitsLong;
@@ -57,17 +64,43 @@ final class PlainSelection {
         return passed == null ? Duration.ZERO : passed.execution().waited;
     }
 
-    PlainRun of(SelectedTest test) {
-        return Objects.requireNonNull(choices.get(test));
+    private Duration timeLeft() {
+        return Comparators.max(settings.deadline.left(), TIME_MIN);
+    }
+
+    /** @param result null if the test has no result from a plain JVM */
+    PlainRun of(SelectedTest test, PlainJvm.@Nullable Result result) {
+        PlainRun choice = Objects.requireNonNull(choices.get(test));
+        if (test.isAlwaysDisabled()) {
+            return PlainRun.NOT_NEEDED;
+        } else if (result == null) {
+            return choice == PlainRun.DONE ? PlainRun.DEADLINE : choice;
+        }
+        return !result.isBlocked() ? choice : result.changesFiles() ? PlainRun.FILES : PlainRun.BLOCKED;
     }
 
     /** Runs the chosen tests in the order of the build, and returns their results by their IDs. */
     Map<String, PlainJvm.Result> run() {
+        List<SelectedTest> chosen = examination.ofBuild.tests.stream()
+                .filter(test -> choices.get(test) == PlainRun.DONE)
+                .toList();
+        Map<String, PlainJvm.Result> results = new HashMap<>(run(chosen));
+        // If other classes have used up the time, the classes that still need a verdict run alone.
+        List<SelectedTest> needed = SelectedTest.groupsOf(chosen).stream()
+                .filter(group -> group.stream().anyMatch(test -> undecided.contains(test) && !results.containsKey(test.id())))
+                .flatMap(List::stream)
+                .toList();
+        if (needed.size() < chosen.size()) {
+            run(needed).forEach(results::putIfAbsent);
+        }
+        return results;
+    }
+
+    private Map<String, PlainJvm.Result> run(List<SelectedTest> tests) {
         return PlainJvm.run(
-                examination.ofBuild.tests.stream()
-                        .filter(test -> of(test) == PlainRun.DONE)
-                        .toList(),
+                tests,
                 test -> settings.hang.plus(Comparators.min(waited(test), settings.hang)),
+                Deadline.after(timeLeft()),
                 settings);
     }
 }

@@ -90,9 +90,9 @@ final class Verdicts {
         if (!finding.order().isEmpty()
                 && !settings.checksOnPlainJvm
                 && !evidence.usesDocker
-                && resultOf(PlainJvm.run(finding.order(), any -> settings.hang, settings), test)
-                        .isRed()) {
-            verdict = verdict.confirmed(SAME_ORDER);
+                ) {
+            PlainJvm.Result plain = PlainJvm.run(finding.order(), any -> settings.hang, settings.deadline, settings).get(test.id());
+            verdict = plain != null && plain.isRed() ? verdict.confirmed(SAME_ORDER) : verdict;
         }
         verdicts.put(test.id(), verdict);
     }
@@ -148,23 +148,18 @@ final class Verdicts {
         }
         for (SelectedTest test : tests) {
             PlainJvm.Result plain = results.get(test.id());
-            verdicts.put(
-                    test.id(),
-                    combined(examination.of(test), plain)
-                            .with(
-                                    test.isAlwaysDisabled()
-                                            ? PlainRun.NOT_NEEDED
-                                            : plain != null && plain.isBlocked()
-                                                    ? PlainRun.BLOCKED
-                                                    : selection.of(test)));
+            PlainRun run = selection.of(test, plain);
+            verdicts.put(test.id(), combined(examination.of(test), plain, run).with(run));
         }
     }
 
     /** @param plain null if the test has not run on a plain JVM */
-    private Verdict combined(Evidence evidence, PlainJvm.@Nullable Result plain) {
+    private Verdict combined(Evidence evidence, PlainJvm.@Nullable Result plain, PlainRun run) {
         SelectedTest test = evidence.test;
         String why = undecided.get(test.id());
-        if (why != null) {
+        if (why != null && run == PlainRun.DEADLINE) {
+            return red.withoutVerdict(evidence, why + " A plain JVM did not finish it within " + SimOption.TIME + ".");
+        } else if (why != null) {
             return plain == null ? ofDockerTest(evidence, why) : ofPlainJvm(evidence, why, plain);
         }
         Verdict simulated = Objects.requireNonNull(verdicts.get(test.id()));

@@ -12,7 +12,9 @@ public enum PlainRun {
     OFF("only simulated in this mode"),
     CONTAINER("with containers"),
     WAITING("with long waits"),
-    BLOCKED("with a real server or program");
+    BLOCKED("with a real server or program"),
+    FILES("that would change real files"),
+    DEADLINE("beyond the limit of -Dsim.time");
 
     /** Follows a number of tests in the summary. It is empty if the summary does not count them. */
     final String description;

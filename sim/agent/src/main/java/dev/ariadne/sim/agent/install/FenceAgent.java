@@ -1,5 +1,8 @@
 package dev.ariadne.sim.agent.install;
 
+import java.util.LinkedHashSet;
+import java.util.stream.Stream;
+import java.io.File;
 import dev.ariadne.sim.agent.HookClasses;
 import dev.ariadne.sim.agent.rules.JdkRequirements;
 import dev.ariadne.sim.library.DockerClients;
@@ -19,22 +22,37 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Adds the checks of {@code RealServerFence} to a JVM without the simulator. It changes no other code, and opens no package of the JDK. */
+/** Adds the checks of {@code RealServerFence} and {@code RealFileFence} to a JVM without the simulator. It changes no other code, and opens no package of the JDK. */
 public final class FenceAgent implements ClassFileTransformer {
     private static final String FENCE = HookClasses.internalName("RealServerFence");
+    private static final String FILE_FENCE = HookClasses.internalName("RealFileFence");
+    private static final boolean IS_UNIX = File.separatorChar == '/';
+    private static final String PROVIDER = "sun/nio/fs/" + (IS_UNIX ? "Unix" : "Windows") + "FileSystemProvider";
+    private static final String SECURE_STREAM = "sun/nio/fs/UnixSecureDirectoryStream";
+    private static final String FILE = "java/io/File";
+    private static final String OBJECT = "Ljava/lang/Object;";
     private static final String NET = "sun/nio/ch/Net";
     private static final String UNIX = "sun/nio/ch/UnixDomainSockets";
     private static final String DESCRIPTOR = "Ljava/io/FileDescriptor;";
     private static final String PATH = "Ljava/nio/file/Path;";
 
     /**
-     * Code to insert at the start of some methods.
+     * Code to insert into some methods.
      *
      * @param method a prefix of the name and the descriptor
      */
-    private record Check(String type, String method, Consumer<MethodVisitor> code) {}
+    private record Check(String type, String method, Place place, Consumer<MethodVisitor> code) {
+        Check(String type, String method, Consumer<MethodVisitor> code) {
+            this(type, method, Place.START, code);
+        }
+    }
 
-    private static final List<Check> OF_JDK = List.of(
+    private enum Place {
+        START,
+        RETURN
+    }
+
+    private static final List<Check> OF_SERVERS = List.of(
             new Check(NET, "connect(Ljava/net/ProtocolFamily;" + DESCRIPTOR + "Ljava/net/InetAddress;I)", code -> {
                 code.visitVarInsn(Opcodes.ALOAD, 2);
                 code.visitVarInsn(Opcodes.ILOAD, 3);
@@ -53,6 +71,49 @@ public final class FenceAgent implements ClassFileTransformer {
                     "start([Ljava/lang/String;",
                     code -> pass(code, 0, "starts", "[Ljava/lang/String;")));
 
+    private static final List<Check> OF_FILES = List.of(
+            file("java/io/FileOutputStream", "open(", "writes", 1),
+            new Check("java/io/RandomAccessFile", "open(", code -> {
+                code.visitVarInsn(Opcodes.ALOAD, 1);
+                code.visitVarInsn(Opcodes.ILOAD, 2);
+                callFileFence(code, "opens", OBJECT + "I");
+            }),
+            file(FILE, "createNewFile(", "creates", 0),
+            file(FILE, "mkdir(", "creates", 0),
+            file(FILE, "delete(", "deletes", 0),
+            file(FILE, "renameTo(", "moves", 0, 1),
+            file(FILE, "set", "changes", 0),
+            new Check(FILE, "createTempFile(", Place.RETURN, code -> {
+                code.visitInsn(Opcodes.DUP);
+                callFileFence(code, "created", OBJECT);
+            }),
+            file("java/nio/file/Files", "set", "changes", 0),
+            file(PROVIDER, "newByteChannel(", "opens", 1, 2),
+            file(PROVIDER, "newFileChannel(", "opens", 1, 2),
+            file(PROVIDER, "newAsynchronousFileChannel(", "opens", 1, 2),
+            file(PROVIDER, "implDelete(", "deletes", 1),
+            file(PROVIDER, "copy(", "replaces", 2),
+            file(PROVIDER, "move(", "moves", 1, 2),
+            file(PROVIDER, "createDirectory(", "creates", 1),
+            file(PROVIDER, "createSymbolicLink(", "creates", 1),
+            file(PROVIDER, "createLink(", "moves", 2, 1), // a hard link would give access to the original
+            file(UNIX, "bind(" + DESCRIPTOR + PATH + ")", "creates", 1));
+
+    /** Guava deletes folders through this stream, with paths that are relative to the stream's directory. */
+    private static final Check OF_SECURE_STREAM = new Check(SECURE_STREAM, "implDelete(", code -> {
+        String stream = "sun/nio/fs/UnixDirectoryStream";
+        code.visitVarInsn(Opcodes.ALOAD, 0);
+        code.visitFieldInsn(Opcodes.GETFIELD, SECURE_STREAM, "ds", "L" + stream + ";");
+        code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, stream, "directory", "()Lsun/nio/fs/UnixPath;", false);
+        code.visitVarInsn(Opcodes.ALOAD, 1);
+        code.visitMethodInsn(Opcodes.INVOKEINTERFACE, "java/nio/file/Path", "resolve", "(" + PATH + ")" + PATH, true);
+        callFileFence(code, "deletes", OBJECT);
+    });
+
+    private static final List<Check> OF_JDK = Stream.of(OF_SERVERS, OF_FILES, IS_UNIX ? List.of(OF_SECURE_STREAM) : List.<Check>of())
+            .flatMap(List::stream)
+            .toList();
+
     /** These libraries can reach Docker's socket through native code, which the other checks do not see. */
     private static final List<Check> OF_LIBRARIES = List.of(
             docker(DockerClients.TESTCONTAINERS, DockerClients.FIND_DOCKER),
@@ -67,16 +128,30 @@ public final class FenceAgent implements ClassFileTransformer {
         Instrumentation instrumentation = Attacher.instrumentation();
         Agent.addHooks(instrumentation);
         FenceAgent agent = new FenceAgent();
-        Class<?>[] classes = new Class<?>[OF_JDK.size()];
-        for (int i = 0; i < classes.length; i++) {
-            classes[i] = Class.forName(OF_JDK.get(i).type().replace('/', '.'), false, null);
+        Set<Class<?>> classes = new LinkedHashSet<>();
+        for (Check check : OF_JDK) {
+            classes.add(Class.forName(check.type().replace('/', '.'), false, null));
         }
         instrumentation.addTransformer(agent, true);
-        instrumentation.retransformClasses(classes);
+        instrumentation.retransformClasses(classes.toArray(Class<?>[]::new));
         if (!agent.inserted.containsAll(OF_JDK)) {
-            throw new IllegalStateException("Cannot keep the tests away from real servers on JDK " + Runtime.version()
+            throw new IllegalStateException("Cannot keep the tests away from real servers and files on JDK " + Runtime.version()
                     + ". Use " + JdkRequirements.SUPPORTED + ".");
         }
+    }
+
+    /** Returns a check that passes some local variables to a method of {@code RealFileFence}. */
+    private static Check file(String type, String method, String hook, int... slots) {
+        return new Check(type, method, code -> {
+            for (int slot : slots) {
+                code.visitVarInsn(Opcodes.ALOAD, slot);
+            }
+            callFileFence(code, hook, OBJECT.repeat(slots.length));
+        });
+    }
+
+    private static void callFileFence(MethodVisitor code, String hook, String parameters) {
+        code.visitMethodInsn(Opcodes.INVOKESTATIC, FILE_FENCE, hook, "(" + parameters + ")V", false);
     }
 
     private static Check docker(String type, String method) {
@@ -126,8 +201,22 @@ public final class FenceAgent implements ClassFileTransformer {
                     @Override
                     public void visitCode() {
                         super.visitCode();
-                        check.code().accept(method);
-                        inserted.add(check);
+                        insertAt(Place.START);
+                    }
+
+                    @Override
+                    public void visitInsn(int opcode) {
+                        if (opcode == Opcodes.ARETURN) {
+                            insertAt(Place.RETURN);
+                        }
+                        super.visitInsn(opcode);
+                    }
+
+                    private void insertAt(Place place) {
+                        if (check.place() == place) {
+                            check.code().accept(method);
+                            inserted.add(check);
+                        }
                     }
                 };
             }
