@@ -1,5 +1,7 @@
 package existing;
 
+import existing.library.Notes;
+import services.SeparateFolder;
 import static existing.SuiteRuns.replay;
 import static existing.SuiteRuns.run;
 import static existing.SuiteRuns.summary;
@@ -23,25 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the mode {@code -Dsim.all=faults}. */
 class AdviceTest {
-    private static final String LIBRARY = "existing/library/Notes.class";
-
     private final ClassLoader original = Thread.currentThread().getContextClassLoader();
 
-    /** Main code is recognized by its folder, so the library must leave the folder of the tests. */
     @BeforeEach
     void moveLibraryTo(@TempDir Path classes) throws IOException {
-        Path copy = classes.resolve(LIBRARY);
-        Files.createDirectories(copy.getParent());
-        try (InputStream in = Objects.requireNonNull(original.getResourceAsStream(LIBRARY))) {
-            Files.copy(in, copy);
-        }
-        ClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, original) {
-            @Override
-            public URL getResource(String name) {
-                return name.equals(LIBRARY) ? findResource(name) : super.getResource(name);
-            }
-        };
-        Thread.currentThread().setContextClassLoader(loader);
+        Thread.currentThread().setContextClassLoader(SeparateFolder.moveTo(classes, Notes.class, original));
     }
 
     @AfterEach

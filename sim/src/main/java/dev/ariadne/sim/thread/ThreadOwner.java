@@ -78,6 +78,9 @@ public interface ThreadOwner {
     /** See {@link Guest#meets}. */
     default void meets(SimThread thread, Throwable thrown, int line, boolean isCaught) {}
 
+    /** See {@link Guest#advances}. */
+    default void advances(SimThread thread, int line, boolean isReturn) {}
+
     /** See {@link SimThread#raise}. */
     default void raise(SimThread thread, GenericCheck check, String detail) {}
 

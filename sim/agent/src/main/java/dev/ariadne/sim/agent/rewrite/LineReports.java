@@ -11,7 +11,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Makes a method of the user's code report each line that it executes, and each exception that it catches or lets escape. Only traced runs listen to
+ * Makes a method of the user's code report each line that it executes, its return, and each exception that it catches or lets escape. Most runs ignore
  * the lines. The reports are not scheduling points.
  */
 final class LineReports extends MethodVisitor {
@@ -27,6 +27,7 @@ final class LineReports extends MethodVisitor {
 
     private final Set<Label> writtenClauses = new HashSet<>();
     private final Set<Label> generalClauses = new HashSet<>();
+    private final Set<Label> labelsOfLine = new HashSet<>();
     private final ThresholdReports thresholds = new ThresholdReports();
     private @Nullable SourceLine first;
     private @Nullable SourceLine line;
@@ -73,6 +74,7 @@ final class LineReports extends MethodVisitor {
     @Override
     public void visitLabel(Label label) {
         super.visitLabel(label);
+        labelsOfLine.add(label);
         isCatchDue |= catchClauses.contains(label);
     }
 
@@ -81,6 +83,8 @@ final class LineReports extends MethodVisitor {
         super.visitLineNumber(number, start);
         line = SourceLine.of(new StackTraceElement(className, name, source, number), first);
         first = line.first();
+        labelsOfLine.clear();
+        labelsOfLine.add(start);
         if (writtenClauses.contains(start)) {
             line.markAsHandler();
         }
@@ -98,12 +102,16 @@ final class LineReports extends MethodVisitor {
         isCatchDue = false;
         if (line != null && isLineDue && !method.isInOwnHandler()) {
             isLineDue = false;
-            SwitchPoints.push(method.output(), line.index());
-            Rules.hook("TraceHooks.line").emitCall(method.output(), "(I)V");
+            report("line", line);
         }
         if (line != null) {
             thresholds.before(opcode, method.output(), line);
         }
+    }
+
+    private void report(String hook, SourceLine at) {
+        SwitchPoints.push(method.output(), at.index());
+        Rules.hook("TraceHooks." + hook).emitCall(method.output(), "(I)V");
     }
 
     private void reportException(String hook, SourceLine at) {
@@ -115,6 +123,9 @@ final class LineReports extends MethodVisitor {
     @Override
     public void visitInsn(int opcode) {
         beforeInstruction(opcode);
+        if (line != null && opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+            report("returns", line);
+        }
         super.visitInsn(opcode);
     }
 
@@ -167,6 +178,9 @@ final class LineReports extends MethodVisitor {
     @Override
     public void visitJumpInsn(int opcode, Label label) {
         beforeInstruction(opcode);
+        if (line != null && labelsOfLine.contains(label)) {
+            report("continues", line); // a loop within one line
+        }
         super.visitJumpInsn(opcode, label);
     }
 
