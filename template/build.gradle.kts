@@ -22,6 +22,7 @@ tasks.test {
     useJUnitPlatform()
     // These options shorten the wait for a result. Ariadne's docs/troubleshooting.md#jvm-options explains them.
     jvmArgs("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=400m", "-XX:+UseParallelGC", "-XX:MetaspaceSize=256m")
+    maxHeapSize = "3g" // All simulated machines share this heap, and Gradle's default is 512 MB.
     val agent: FileCollection = ariadneAgent
     jvmArgumentProviders.add(CommandLineArgumentProvider { listOf("-javaagent:${agent.singleFile}") })
     testLogging {
@@ -29,6 +30,9 @@ tasks.test {
         exceptionFormat = org.gradle.api.tasks.testing.logging.TestExceptionFormat.FULL
         showStandardStreams = true
     }
-    // Without these inputs, Gradle would skip a test that passed, even with another SIM_SEED or SIM_SEEDS.
-    inputs.property("sim", providers.environmentVariablesPrefixedBy("SIM_"))
+    // Without these lines, Gradle would skip a test that has passed, even if a SIM_ variable requests a replay or a further search.
+    val settings = providers.environmentVariablesPrefixedBy("SIM_")
+    inputs.property("sim", settings)
+    outputs.upToDateWhen { settings.get().isEmpty() }
+    outputs.cacheIf { settings.get().isEmpty() }
 }

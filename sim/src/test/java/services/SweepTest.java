@@ -176,11 +176,15 @@ class SweepTest {
         assertThat(first)
                 .contains("Stage 1 is complete: one fault at each commit")
                 .doesNotContain("earlier jobs");
-        assertThat(faults("tried")).anyMatch(fault -> fault.contains("kill"));
+        Set<String> triedFirst = faults("tried");
+        assertThat(triedFirst).anyMatch(fault -> fault.contains("kill"));
 
         assertThat(samples.failures("correct", options)).isEmpty();
         assertThat(samples.summary("correct")).containsPattern("Stage 1 is complete: .* in earlier jobs");
-        assertThat(faults("tried")).isNotEmpty().noneMatch(fault -> fault.contains("kill"));
+        assertThat(faults("tried")).containsAll(triedFirst).hasSizeGreaterThan(triedFirst.size());
+
+        assertThat(samples.failures("correct", "seeds=8", "progress=" + folder, "holdMillis=15")).isEmpty();
+        assertThat(samples.summary("correct")).contains("Only tried on earlier code").doesNotContain("earlier jobs");
 
         Path file = Files.write(folder.resolve("SweepSamples.correct.progress"), new byte[] {-1, 0, -2});
         assertThat(samples.failures("correct", options)).isEmpty();

@@ -118,6 +118,7 @@ class DocumentedBlocksTest {
                     store-simulation.md | Check "FreshRead" | ExplainedBugsTest
                     failures.md | @SimTest | SimTestTest
                     ci.md | mvn test -Dsim.seeds=10000 | SweepTest
+                    ci.md | - name: Restore the sweep | not run
                     ci.md | #!/bin/bash | by hand
                     ci.md | - uses: actions/cache | not run
                     faults.md | ariadne-plan | ShownExamplesTest

@@ -1,5 +1,8 @@
 package dev.ariadne.sim.batch;
 
+import java.util.stream.Stream;
+import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.search.strategy.SweepingStrategy;
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.harness.BatchReport;
 import dev.ariadne.sim.harness.BatchTally;
@@ -73,10 +76,21 @@ public final class BatchResults {
     String strategy;
 
     /** The coverage of the sweep, or null if the batch had none. */
-    SweepCoverage.@Nullable Report sweep;
+    @Nullable
+    SweepSummary sweep;
 
-    /** Equals {@link #sweep}, or else is the coverage of a test that has machines but no faults. */
-    SweepCoverage.@Nullable Report codeCoverage;
+    /** Equals {@link #sweep}, or else is the coverage of a test that has machines but no run of the sweep. */
+    @Nullable
+    SweepSummary codeCoverage;
+
+    /** Whether a run has had machines and a fault window, and the reason if the sweep has nevertheless not begun. */
+    boolean suitsSweep;
+
+    @Nullable
+    String sweepObstacle;
+
+    /** The parts of the search that the time limit has prevented. */
+    final List<String> omissions = new ArrayList<>();
 
     double seconds;
 
@@ -139,6 +153,7 @@ public final class BatchResults {
         repeated = repeated == null && run.seed() == firstSeed && !(branch instanceof Branch.Swept) && !branch.isDense()
                 ? run
                 : repeated;
+        suitsSweep |= SweepingStrategy.suits(sim);
         isStrict |= Simulator.of(sim).alarms().isStrict();
         hasConcurrentOwnCode |= Simulator.of(sim).schedule().hasConcurrentOwnCode();
         RuntimeException assumption = run.assumption();
@@ -271,9 +286,29 @@ public final class BatchResults {
         return Optional.ofNullable(strategy);
     }
 
+    void cover(SweepCoverage.Report report, Shard shard) {
+        codeCoverage = new SweepSummary(report, shard, coverage.missingFaults());
+        sweep = report.runs() > 0 ? codeCoverage : null;
+    }
+
+    /** Returns how far the sweep has come, or why it has not begun. */
+    List<String> progressLines() {
+        List<String> lines = new ArrayList<>();
+        if (sweepObstacle != null) {
+            lines.add("The sweep did not begin, because " + sweepObstacle
+                    + (codeCoverage == null ? "; the coverage of steps, timeouts and error handlers is unknown" : ""));
+        }
+        if (codeCoverage != null) {
+            lines.addAll(codeCoverage.faultLines());
+        }
+        return lines;
+    }
+
     /** Returns what the sweep has tried and what it has not, or no lines if the batch had no sweep. */
     public List<String> sweepLines() {
-        return sweep == null ? List.of() : new SweepSummary(sweep).lines();
+        return codeCoverage == null || !suitsSweep
+                ? List.of()
+                : Stream.concat(progressLines().stream(), codeCoverage.gapLines().stream()).toList();
     }
 
     /** If every run was skipped, throws the assumption that failed in the lowest seed. */
@@ -302,7 +337,10 @@ public final class BatchResults {
             return "The test exercised nothing" + inSeeds + ": it "
                     + (report.events() == 0 ? "never let simulated time pass." : "reached none of its checks.");
         } else if (mustReachAll && !report.never().isEmpty()) {
-            return "The test has reachAll = true, but did not reach everything" + inSeeds + ".";
+            return "The test has reachAll = true, but did not reach everything" + inSeeds + "."
+                    + (coverage.hasRequestedKinds() && !report.faults().never().isEmpty()
+                            ? " These kinds of plan lines had no effect: " + String.join(", ", report.faults().never()) + "."
+                            : "");
         }
         return null;
     }
@@ -331,9 +369,7 @@ public final class BatchResults {
         if (strategy != null) {
             lines.add(strategy);
         }
-        if (sweep != null) {
-            lines.addAll(new SweepSummary(sweep).faultLines());
-        }
+        lines.addAll(progressLines());
         if (denseRuns > 0) {
             lines.add("Dense runs: " + (denseRuns - failedDenseRuns) + " of "
                     + Sentences.count(denseRuns, "further run") + " passed, with " + Sentences.count(stalls, "stall"));
@@ -341,16 +377,22 @@ public final class BatchResults {
         if (dataRaceRuns > 0 && statistics.failures() == 0) {
             lines.add("Data races: " + Sentences.count(dataRaceRuns, "further run") + " passed");
         }
+        omissions.forEach(omission -> lines.add("Not run: " + omission));
         lines.addAll(tolerated.summary());
         if (codeCoverage != null) {
-            lines.addAll(new SweepSummary(codeCoverage).gapLines());
+            lines.addAll(codeCoverage.gapLines());
         }
         if (skippedRuns > 0) {
             lines.add("Skipped: " + count(skippedRuns) + " ("
                     + skipped.values().iterator().next().getMessage() + ")");
         }
-        if (!report.never().isEmpty()) {
-            lines.add("Never reached: " + String.join(", ", report.never()));
+        List<String> never = report.never();
+        if (coverage.hasRequestedKinds()) {
+            // The faults come last, under their names in plans. An earlier line lists them under the names that the test uses.
+            never = never.subList(0, never.size() - report.faults().never().size());
+        }
+        if (!never.isEmpty()) {
+            lines.add("Never reached: " + String.join(", ", never));
         }
         lines.addAll(warnings());
         lines.replaceAll(line -> "  " + line);

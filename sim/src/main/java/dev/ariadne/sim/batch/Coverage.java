@@ -24,10 +24,12 @@ final class Coverage {
 
     private OperationCounts operations = OperationCounts.NONE;
     private boolean requiresFaults;
+    private boolean hasRequestedKinds;
 
     void add(Sim sim, boolean generatesFaults) {
         Map<String, Long> generated = generatesFaults ? sim.faultCounts() : Map.of();
         generated.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+        hasRequestedKinds |= !generated.isEmpty();
         if (generated.isEmpty()) { // the test may have listed its faults itself
             sim.nemesis().effects().forEach((kind, effect) -> faults.merge(kind, effect.felt(), Long::sum));
         }
@@ -46,6 +48,10 @@ final class Coverage {
         return requiresFaults && faults.values().stream().allMatch(count -> count == 0);
     }
 
+    boolean hasRequestedKinds() {
+        return hasRequestedKinds;
+    }
+
     List<String> unreachedLines() {
         return scriptedLines.entrySet().stream()
                 .filter(line -> !line.getValue())
@@ -59,7 +65,7 @@ final class Coverage {
     }
 
     /** Returns the requested kinds of faults that had no effect in any seed. */
-    private List<String> missingFaults() {
+    List<String> missingFaults() {
         return faults.entrySet().stream()
                 .filter(kind -> kind.getValue() == 0)
                 .map(Map.Entry::getKey)

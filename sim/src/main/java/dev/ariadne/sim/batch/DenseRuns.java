@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import java.util.function.BooleanSupplier;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.option.SimOption;
@@ -41,6 +42,7 @@ final class DenseRuns implements Strategy {
     private final Options options;
     private final List<Long> seeds;
     private final BiPredicate<Branch, RunResult> listener;
+    private final BooleanSupplier hasTimeForDataRaces;
 
     /** The knobs that name the findings of the dense runs. The seeds do not get them, so that they still replay without a plan. */
     private final Map<String, String> findings = new TreeMap<>();
@@ -57,7 +59,9 @@ final class DenseRuns implements Strategy {
             Runner runner,
             Options options,
             List<Long> seeds,
-            BiPredicate<Branch, RunResult> listener) {
+            BiPredicate<Branch, RunResult> listener,
+            BooleanSupplier hasTimeForDataRaces) {
+        this.hasTimeForDataRaces = hasTimeForDataRaces;
         this.sweep = sweep;
         this.runner = runner;
         this.options = options;
@@ -68,7 +72,7 @@ final class DenseRuns implements Strategy {
     @Override
     public List<Branch> nextGeneration(long finished) {
         long due = Math.min(seeds.size(), hasFaults ? (finished + 1) / SEEDS_PER_RUN_WITH_FAULTS : finished);
-        if (hasWorkload && isAllowed && runs < due) {
+        if (hasWorkload && isAllowed && runs < due && !sweep.hasPrecedence()) {
             findings.putAll(sweep.findings());
             List<Branch> generation =
                     IntStream.range(runs, (int) due).mapToObj(this::branch).toList();
@@ -83,6 +87,7 @@ final class DenseRuns implements Strategy {
         Branch run = Branch.dense(seeds.get(index), index % 2 == 0 ? DenseStyle.HOLDS : DenseStyle.STALLS)
                 .withKnobs(findings);
         boolean searchesDataRaces = index % DATA_RACES_ONE_IN == 2
+                && hasTimeForDataRaces.getAsBoolean()
                 && options.get(SimOption.DATA_RACES).isEmpty();
         return searchesDataRaces ? run.withKnobs(Map.of(Schedule.DATA_RACES_KNOB, "true")) : run;
     }

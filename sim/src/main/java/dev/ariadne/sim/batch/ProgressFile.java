@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The file in which one shard of a test keeps its {@link SweepProgress}. It is only a cache, so an unusable file causes only a warning. */
 record ProgressFile(Path path) {
+    static final String SUFFIX = ".progress";
+
     /** Returns null if the options name no folder. */
     static @Nullable ProgressFile of(Options options, String test) {
         Path folder = options.path(SimOption.PROGRESS);
@@ -26,7 +28,7 @@ record ProgressFile(Path path) {
         }
         Shard shard = options.shard();
         return new ProgressFile(folder.resolve(
-                test + (shard.equals(Shard.ALL) ? "" : "-" + shard.index() + "-of-" + shard.count()) + ".progress"));
+                test + (shard.equals(Shard.ALL) ? "" : "-" + shard.index() + "-of-" + shard.count()) + SUFFIX));
     }
 
     SweepProgress read() {

@@ -4,7 +4,6 @@ import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.SimFailure;
-import dev.ariadne.sim.report.SweepSummary;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
@@ -56,7 +55,9 @@ final class ResultsFile {
         json.put("counters", totals.totals(Statistics.COUNT, 0));
         json.put("situations", totals.totals(Statistics.SITUATION, 0));
         json.put("effectiveFaults", totals.totals(Statistics.EFFECT, Statistics.FELT));
-        json.put("coverage", results.sweep == null ? null : new SweepSummary(results.sweep).json());
+        json.put("coverage", results.sweep == null ? null : results.sweep.json());
+        json.put("sweepNotBegun", results.sweepObstacle);
+        json.put("notRun", results.omissions);
         json.put("tolerated", results.tolerated.lines());
         json.put("warnings", results.warnings());
         for (Group<RunResult> group : results.groups.inOrder()) {

@@ -83,14 +83,18 @@ final class ToleratedList {
     }
 
     List<String> lines() {
-        return entries().stream().map(this::describe).toList();
+        return best(allEntries()).stream().map(this::describe).toList();
     }
 
     /** Returns the lines with a label that distinguishes an error from a gap in the test. */
     List<String> summary() {
-        return entries().stream()
-                .map(entry -> (GAPS.contains(entry.kind) ? "Not tested: " : "Tolerated: ") + describe(entry))
-                .toList();
+        List<Entry> all = allEntries();
+        List<String> lines = new ArrayList<>();
+        best(all).forEach(entry -> lines.add((GAPS.contains(entry.kind) ? "Not tested: " : "Tolerated: ") + describe(entry)));
+        if (all.size() > ENTRIES_MAX) {
+            lines.add("Further errors and gaps that are not listed: " + (all.size() - ENTRIES_MAX));
+        }
+        return lines;
     }
 
     private String describe(Entry entry) {
@@ -98,8 +102,8 @@ final class ToleratedList {
                 + (entry.run == null ? "" : " (" + entry.run.argument(runner) + ")");
     }
 
-    /** Returns the best entry of each kind, and then further entries until the list is full. A built-in scenario has oracles instead. */
-    private List<Entry> entries() {
+    /** Returns no entries for a built-in scenario, which has oracles instead. */
+    private List<Entry> allEntries() {
         if (!hasMachines || runner.hasCompletePlans()) {
             return List.of();
         }
@@ -111,6 +115,11 @@ final class ToleratedList {
                 .orElse(List.of())
                 .forEach(text -> all.add(new Entry(Kind.UNCALLED_METHODS, text, null, 0)));
         all.sort(Comparator.comparing(Entry::kind).thenComparingDouble(Entry::rank));
+        return all;
+    }
+
+    /** Returns the best entry of each kind, and then further entries until the list is full. */
+    private static List<Entry> best(List<Entry> all) {
         ListMultimap<Kind, Entry> byKind = Multimaps.index(all, Entry::kind);
         return all.stream()
                 .sorted(Comparator.comparingInt(entry -> byKind.get(entry.kind).indexOf(entry)))

@@ -104,6 +104,10 @@ public final class ProgramSource {
         return classPath;
     }
 
+    public List<Path> classPathEntries() {
+        return classPathEntries;
+    }
+
     boolean hasOnClassPath(Path file) {
         return classPathEntries.contains(file);
     }

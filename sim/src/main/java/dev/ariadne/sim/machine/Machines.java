@@ -37,6 +37,8 @@ public final class Machines {
         Agent.install(); // must precede the field initializers, which load classes that refer to the hooks
     }
 
+    final Inventory inventory = new Inventory();
+
     private final World world;
     private final Supervisor supervisor;
     private final SimNetwork network;
@@ -154,6 +156,10 @@ public final class Machines {
                 ProgramSource.of(classes, RewriteOptions.of(relay.schedule(), world.trace(), interleavesFields)));
         programs.put(id, program);
         supervisor.add(id, program, DiskTiming.SSD);
+        inventory.addMachine(id, name);
+        if (world.trace().keepsAllSteps()) {
+            inventory.allSteps().record(each -> supervisor.process(each).disk().faults());
+        }
         network.onRequest(sender -> {
             if (sender == id) {
                 machine.startupEvent("request", "", world.now());
@@ -243,5 +249,12 @@ public final class Machines {
 
     Relay relay() {
         return relay;
+    }
+
+    /** Returns the machines and programs of the run so far. */
+    @Internal
+    public Inventory inventory() {
+        inventory.addServers(supervisor.exposed());
+        return inventory;
     }
 }

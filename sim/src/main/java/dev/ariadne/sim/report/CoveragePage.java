@@ -1,11 +1,13 @@
 package dev.ariadne.sim.report;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
+import dev.ariadne.sim.search.OmittedSteps.Omitted;
 import com.google.common.html.HtmlEscapers;
 import dev.ariadne.sim.search.SweepCoverage.Report;
 import dev.ariadne.sim.search.SweepCoverage.StepReport;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.story.SourceFile;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,7 +41,7 @@ public final class CoveragePage {
 
     private static final String LEGEND =
             "<p>A step is a send or a file change with its callers. Each label counts the steps of a line at which a fault"
-                    + " has begun: <span class=all>all</span><span class=some>some</span><span class=none>none</span></p>\n";
+                    + " has begun at least once: <span class=all>all</span><span class=some>some</span><span class=none>none</span></p>\n";
 
     /** The lines that have labels, by the package and name of their file. */
     private final Map<String, Map<Integer, Line>> files = new TreeMap<>();
@@ -51,11 +53,12 @@ public final class CoveragePage {
         /** The numbers of tried steps and of all steps, by the name of the fault. */
         final Map<String, int[]> faults = new TreeMap<>();
 
-        final List<String> gaps = new ArrayList<>();
+        final Set<String> gaps = new LinkedHashSet<>();
 
         void add(StepReport step) {
             step.tried().forEach(fault -> count(fault, 1));
             step.untried().forEach(fault -> count(fault, 0));
+            step.onEarlierCode().forEach(fault -> gaps.add(fault + " tried on earlier code"));
         }
 
         private void count(String fault, int tried) {
@@ -81,6 +84,10 @@ public final class CoveragePage {
                 ofLibraries.add(step);
             }
         }
+        for (Omitted omitted : report.omittedSteps()) {
+            String gap = "omitted steps " + SweepSummary.describe(omitted.reason());
+            omitted.step().lines().forEach(frame -> lineOf(frame).gaps.add(gap));
+        }
         report.unexpiredTimeouts()
                 .forEach(timeout -> lineOf(timeout.line())
                         .gaps
@@ -95,10 +102,11 @@ public final class CoveragePage {
                 .computeIfAbsent(frame.getLineNumber(), any -> new Line());
     }
 
-    public static String html(String test, Report report, List<String> tolerated, SourceFile.Finder sources) {
+    /** @param progress says how far the sweep has come */
+    public static String html(String test, SweepSummary summary, List<String> progress, List<String> tolerated, SourceFile.Finder sources) {
+        Report report = summary.report;
         CoveragePage page = new CoveragePage(report);
-        SweepSummary summary = new SweepSummary(report);
-        page.addList("", report.runs() == 0 ? List.of("The test requests no faults.") : summary.faultLines());
+        page.addList("", progress.isEmpty() ? List.of("The test requests no faults from sim.run, so it has no sweep.") : progress);
         page.addList("<h2>Tolerated</h2>\n", tolerated);
         page.addList("<h2>Not covered</h2>\n", summary.gapLines());
         page.body.append(report.steps().isEmpty() ? "" : LEGEND);

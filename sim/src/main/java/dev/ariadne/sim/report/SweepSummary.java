@@ -1,5 +1,9 @@
 package dev.ariadne.sim.report;
 
+import java.util.Locale;
+import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.search.OmittedSteps.Omitted;
+import dev.ariadne.sim.search.OmittedSteps.Reason;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.search.StageCounts.StageReport;
 import dev.ariadne.sim.search.SweepCoverage.Report;
@@ -11,18 +15,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+
 
 /** States what a sweep has tried and what it has not, as text and as JSON. */
 public final class SweepSummary {
     private static final int LISTED_MAX = 5;
 
-    private final Report report;
+    final Report report;
+    private final Shard shard;
+    private final List<String> randomKinds;
     private final long triedSteps;
     private final long triedFaults;
     private final long faults;
 
-    public SweepSummary(Report report) {
+    /** @param missingKinds the requested kinds of faults that had no effect in any run */
+    public SweepSummary(Report report, Shard shard, List<String> missingKinds) {
+        this.shard = shard;
+        randomKinds = report.randomKinds().stream().filter(kind -> !missingKinds.contains(kind)).toList();
         this.report = report;
         triedSteps =
                 report.steps().stream().filter(step -> !step.tried().isEmpty()).count();
@@ -34,52 +43,91 @@ public final class SweepSummary {
                         .sum();
     }
 
-    public List<String> lines() {
-        return Stream.concat(faultLines().stream(), gapLines().stream()).toList();
-    }
-
-    /** Returns the lines about the sweep's progress, or no lines if the test requests no faults. */
+    /** Returns the lines about the sweep's progress, or no lines if no job has begun it. */
     public List<String> faultLines() {
-        if (report.runs() == 0) {
+        if (!report.hasBegun() && report.stages().isEmpty()) {
             return List.of();
         }
         String steps = report.steps().isEmpty()
                 ? "found no send or file change at which a fault can begin"
                 : "tried " + share(triedSteps, report.steps().size(), "step") + " and "
                         + share(triedFaults, faults, "fault") + " at those steps";
-        String rest = report.isComplete()
-                ? "the sweep is complete"
-                : report.runsLeft() == 0
-                        ? "the sweep needs more seeds"
-                        : "about " + Sentences.count(report.runsLeft(), "more seed") + " would complete the sweep";
+        String earlier = report.earlierRuns() == 0 ? "" : ", including " + report.earlierRuns() + " in earlier jobs,";
         List<String> lines = new ArrayList<>();
-        lines.add("Sweep: " + Sentences.count(report.runs(), "run") + " " + steps + "; " + rest);
-        if (!report.isComplete()) {
-            report.stages().forEach(stage -> lines.add(line(stage)));
+        lines.add("Sweep: " + Sentences.count(report.runs() + report.earlierRuns(), "run") + earlier + " " + steps + state());
+        if (!shard.equals(Shard.ALL)) {
+            lines.add("All figures cover only shard " + shard + "; the other shards try the other faults");
         }
+        long outdated = report.steps().stream().mapToLong(step -> step.onEarlierCode().size()).sum();
+        if (outdated > 0) {
+            lines.add("Only tried on earlier code: " + Sentences.count(outdated, "fault") + ", because the program, the test or a setting has changed");
+        }
+        report.stages().stream()
+                .filter(stage -> !report.isComplete() || stage.tried() < stage.trials())
+                .forEach(stage -> lines.add(line(stage)));
         lines.add("Longest outage: "
                 + (report.longestOutage() == 0 ? "none" : Sentences.duration(report.longestOutage())));
         return lines;
     }
 
-    /** Returns the timeouts, handlers and kinds of faults that the search has not covered. */
+    private String state() {
+        String subject = shard.equals(Shard.ALL) ? "the sweep" : "this shard";
+        if (!report.isComplete()) {
+            return report.runsLeft() == 0 ? "" : "; about " + Sentences.count(report.runsLeft(), "more seed") + " would complete " + subject;
+        } else if (triedFaults < faults) {
+            return "; " + subject + " has ended its first round, but has not reached " + Sentences.count(faults - triedFaults, "fault");
+        }
+        int omitted = report.omittedSteps().size();
+        return "; " + subject + " is complete" + (omitted == 0 ? "" : ", but omits " + Sentences.count(omitted, "other step"));
+    }
+
+    static String describe(Reason reason) {
+        return switch (reason) {
+            case AFTER_WINDOW -> "after the fault window";
+            case BEFORE_WINDOW -> "before the fault window";
+            case SPARED_MACHINE -> "on machines that the faults spare";
+            case NO_SUITABLE_FAULT -> "that no requested fault suits";
+            case OTHER_RUNS -> "that only some runs reach";
+            case SIMILAR_QUERY -> "that are further queries of a line";
+        };
+    }
+
+    /** A helper often does the I/O, so the place includes its callers. */
+    private static String place(Omitted omitted) {
+        List<String> lines = Step.callingLines(omitted.step().lines());
+        return (lines.isEmpty() ? "a library" : lines.stream().limit(2).collect(Collectors.joining(" from "))) + " on " + omitted.machine();
+    }
+
+    /** Returns the steps, servers, timeouts, handlers and kinds of faults that the search has not covered. */
     public List<String> gapLines() {
         List<String> lines = new ArrayList<>();
+        for (Reason reason : report.hasBegun() ? List.of(Reason.values()) : List.<Reason>of()) {
+            List<String> places = report.omittedSteps().stream()
+                    .filter(omitted -> omitted.reason() == reason)
+                    .map(SweepSummary::place)
+                    .distinct()
+                    .toList();
+            addList(lines, "Omitted steps " + describe(reason), places, place -> place);
+        }
+        addList(lines, "Servers that the faults spare", report.sparedServers(), name -> name);
+        addList(lines, "Servers without visible steps", report.serversWithoutSteps(), name -> name);
         addList(
                 lines,
                 "Timeouts that never expired",
                 report.unexpiredTimeouts(),
                 timeout -> Sentences.duration(timeout.nanos()) + " at " + Step.line(timeout.line()));
         addList(lines, "Error handlers that never ran", report.unusedHandlers(), Step::line);
-        addList(lines, "Injected only at random times", report.randomKinds(), kind -> kind);
+        addList(lines, "Injected only at random times", randomKinds, kind -> kind);
         return lines;
     }
 
     private static String line(StageReport stage) {
-        String state = stage.isComplete() ? "is complete" : stage.tried() == 0 ? "has not begun" : "is incomplete";
+        String ended = stage.tried() < stage.trials() ? "has ended" : "is complete";
+        String state = stage.isComplete() ? ended : stage.tried() == 0 ? "has not begun" : "is incomplete";
         return "Stage " + stage.stage().number() + " " + state + ": " + stage.stage().description + " (" + stage.tried()
                 + " of " + stage.trials()
                 + (stage.resumed() == 0 ? "" : ", including " + stage.resumed() + " in earlier jobs")
+                + (stage.onEarlierCode() == 0 ? "" : "; " + stage.onEarlierCode() + " more tried on earlier code")
                 + (stage.isComplete() && stage.tried() < stage.trials() ? "; no run reached the rest" : "") + ")";
     }
 
@@ -99,6 +147,7 @@ public final class SweepSummary {
     public Map<String, Object> json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("runs", report.runs());
+        json.put("earlierRuns", report.earlierRuns());
         json.put("complete", report.isComplete());
         json.put("runsLeft", report.runsLeft());
         json.put("stages", report.stages().stream().map(SweepSummary::json).toList());
@@ -117,6 +166,9 @@ public final class SweepSummary {
         json.put(
                 "unusedHandlers",
                 report.unusedHandlers().stream().map(Step::line).toList());
+        json.put("omittedSteps", report.omittedSteps().stream().map(SweepSummary::json).toList());
+        json.put("sparedServers", report.sparedServers());
+        json.put("serversWithoutSteps", report.serversWithoutSteps());
         json.put("randomKinds", report.randomKinds());
         return json;
     }
@@ -128,16 +180,30 @@ public final class SweepSummary {
         json.put("faults", stage.trials());
         json.put("tried", stage.tried());
         json.put("resumed", stage.resumed());
+        json.put("triedOnEarlierCode", stage.onEarlierCode());
+        return json;
+    }
+
+    private static Map<String, Object> json(Step step) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("id", step.id());
+        json.put("kind", step.isDisk() ? "disk" : "send");
+        json.put("lines", step.lines().stream().map(Step::line).toList());
+        return json;
+    }
+
+    private static Map<String, Object> json(Omitted omitted) {
+        Map<String, Object> json = json(omitted.step());
+        json.put("machine", omitted.machine());
+        json.put("reason", omitted.reason().name().toLowerCase(Locale.ROOT).replace('_', '-'));
         return json;
     }
 
     private static Map<String, Object> json(StepReport step) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("id", step.step().id());
-        json.put("kind", step.step().isDisk() ? "disk" : "send");
-        json.put("lines", step.step().lines().stream().map(Step::line).toList());
+        Map<String, Object> json = json(step.step());
         json.put("tried", List.copyOf(step.tried()));
         json.put("untried", List.copyOf(step.untried()));
+        json.put("triedOnEarlierCode", List.copyOf(step.onEarlierCode()));
         return json;
     }
 }

@@ -113,7 +113,8 @@ public record RunResult(
                 Simulator.of(run).schedule(),
                 run.nemesis().history(),
                 run.nemesis().diskCalls(),
-                run.world().now());
+                run.world().now(),
+                Simulator.of(run).inventory());
     }
 
     public List<DiskCallLog.Call> diskCalls() {

@@ -55,6 +55,9 @@ public final class Search implements ParallelRuns.Listener<RunResult> {
     }
 
     private RunResult play(Branch branch, Trace trace) {
+        if (branch instanceof Branch.Swept swept && swept.script().lines().isEmpty()) {
+            trace.withAllSteps();
+        }
         return runner.play(branch, branch instanceof Branch.Swept ? trace.withSteps() : trace);
     }
 

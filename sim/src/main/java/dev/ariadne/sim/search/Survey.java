@@ -1,5 +1,6 @@
 package dev.ariadne.sim.search;
 
+import dev.ariadne.sim.machine.Inventory;
 import dev.ariadne.sim.nemesis.DiskCallLog;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.schedule.Schedule;
@@ -9,4 +10,14 @@ import dev.ariadne.sim.schedule.Schedule;
  *
  * @param end the simulated time at which the run ended
  */
-public record Survey(boolean hasPassed, Schedule schedule, FaultHistory faults, DiskCallLog diskCalls, long end) {}
+public record Survey(boolean hasPassed, Schedule schedule, FaultHistory faults, DiskCallLog diskCalls, long end, Inventory inventory) {
+    /** Describes a run without machines. */
+    public Survey(boolean hasPassed, Schedule schedule, FaultHistory faults, DiskCallLog diskCalls, long end) {
+        this(hasPassed, schedule, faults, diskCalls, end, new Inventory());
+    }
+
+    /** Returns the survey of a run that an assumption has skipped. Its checks have not run, so its faults do not count as tried. */
+    public Survey skipped() {
+        return new Survey(/* hasPassed= */ false, schedule, new FaultHistory(), diskCalls, end, inventory);
+    }
+}

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.search;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -12,14 +13,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The steps that earlier jobs have seen, and the trials that have passed in them. It changes only the order of the trials and omits none, so stale
- * progress costs only time. A step counts as changed if a class file of its callers differs, or if a library's line has moved.
+ * The results of earlier jobs. They always order the trials, but they count as coverage only while the program and the test are {@linkplain #dependsOn
+ * unchanged}. For the order, a step counts as changed if a class file of its callers differs, or if a library's line has moved.
  */
 public final class SweepProgress {
     /** The results of {@link #orderOf} for the trials that have not passed yet. */
-    static final int CHANGED = -1;
+    static final int CHANGED = Integer.MIN_VALUE;
 
     static final int UNTRIED = 0;
+
+    /** Is added to the order of a trial of the first stage that has not run on this code. Any change can break the recovery from its fault. */
+    private static final int FIRST_STAGE = Integer.MIN_VALUE / 2;
 
     private static final String HEADER = "ariadne-progress 1";
     private static final Pattern ENTRY = Pattern.compile("(\\p{XDigit}{16}) ([1-9]\\d{0,7})");
@@ -32,6 +36,19 @@ public final class SweepProgress {
 
     private final Map<String, Integer> updated;
     private final int job;
+
+    /** The first job that has run the current code, and the tables of the previous job if that job has run this code too. */
+    private long firstJobOfCode;
+
+    private SavedTables inherited;
+    private final SavedTables tables = new SavedTables();
+
+    /** The job in which something last happened. */
+    enum Age {
+        NEVER,
+        EARLIER_CODE,
+        THIS_CODE,
+    }
 
     /** A checksum of the code of all steps, on which the trials without a step depend. */
     private long program;
@@ -46,6 +63,8 @@ public final class SweepProgress {
         }
         updated = new TreeMap<>(earlier);
         job = 1 + earlier.values().stream().reduce(0, Math::max);
+        inherited = SavedTables.parse(earlier.isEmpty() ? List.of() : lines);
+        firstJobOfCode = inherited.number("since") == 0 ? job : inherited.number("since");
     }
 
     public static SweepProgress none() {
@@ -56,13 +75,56 @@ public final class SweepProgress {
         return !earlier.isEmpty();
     }
 
+    /** Declares the checksum of a file or of the settings. If the earlier jobs have not used it, they have run other code. */
+    public void dependsOn(String checksum) {
+        tables.add("input", List.of(checksum));
+        if (!inherited.rows("input").contains(List.of(checksum))) {
+            codeChanged();
+        }
+    }
+
+    /** Receives the hash of a run without faults. Another hash for the same seed reveals a change that no checksum covers. */
+    public void calmRunEnded(long seed, String hash) {
+        tables.add("calm", List.of(seed, hash));
+        if (inherited.rows("calm").stream().anyMatch(row -> row.get(0).equals(Long.toString(seed)) && !row.get(1).equals(hash))) {
+            codeChanged();
+        }
+    }
+
+    private void codeChanged() {
+        firstJobOfCode = job;
+        inherited = new SavedTables();
+    }
+
+    /** Returns whether the previous job has run the same code, as far as this job knows yet. */
+    boolean continuesSameCode() {
+        return firstJobOfCode < job;
+    }
+
+    SavedTables inherited() {
+        return inherited;
+    }
+
+    /** Returns the tables for the next job. */
+    SavedTables tables() {
+        return tables;
+    }
+
+    public void jobEnded(boolean hasPassed) {
+        updated.put(hash(hasPassed ? "job passed" : "job failed"), job);
+    }
+
+    public boolean hasPreviousJobPassed() {
+        return isResumed() && earlier.getOrDefault(hash("job passed"), 0) == job - 1;
+    }
+
     /** Receives the steps of the run without faults. */
     void seen(List<Step> steps) {
         steps.forEach(step -> updated.put(keyOf(step), job));
         program = steps.stream().mapToLong(Step::code).distinct().sum();
     }
 
-    /** Returns {@link #CHANGED}, {@link #UNTRIED}, or the number of the job in which the trial last passed or missed its step. Lower values run first. */
+    /** Orders the trials: changed steps, the open trials of the first stage, untried trials, and then the oldest ones. Lower values run first. */
     int orderOf(Trial trial) {
         if (!isResumed()) {
             return UNTRIED;
@@ -70,18 +132,40 @@ public final class SweepProgress {
         Trial.Goal goal = trial.goal();
         boolean isChanged =
                 goal != null && trial.stage() != Stage.COMBINATIONS && !earlier.containsKey(keyOf(goal.step()));
-        int latest =
-                Math.max(earlier.getOrDefault(keyOf(trial), UNTRIED), earlier.getOrDefault(missKeyOf(trial), UNTRIED));
-        return latest == UNTRIED && isChanged ? CHANGED : latest;
+        int latest = latestTurnOf(keyOf(trial));
+        if (latest == UNTRIED && isChanged) {
+            return CHANGED;
+        }
+        return trial.stage() == Stage.EFFECTS && latest < firstJobOfCode ? FIRST_STAGE + latest : latest;
     }
 
-    boolean hasPassedEarlier(Trial trial) {
-        return isResumed() && earlier.containsKey(keyOf(trial));
+    private int latestTurnOf(String key) {
+        return Math.max(earlier.getOrDefault(key, UNTRIED), earlier.getOrDefault(missKeyOf(key), UNTRIED));
+    }
+
+    /** Returns whether a trial has passed or missed its step in an earlier job with this code. */
+    boolean hasHadTurn(String key) {
+        return latestTurnOf(key) >= firstJobOfCode;
+    }
+
+    /** Returns when a trial or a goal last passed in an earlier job. */
+    Age ageOf(String key) {
+        Integer latest = earlier.get(key);
+        return latest == null ? Age.NEVER : latest < firstJobOfCode ? Age.EARLIER_CODE : Age.THIS_CODE;
+    }
+
+    /** Records a fault that has begun at a step, in any round. */
+    void reached(Trial.Goal goal, boolean hasPassed) {
+        if (hasPassed) {
+            updated.put(keyOf(goal), job);
+        } else {
+            updated.remove(keyOf(goal));
+        }
     }
 
     /** Records a trial whose step no run has reached. Every later job would otherwise begin with it. */
     void missed(Trial trial) {
-        updated.put(missKeyOf(trial), job);
+        updated.put(missKeyOf(keyOf(trial)), job);
     }
 
     /** Records a trial whose fault has begun. If its run has failed, the next job treats the step as changed, and therefore begins there. */
@@ -91,7 +175,7 @@ public final class SweepProgress {
             updated.put(keyOf(trial), job);
         } else {
             updated.remove(keyOf(trial));
-            updated.remove(missKeyOf(trial));
+            updated.remove(missKeyOf(keyOf(trial)));
             if (goal != null) {
                 updated.remove(keyOf(goal.step()));
             }
@@ -99,26 +183,36 @@ public final class SweepProgress {
     }
 
     public String text() {
+        tables.add("since", List.of(firstJobOfCode));
+        for (String table : List.of("input", "calm")) {
+            inherited.rows(table).forEach(row -> tables.add(table, row));
+        }
         return updated.entrySet().stream()
                 .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
                 .limit(ENTRIES_MAX)
                 .map(entry -> entry.getKey() + " " + entry.getValue() + "\n")
-                .collect(Collectors.joining("", HEADER + "\n", ""));
+                .collect(Collectors.joining("", HEADER + "\n", tables.text()));
     }
 
     private static String keyOf(Step step) {
         return hash(step.id() + " " + step.code());
     }
 
-    private String keyOf(Trial trial) {
+    static String keyOf(Trial.Goal goal) {
+        return hash("goal " + goal.step().id() + " " + goal.label());
+    }
+
+    /** The key omits the faults that lead to a step, because the sweep uses whichever faults reach that step first. */
+    String keyOf(Trial trial) {
+        List<Script.Line> lines = trial.rule() == Rule.AFTER_FAULT ? List.of(Iterables.getLast(trial.lines())) : trial.lines();
         Trial.Goal goal = trial.goal();
         return hash(trial.group().phase().window() + " "
                 + (goal == null ? program : goal.step().code())
-                + Lists.transform(trial.lines(), line -> PlanText.write(line.fault())));
+                + Lists.transform(lines, line -> PlanText.write(line.fault())));
     }
 
-    private String missKeyOf(Trial trial) {
-        return hash("missed " + keyOf(trial));
+    private static String missKeyOf(String key) {
+        return hash("missed " + key);
     }
 
     private static String hash(String text) {

@@ -193,10 +193,7 @@ final class TrialFinder {
         int longDelay =
                 variesDuration && machine != ANY_CLIENT ? longOutages++ / Ranks.LONG_OUTAGES_PER_RANK : Ranks.NO_DELAY;
         Durations durations = seen.phase.durations();
-        List<Choice> choices = StepFaults.at(visits, space, durations.usual()).stream()
-                .filter(choice ->
-                        !space.isStartup() || FaultVariants.groupOf(choice.fault()) == FaultVariants.Group.CRASH)
-                .toList();
+        List<Choice> choices = choicesAt(visits, space, durations.usual());
         for (Choice choice : choices) {
             Stage stage = stageOf(seen, isNewPoint, choice, choices);
             for (Choice each : variesDuration ? durations.variantsOf(choice, longDelay) : List.of(choice)) {
@@ -209,6 +206,14 @@ final class TrialFinder {
                         rank + each.rank());
             }
         }
+    }
+
+    /** Returns the faults that suit a step. A starting server gets only crashes. */
+    static List<Choice> choicesAt(StepVisits visits, FaultSpace space, long outage) {
+        return StepFaults.at(visits, space, outage).stream()
+                .filter(choice ->
+                        !space.isStartup() || FaultVariants.groupOf(choice.fault()) == FaultVariants.Group.CRASH)
+                .toList();
     }
 
     /** Returns the stage of one of the faults that suit a step, if that fault has its usual duration. */

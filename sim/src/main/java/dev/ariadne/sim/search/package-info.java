@@ -59,8 +59,9 @@
  *   <li>Each run has a new seed, so the sweep also varies the thread schedule and the test's settings. Another seed can miss a step, however. The
  *       trial then repeats the run that recorded the step, and if that happens often, all runs use the recorded seed.
  *   <li>A complete round is no proof. {@code SweepCoverage} counts a fault as tried if it has begun at the step on any machine, at any pass and with
- *       any duration. It lists error handlers only for the classes that a run without faults uses, and omits the handlers for {@code Throwable},
- *       because the compiler also generates those.
+ *       any duration. {@code OmittedSteps} names the steps that get no fault, and {@code CodeCoverage} the unused timeouts and error handlers.
+ *   <li>The results of earlier jobs count only if nothing has changed, because the recovery from a fault can use any class. After a change, they only
+ *       order the trials.
  * </ul>
  *
  * <p>FATE (Gunawi et al., NSDI 2011) also identifies the places for faults by their stacks. The alternatives to the sweep are in

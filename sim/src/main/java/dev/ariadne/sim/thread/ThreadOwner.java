@@ -1,5 +1,6 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.schedule.Steps;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.Guest;
@@ -110,6 +111,11 @@ public interface ThreadOwner {
     /** Returns whether a class, given by name, belongs to the user's code and not to a library or the JDK. */
     default boolean isUserClass(String name) {
         return false;
+    }
+
+    /** Returns the record of all steps, including those at which no fault can begin, or null if there is none. */
+    default @Nullable Steps allSteps() {
+        return null;
     }
 
     /** Returns false for a program that Ariadne supplies, such as a database. */

@@ -141,4 +141,48 @@ class StagesTest {
         assertThat(order(threeSends(RESET, 0), new SweepProgress(lines)))
                 .containsExactly("1: reset at 1", "1: reset at 2", "1: reset at 3");
     }
+
+    private static StageCounts.StageReport firstStageAfter(SweepProgress progress) throws IOException {
+        StageCounts counts = new StageCounts(progress);
+        trials(threeSends(RESET, 0), Round.FIRST).forEach(counts::planned);
+        return counts.report(false).get(0);
+    }
+
+    @Test
+    void faults_of_other_code_or_of_a_file_without_its_checksum_complete_no_stage() throws IOException {
+        SweepProgress first = SweepProgress.none();
+        first.dependsOn("a");
+        first.calmRunEnded(1, "hash");
+        trials(threeSends(RESET, 0), Round.FIRST).forEach(trial -> first.tried(trial, true));
+        List<String> lines = first.text().lines().toList();
+        SweepProgress same = new SweepProgress(lines);
+        same.dependsOn("a");
+        SweepProgress otherFile = new SweepProgress(lines);
+        otherFile.dependsOn("b");
+        SweepProgress otherRun = new SweepProgress(lines);
+        otherRun.calmRunEnded(1, "another hash");
+        SweepProgress ofLastRelease = new SweepProgress(lines.stream().takeWhile(line -> !line.startsWith("row")).toList());
+        SweepProgress truncated = new SweepProgress(lines.subList(0, lines.size() - 1));
+
+        assertThat(firstStageAfter(same).isComplete()).isTrue();
+        for (SweepProgress outdated : List.of(otherFile, otherRun, ofLastRelease, truncated)) {
+            assertThat(firstStageAfter(outdated)).isEqualTo(new StageCounts.StageReport(Stage.EFFECTS, 3, 0, 0, false, 3));
+        }
+    }
+
+    @Test
+    void passed_trial_is_repeated_if_it_leads_to_an_open_trial_of_an_earlier_job() throws IOException {
+        List<Trial> trials = trials(threeSends(RESET, 0), Round.FIRST);
+        SweepProgress first = SweepProgress.none();
+        StageCounts earlier = new StageCounts(first);
+        earlier.planned(trials.get(0));
+        first.tried(trials.get(0), true);
+        earlier.planned(trials.get(1), List.of(trials.get(0)));
+        earlier.save();
+        StageCounts later = new StageCounts(new SweepProgress(first.text().lines().toList()));
+        later.planned(trials.get(0));
+
+        assertThat(later.leadsToOpenTrials(trials.get(0))).isTrue();
+        assertThat(later.openTrials()).hasSize(1);
+    }
 }

@@ -1,0 +1,67 @@
+package dev.ariadne.sim.machine;
+
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.LinkedHashSet;
+import java.util.Collections;
+import org.jspecify.annotations.Nullable;
+import org.jetbrains.annotations.ApiStatus.Internal;
+import java.nio.file.Path;
+import dev.ariadne.sim.schedule.Steps;
+/** The machines of a run, with their programs and steps. The coverage report compares them with what the search has tried. */
+@Internal
+public final class Inventory {
+    private final List<Integer> machines = new ArrayList<>();
+    private final Map<Integer, String> names = new TreeMap<>();
+    private final Set<Integer> servers = new TreeSet<>();
+    private final Set<Path> files = new LinkedHashSet<>();
+    private final Set<String> entryClasses = new TreeSet<>();
+    private final Steps allSteps = new Steps();
+
+    public Inventory() {
+        allSteps.openWindow(machines);
+    }
+
+    void addMachine(int id, String name) {
+        machines.add(id);
+        names.put(id, name);
+    }
+
+    void addProcess(String entryClass, List<Path> classPath, @Nullable String nativeProgram) {
+        entryClasses.add(entryClass);
+        files.addAll(classPath);
+        if (nativeProgram != null) {
+            files.add(Path.of(nativeProgram));
+        }
+    }
+
+    void addServers(List<Integer> ids) {
+        servers.addAll(ids);
+    }
+
+    public String nameOf(int machine) {
+        return names.getOrDefault(machine, "node " + machine);
+    }
+
+    public boolean isServer(int machine) {
+        return servers.contains(machine);
+    }
+
+    /** Returns the jars, class folders and native programs of all processes. */
+    public Set<Path> files() {
+        return Collections.unmodifiableSet(files);
+    }
+
+    public Set<String> entryClasses() {
+        return Collections.unmodifiableSet(entryClasses);
+    }
+
+    /** Returns all steps, including those outside the fault windows and on the machines that faults spare. Only the sweep's runs without faults record them. */
+    public Steps allSteps() {
+        return allSteps;
+    }
+}

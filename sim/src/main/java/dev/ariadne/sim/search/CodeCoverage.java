@@ -1,0 +1,88 @@
+package dev.ariadne.sim.search;
+
+import java.util.List;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.LinkedHashSet;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import java.nio.file.Path;
+import dev.ariadne.sim.agent.SourceLine;
+import dev.ariadne.sim.loading.OwnHandlers;
+import dev.ariadne.sim.schedule.Timeouts.Timeout;
+import dev.ariadne.sim.search.SweepCoverage.UnexpiredTimeout;
+/** Finds the timeouts and error handlers of the user's code that no run has used. */
+final class CodeCoverage {
+    private static final Comparator<StackTraceElement> BY_LINE = Comparator.comparing(
+                    (StackTraceElement frame) -> String.valueOf(frame.getFileName()))
+            .thenComparingInt(StackTraceElement::getLineNumber)
+            .thenComparing(StackTraceElement::getClassName);
+
+    private final Map<StackTraceElement, Long> timeouts = new LinkedHashMap<>();
+
+    /** The lines, as results of {@link #keyOf}, at which a timeout has expired and at which a handler has run. */
+    private final Set<String> expired = new TreeSet<>();
+
+    private final Set<String> ran = new TreeSet<>();
+    private final Set<String> usedClasses = new LinkedHashSet<>();
+    private final Set<Path> classPath = new LinkedHashSet<>();
+    private List<String> ownPackages = List.of();
+
+    void add(Survey run) {
+        run.schedule().handlersThatRan().stream().forEach(index -> ran.add(keyOf(SourceLine.at(index).frame())));
+        run.schedule().reachedClasses().forEach(usedClasses::add);
+        usedClasses.addAll(run.inventory().entryClasses());
+        classPath.addAll(run.inventory().files());
+        ownPackages = run.schedule().declaredPackages();
+        for (Timeout timeout : run.schedule().timeouts().all()) {
+            StackTraceElement line = timeout.line();
+            if (line != null) {
+                timeouts.merge(line, timeout.nanos(), Math::max);
+                if (timeout.hasExpired()) {
+                    expired.add(keyOf(line));
+                }
+            }
+        }
+    }
+
+    private static String keyOf(StackTraceElement frame) {
+        return frame.getClassName() + ":" + frame.getLineNumber();
+    }
+
+    List<UnexpiredTimeout> unexpiredTimeouts() {
+        return timeouts.entrySet().stream()
+                .filter(entry -> !expired.contains(keyOf(entry.getKey())))
+                .map(entry -> new UnexpiredTimeout(entry.getKey(), entry.getValue()))
+                .sorted(Comparator.comparing(UnexpiredTimeout::line, BY_LINE))
+                .toList();
+    }
+
+    /** Returns the handlers of the classes that have run first, then those of the classes that they refer to, and then the rest. */
+    List<StackTraceElement> unusedHandlers() {
+        // A launcher can load classes from files that are not on its class path.
+        List<StackTraceElement> loaded = SourceLine.handlers().stream()
+                .map(SourceLine::frame)
+                .filter(frame -> usedClasses.contains(frame.getClassName()) && !frame.getMethodName().contains("clinit"))
+                .toList();
+        Map<String, StackTraceElement> unused = new LinkedHashMap<>();
+        Stream.of(loaded, OwnHandlers.reachableFrom(usedClasses, classPath), OwnHandlers.ofMainCode(classPath, ownPackages))
+                .flatMap(handlers -> handlers.stream().sorted(BY_LINE))
+                .forEachOrdered(frame -> unused.putIfAbsent(keyOf(frame), frame));
+        unused.keySet().removeAll(ran);
+        return List.copyOf(unused.values());
+    }
+
+    void restore(SavedTables tables) {
+        tables.rows("timeout").forEach(row -> timeouts.merge(SavedTables.frameOf(row.get(0)), Long.parseLong(row.get(1)), Math::max));
+        tables.rows("expired").forEach(expired::addAll);
+        tables.rows("handler").forEach(ran::addAll);
+    }
+
+    void save(SavedTables tables) {
+        timeouts.forEach((line, nanos) -> tables.add("timeout", List.of(SavedTables.fieldOf(line), nanos)));
+        expired.forEach(line -> tables.add("expired", List.of(line)));
+        ran.forEach(line -> tables.add("handler", List.of(line)));
+    }
+}
