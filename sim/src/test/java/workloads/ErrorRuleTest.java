@@ -57,6 +57,20 @@ class ErrorRuleTest {
         assertThat(warnings("declaresFailures")).isEmpty();
     }
 
+    static void mostlyFails(Sim sim) {
+        sim.workload("app", id -> {
+            if (!id.matches(".*[2468]0")) {
+                throw new IOException("busy");
+            }
+        }).expecting(IOException.class);
+        sim.run();
+    }
+
+    @Test
+    void declared_exception_does_not_hide_that_nearly_all_operations_fail() {
+        assertThat(warnings("mostlyFails")).singleElement().asString().contains("so the test checks little");
+    }
+
     static void endsLate(Sim sim) {
         run(sim, id -> Thread.sleep(id.equals("app-2") ? 1_500 : 1_000));
     }

@@ -1,5 +1,7 @@
 package workloads;
 
+import java.util.concurrent.atomic.AtomicLong;
+import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
 import static dev.ariadne.sim.nemesis.FaultKind.BLACK_HOLE;
 import static dev.ariadne.sim.nemesis.FaultKind.KILL;
 import static java.time.Duration.ofSeconds;
@@ -198,7 +200,64 @@ class GenericChecksTest {
         assertThat(RUNS.failure("outlastsTheFaultWindow")).isEqualTo("passed");
     }
 
+    private static Workload circuitBreaker(Sim sim, int seconds) {
+        return against(sim, () -> {
+            AtomicLong closesAt = new AtomicLong(System.nanoTime());
+            return id -> {
+                if (System.nanoTime() - closesAt.get() < 0) {
+                    throw new IOException("the breaker is open");
+                }
+                closesAt.set(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
+                Echo.once(id, TIMEOUT);
+                closesAt.set(System.nanoTime());
+            };
+        });
+    }
+
+    static void closesBeforeTheLimit(Sim sim) {
+        circuitBreaker(sim, 380);
+        killServer(sim);
+    }
+
+    static void closesAfterTheLimit(Sim sim) {
+        circuitBreaker(sim, 420);
+        killServer(sim);
+    }
+
+    static void closesBeforeARaisedLimit(Sim sim) {
+        circuitBreaker(sim, 880).recoveringWithin(ofSeconds(900));
+        killServer(sim);
+    }
+
+    @Test
+    void recovery_may_begin_shortly_before_its_limit() {
+        assertThat(warnings("closesBeforeTheLimit", 1)).isEmpty();
+        assertThat(RUNS.failure("closesAfterTheLimit")).contains("has not recovered 400 s after");
+        assertThat(warnings("closesBeforeARaisedLimit", 1)).isEmpty();
+    }
+
     // Operations that take too long.
+
+    private static void pausedStore(Sim sim, long millis) {
+        sim.embeddedWorkload("app", () -> id -> Thread.sleep(millis)).threads(1).within(ofSeconds(5));
+        sim.run(Faults.of(PAUSE).during(ofSeconds(6)));
+    }
+
+    static void isOnlyPaused(Sim sim) {
+        pausedStore(sim, 5_000);
+    }
+
+    static void isPausedAndSlow(Sim sim) {
+        pausedStore(sim, 200_000);
+    }
+
+    @Test
+    void fault_excuses_a_slow_operation_only_while_it_lasts() {
+        assertThat(warnings("isOnlyPaused", 1)).isEmpty();
+        assertThat(RUNS.failure("isPausedAndSlow"))
+                .startsWith("Time limit exceeded: The operation app-1 ")
+                .contains("Faults of its machine explain at most");
+    }
 
     static void readsWithoutTimeout(Sim sim) {
         against(sim, () -> id -> Echo.once(id, 0));
@@ -337,6 +396,22 @@ class GenericChecksTest {
                 .endsWith("an operation threw java.lang.NullPointerException: route");
         assertThat(RUNS.failure("poolIsExhausted")).isEqualTo("passed");
         assertThat(RUNS.failure("documentsNullPointer")).isEqualTo("passed");
+    }
+
+    static void requiresSuccess(Sim sim) {
+        against(sim, () -> throwingDuringOutage(new IllegalArgumentException("Failed requirement.")));
+        killServer(sim);
+    }
+
+    static void passesNegativeTimeout(Sim sim) {
+        against(sim, () -> id -> Echo.once(id, -1));
+        killServer(sim);
+    }
+
+    @Test
+    void argument_check_is_a_programming_error_only_outside_the_users_code() {
+        assertThat(RUNS.failure("requiresSuccess")).isEqualTo("passed");
+        assertThat(RUNS.failure("passesNegativeTimeout")).startsWith("Programming error");
     }
 
     static void attemptsEmptyList(Sim sim) {

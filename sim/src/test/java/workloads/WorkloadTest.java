@@ -1,5 +1,7 @@
 package workloads;
 
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.machine.Task;
 import static dev.ariadne.sim.nemesis.FaultKind.BLACK_HOLE;
 import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static dev.ariadne.sim.nemesis.FaultKind.KILL;
@@ -85,18 +87,39 @@ class WorkloadTest {
     }
 
     /** Runs the test on a machine, as for a Spring test. */
-    static void insideTheProcessOfTheTest(Sim sim) {
+    private static void onMachine(Sim sim, Task test) {
         TestMachine host = new TestMachine(sim, TestClasses.defaultOrigin());
         AtomicBoolean isOver = new AtomicBoolean();
         host.machine().run(() -> {
             host.enter();
+            test.run();
+            isOver.set(true);
+        });
+        host.runUntil(isOver::get, ofSeconds(1_000));
+    }
+
+    static void insideTheProcessOfTheTest(Sim sim) {
+        onMachine(sim, () -> {
             sim.server("server", Echo.class);
             Echo shared = new Echo(500);
             sim.workload("app", id -> shared.call(id)).threads(1);
             sim.run(briefly(Faults.of(KILL)));
-            isOver.set(true);
         });
-        host.runUntil(isOver::get, ofSeconds(1_000));
+    }
+
+    static void finalCheckOnAMachine(Sim sim) {
+        onMachine(sim, () -> {
+            sim.accept(GenericCheck.PROGRAMMING_ERROR, "This must not hide an assertion.");
+            HttpScript script = HttpScript.to("http://store").put("/notes/{id}", "note")
+                    .afterPowerLoss(sim.server("store", Store.class)).get("/notes/{id}").expect("note");
+            sim.workload("user", script).threads(1).every(ofSeconds(5));
+            sim.run();
+        });
+    }
+
+    @Test
+    void a_wrong_response_fails_a_test_that_runs_on_a_machine() {
+        assertThat(RUNS.failure("finalCheckOnAMachine")).contains("does not contain", "after the final power loss");
     }
 
     @Test

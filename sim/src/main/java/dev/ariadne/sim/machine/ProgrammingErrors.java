@@ -55,6 +55,14 @@ final class ProgrammingErrors {
         return chain(thrown).stream().filter(ProgrammingErrors::isError).reduce((outer, inner) -> inner);
     }
 
+    /** Like {@link #find}, but ignores an argument check of the user's code, such as Kotlin's {@code require} on the status of a response. */
+    static Optional<Throwable> findInOperation(Throwable thrown, Predicate<String> isUserClass) {
+        return chain(thrown).stream()
+                .filter(ProgrammingErrors::isError)
+                .filter(error -> error.getClass() != IllegalArgumentException.class || isUnintended(error, isUserClass))
+                .reduce((outer, inner) -> inner);
+    }
+
     private static boolean isError(Throwable thrown) {
         Class<?> type = thrown.getClass();
         if (type == IllegalStateException.class || type == NoSuchElementException.class) {

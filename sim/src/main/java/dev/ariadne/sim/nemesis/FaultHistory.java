@@ -82,6 +82,26 @@ public final class FaultHistory {
                 .anyMatch(group -> group == FaultVariants.Group.CRASH || group == FaultVariants.Group.DISK);
     }
 
+    /** Returns by how much the faults that are aimed at a machine can have delayed it in an interval. Overlapping faults count once. */
+    public long possibleDelay(int machine, long from, long to) {
+        long delay = 0;
+        long countedUntil = from;
+        for (Begun each : begun) {
+            if (FaultVariants.nodeOf(each.fault).orElse(-1) != machine) {
+                continue;
+            }
+            if (each.fault instanceof Fault.SetClock step && each.time >= from) {
+                delay += Math.max(0, -step.nanos()); // a deadline on the wall clock moves by this much
+            }
+            // A disk call that has stalled keeps its planned end, even if all faults are ended earlier.
+            long healed = each.fault instanceof Fault.StallDisk ? to : healAfter(each.time, to);
+            long end = Math.min(each.end(), Math.min(healed, to));
+            delay += Math.max(0, end - Math.max(each.time, countedUntil));
+            countedUntil = Math.max(countedUntil, end);
+        }
+        return delay;
+    }
+
     /** Returns the first time after the given one at which all faults were ended, or else the end of the run. */
     public long healAfter(long time, long endOfRun) {
         return heals.stream().filter(heal -> heal > time).findFirst().orElse(endOfRun);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Applies the rule that an error needs a fault that can explain it, to the failed and the late operations of one load. Times are nanoseconds.
  *
  * <p>A fault on any machine can make an operation fail, and its effects last until the system has recovered. Only a fault or a hold on the workload's
- * own machine can delay a timeout.
+ * own machine can delay a timeout, and only for as long as it lasts.
  */
 final class ErrorRule {
     /** Many timers check their deadlines only every 100 ms. */
@@ -49,7 +49,7 @@ final class ErrorRule {
             unprovoked = failure;
         }
         hasForcedTimeout |= held.hasForcedTimeoutSince(call.start());
-        if (!hasForcedTimeout && !hasFaultSince(call.start() - Recovery.LIMIT.toNanos())) {
+        if (!hasForcedTimeout && !hasFaultSince(call.start() - Math.max(Recovery.LIMIT.toNanos(), load.workload.recoveryLimit.toNanos()))) {
             suspect(
                     failure,
                     "The operation " + failure.id() + " failed with " + failure.text()
@@ -81,6 +81,17 @@ final class ErrorRule {
                         + " succeed without faults. One failed with " + failure.text());
     }
 
+    /** Must be called when nearly all operations of the reference run fail, and the test has declared an exception. */
+    void rarelySucceeds(Failure failure, long successesPerMille) {
+        harness.alarms().suspect(
+                GenericCheck.FAILURE_WITHOUT_FAULT,
+                "Only " + successesPerMille / 10 + "% of the operations of " + load.workload.name
+                        + " succeed without faults, so the test checks little. One failed with " + failure.text()
+                        + "\nIf the service limits its rate, lower the load with Workload.threads or Workload.every.",
+                Stacks.of(failure.thrown()),
+                failure.thrown());
+    }
+
     private void suspect(Failure failure, String detail) {
         harness.alarms()
                 .suspect(
@@ -109,9 +120,9 @@ final class ErrorRule {
     void limitTime(Call call, Duration limit, BooleanSupplier isRunning) {
         long tolerated = limit.toNanos() + Math.max(TimeUnit.SECONDS.toNanos(1), limit.toNanos() / 10);
         LongSupplier left =
-                () -> tolerated - elapsed(call) + (harness.schedule().dense().isPresent() ? heldDuring(call) : 0);
+                () -> tolerated - elapsed(call) + excused(call) + (harness.schedule().dense().isPresent() ? heldDuring(call) : 0);
         harness.world().schedule(harness.world().now() + Math.max(left.getAsLong(), TIMER_SLACK), () -> {
-            if (!isRunning.getAsBoolean() || wasSuspended(call)) {
+            if (!isRunning.getAsBoolean() ) {
                 return;
             } else if (left.getAsLong() > 0) {
                 limitTime(call, limit, isRunning);
@@ -123,7 +134,7 @@ final class ErrorRule {
 
     /** Checks the duration of an operation that has just ended. */
     void ended(Call call, Duration limit, @Nullable Throwable thrown) {
-        if (elapsed(call) - heldDuring(call) > limit.toNanos() + TIMER_SLACK && !wasSuspended(call)) {
+        if (elapsed(call) - heldDuring(call) - excused(call) > limit.toNanos() + TIMER_SLACK) {
             harness.alarms()
                     .suspect(
                             GenericCheck.TIME_LIMIT,
@@ -135,6 +146,7 @@ final class ErrorRule {
 
     private String describeExcess(Call call, Duration limit) {
         return elapsed(call) / 1_000_000 + " ms, but its limit is " + limit.toMillis() + " ms."
+                + (excused(call) > 0 ? " Faults of its machine explain at most " + excused(call) / 1_000_000 + " ms." : "")
                 + (heldLocally.hasStalledSince(call.start())
                         ? " Stalled threads explain at most " + heldDuring(call) / 1_000_000 + " ms."
                         : "");
@@ -148,10 +160,8 @@ final class ErrorRule {
         return heldLocally.nanos() - call.heldBefore();
     }
 
-    /** Returns whether a fault of the workload's own machine, such as a pause, can explain a delay. */
-    private boolean wasSuspended(Call call) {
-        return harness.faults().begun().stream()
-                .anyMatch(begun -> begun.end() >= call.start()
-                        && FaultVariants.nodeOf(begun.fault()).orElse(0) == load.workload.machine.id());
+    /** Returns the part of an operation's duration that faults of the workload's own machine, such as a pause, can explain. */
+    private long excused(Call call) {
+        return harness.faults().possibleDelay(load.workload.machine.id(), call.start(), harness.world().now());
     }
 }

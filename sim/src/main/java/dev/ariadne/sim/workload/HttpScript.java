@@ -1,47 +1,51 @@
 package dev.ariadne.sim.workload;
 
-import static com.google.common.base.Preconditions.checkArgument;
-import static com.google.common.base.Preconditions.checkState;
-
-import com.google.common.base.Ascii;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.ArrayList;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-
+import java.util.LinkedHashMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.Optional;
+import java.util.function.Function;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.workload.HttpSession.Response;
+import java.util.function.BiFunction;
+import com.google.common.base.Ascii;
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Ints;
+import static com.google.common.base.Preconditions.checkState;
+import static com.google.common.base.Preconditions.checkArgument;
 /**
- * An operation that consists of HTTP requests. It succeeds if every response has a status from 200 to 299 and arrives within ten seconds. In paths,
- * headers, bodies and expected texts, <code>{id}</code> stands for the ID of the operation.
+ * An operation that consists of HTTP requests. In paths, headers, bodies and expected texts, <code>{id}</code> stands for the ID of the operation,
+ * and <code>{name}</code> for a value that it has saved. Each operation has its own cookies, and follows redirects.
  *
  * <pre>{@code
  * sim.workload("user", HttpScript.to("http://shop:8080")
- *         .put("/orders/{id}", "{\"item\": \"book\"}")
- *         .get("/orders/{id}").expect("book"));
+ *         .put("/orders/{id}", "book for {id}").expectStatus(200, 201)
+ *         .get("/orders/{id}").expectStatus(200).expect("book for {id}")
+ *         .afterPowerLoss(shop)
+ *         .get("/orders").expectCount("book for {id}", 1))
+ *         .retrying();
  * }</pre>
+ *
+ * <p>An <em>outage</em> only fails the operation: no response within ten seconds, or the status 408, 409, 423, 425, 429 or 5xx. Any other response
+ * that violates an expectation is <em>wrong</em>, and fails the run as an assertion does.
  */
 public final class HttpScript implements Workload.Setup {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final int BODY_CHARS_SHOWN = 300;
+    final String base;
+    final Map<String, String> headers = new LinkedHashMap<>();
+    final List<ScriptRequest> requests = new ArrayList<>();
+    final List<ScriptRequest> finalRequests = new ArrayList<>();
+    final List<Machine> losingPower = new ArrayList<>();
 
-    private final String base;
-    private final Map<String, String> headers = new LinkedHashMap<>();
-    private final List<Request> requests = new ArrayList<>();
+    /** The names of all placeholders, and of those that are saved before the final requests. */
+    final Set<String> names = new TreeSet<>(List.of(HttpSession.ID));
 
-    private record Request(String method, String path, String body, List<Expectation> expectations) {}
+    final Set<String> namesOfOperation = new TreeSet<>();
 
-    /** @param declaration has the stack of the test's line, which a failure names */
-    private record Expectation(String text, Throwable declaration) {}
+    /** Whether the script checks its writes at the end of the run. */
+    boolean isDurable;
 
     private HttpScript(String base) {
         this.base = base;
@@ -56,7 +60,10 @@ public final class HttpScript implements Workload.Setup {
         return new HttpScript(baseUrl.replaceFirst("/$", ""));
     }
 
-    /** Adds a header to all requests. Unless you set {@code Content-Type}, a request with a body has the type {@code application/json}. */
+    /**
+     * Adds a header to all requests. A header that uses a saved value is omitted until that value exists. Unless you set {@code Content-Type}, a
+     * request with a body has the type {@code application/json}.
+     */
     public HttpScript header(String name, String value) {
         headers.put(Ascii.toLowerCase(name), value);
         return this;
@@ -74,69 +81,145 @@ public final class HttpScript implements Workload.Setup {
         return request("PUT", path, body);
     }
 
-    /** Adds a request with any method. Its body may be empty. */
+    public HttpScript delete(String path) {
+        return request("DELETE", path, "");
+    }
+
+    /** Adds a request with any method. Its body may be empty. Its path begins with a slash, or with a saved URL. */
     public HttpScript request(String method, String path, String body) {
-        checkArgument(path.startsWith("/"), "The path of a request must begin with a slash, but is \"%s\".", path);
-        requests.add(new Request(method, path, body, new ArrayList<>()));
+        checkArgument(path.startsWith("/") || (path.startsWith("{") && !path.startsWith("{id}")), "The path of a request must begin with a slash, but is \"%s\".", path);
+        checkPlaceholders(path);
+        (isDurable ? finalRequests : requests).add(new ScriptRequest(method, path, body));
+        return this;
+    }
+
+    /** Adds a header to the previous request only. */
+    public HttpScript withHeader(String name, String value) {
+        checkPlaceholders(value);
+        previous("withHeader").headers.put(name, value);
+        return this;
+    }
+
+    /**
+     * Fails the run if the previous request returns another status, unless that status reports an outage. A listed status always counts as a
+     * success, and a listed redirect is not followed. Without this call, a status outside 200 to 299 usually fails only the operation.
+     */
+    public HttpScript expectStatus(int status, int... alternatives) {
+        for (int each : Ints.concat(new int[] {status}, alternatives)) {
+            checkArgument(each >= 200 && each <= 599, "A status must be from 200 to 599, but is %s.", each);
+            previous("expectStatus").statuses.add(each);
+        }
         return this;
     }
 
     /** Fails the run if the previous request succeeds, but its response lacks the text. */
     public HttpScript expect(String text) {
-        checkState(!requests.isEmpty(), "HttpScript.expect must follow a request.");
-        requests.get(requests.size() - 1).expectations.add(new Expectation(text, new Throwable()));
+        return check("expect", (response, session) -> unless(session.count(text, response.body()) > 0, "does not contain \"" + session.fill(text) + "\""));
+    }
+
+    /** Like {@link #expect}, but the text must occur exactly the given number of times. Pass 1 to detect a duplicate, or 0 to forbid the text. */
+    public HttpScript expectCount(String text, int count) {
+        checkArgument(!text.isEmpty() && count >= 0, "HttpScript.expectCount needs a text and a count of at least 0, but got \"%s\" and %s.", text, count);
+        checkPlaceholders(text);
+        return check("expectCount", (response, session) -> {
+            long actual = session.count(text, response.body());
+            return unless(actual == count, "contains \"" + session.fill(text) + "\" " + (actual == 1 ? "once" : actual + " times") + " instead of " + count);
+        });
+    }
+
+    /**
+     * Like {@link #expect}, but a member of the JSON response must equal the value. Write a string without its quotes.
+     *
+     * @param pointer a JSON Pointer, such as {@code /items/0/name}
+     */
+    public HttpScript expectJson(String pointer, String value) {
+        checkPointer(pointer);
+        return check("expectJson", (response, session) -> {
+            Optional<String> actual = response.json(pointer);
+            String expected = session.fill(value);
+            return unless(actual.equals(Optional.of(expected)), "has " + actual.map(found -> "\"" + found + "\"").orElse("no value") + " at " + pointer + " instead of \"" + expected + "\"");
+        });
+    }
+
+    /** Saves the body of the previous response, without surrounding white space, as <code>{name}</code>. An empty body fails the run. */
+    public HttpScript saveBody(String name) {
+        return save("saveBody", name, "body", response -> Optional.of(response.body().strip()));
+    }
+
+    /** Saves the value at a JSON Pointer, such as {@code /id}, of the previous response. A missing or empty value fails the run. */
+    public HttpScript saveJson(String name, String pointer) {
+        checkPointer(pointer);
+        return save("saveJson", name, "value at " + pointer, response -> response.json(pointer));
+    }
+
+    /** Saves a header of the previous response. A missing or empty header fails the run. */
+    public HttpScript saveHeader(String name, String header) {
+        return save("saveHeader", name, "header " + header, response -> response.headers().firstValue(header));
+    }
+
+    /**
+     * Repeats the previous request until its response is right, for a service that is eventually consistent. The operation fails after ten
+     * seconds. The run fails if the response stays wrong without faults for three quarters of the {@linkplain Workload#recoveringWithin recovery
+     * limit}.
+     */
+    public HttpScript eventually() {
+        previous("eventually").isEventual = true;
         return this;
+    }
+
+    /**
+     * Makes the following requests the final check. They run at the end of {@code Sim.run}, for each operation whose writes were all acknowledged.
+     * In such a script, a retry after an outage continues at the failed request, because a repeated write would hide the loss of the first one.
+     */
+    public HttpScript afterRecovery() {
+        checkState(!isDurable, "A script can have only one call of afterRecovery or afterPowerLoss.");
+        isDurable = true;
+        namesOfOperation.addAll(names);
+        return this;
+    }
+
+    /** Like {@link #afterRecovery}, but then cuts the power of the given servers, restarts them, and repeats the final check. */
+    public HttpScript afterPowerLoss(Machine server, Machine... others) {
+        losingPower.addAll(Lists.asList(server, others));
+        return afterRecovery();
     }
 
     @Override
     public Workload.Operation open() {
-        checkState(!requests.isEmpty(), "The script for %s has no request. Add one with get, post or put.", base);
-        HttpClient client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TIMEOUT)
-                .build();
-        return id -> {
-            for (Request request : requests) {
-                send(client, request, id);
-            }
-        };
+        checkState(!isDurable && requests.stream().noneMatch(request -> request.isEventual), "A script with eventually, afterRecovery or afterPowerLoss must be passed directly to sim.workload.");
+        return new ScriptRunner(this, ScriptRunner.Context.UNKNOWN);
     }
 
-    private void send(HttpClient client, Request request, String id) throws IOException, InterruptedException {
-        String path = request.path.replace("{id}", id);
-        HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(base + path));
-        if (request.body.isEmpty()) {
-            builder.method(request.method, BodyPublishers.noBody());
-        } else {
-            builder.method(request.method, BodyPublishers.ofString(request.body.replace("{id}", id)))
-                    .setHeader("content-type", "application/json");
-        }
-        headers.forEach((name, value) -> builder.setHeader(name, value.replace("{id}", id)));
-        HttpResponse<String> response = await(client.sendAsync(builder.build(), HttpResponse.BodyHandlers.ofString()));
-        String result = request.method + " " + path + " returned " + response.statusCode() + " with \""
-                + Ascii.truncate(response.body(), BODY_CHARS_SHOWN, "...") + "\"";
-        if (response.statusCode() / 100 != 2) {
-            throw new IOException(result);
-        }
-        for (Expectation expectation : request.expectations) {
-            String text = expectation.text.replace("{id}", id);
-            if (!response.body().contains(text)) {
-                AssertionError error = new AssertionError(result + ", which does not contain \"" + text + "\".");
-                error.setStackTrace(expectation.declaration.getStackTrace());
-                throw error;
-            }
-        }
+    private HttpScript save(String method, String name, String part, Function<Response, Optional<String>> read) {
+        checkArgument(name.matches("\\w+") && !name.equals(HttpSession.ID), "The name of a saved value must be a word other than id, but is \"%s\".", name);
+        names.add(name);
+        return check(method, (response, session) -> {
+            Optional<String> value = read.apply(response).filter(found -> !found.isEmpty());
+            value.ifPresent(found -> session.save(name, found));
+            return unless(value.isPresent(), "has no " + part);
+        });
     }
 
-    /** The timeout of a request would not cover the body of its response. */
-    private static <T> T await(CompletableFuture<T> response) throws IOException, InterruptedException {
-        try {
-            return response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause());
-        } catch (TimeoutException e) {
-            response.cancel(true);
-            throw new IOException("No response within " + TIMEOUT.toSeconds() + " s.", e);
-        }
+    private HttpScript check(String method, BiFunction<Response, HttpSession, Optional<String>> mismatch) {
+        previous(method).checks.add(new ScriptRequest.Check(mismatch, new Throwable()));
+        return this;
+    }
+
+    private static Optional<String> unless(boolean isRight, String mismatch) {
+        return isRight ? Optional.empty() : Optional.of(mismatch);
+    }
+
+    private ScriptRequest previous(String method) {
+        List<ScriptRequest> section = isDurable ? finalRequests : requests;
+        checkState(!section.isEmpty(), "HttpScript.%s must follow a request.", method);
+        return section.get(section.size() - 1);
+    }
+
+    private void checkPlaceholders(String text) {
+        HttpSession.PLACEHOLDER.matcher(text).results().forEach(found -> checkArgument(names.contains(found.group(1)), "\"%s\" uses %s, but no earlier request saves that value.", text, found.group()));
+    }
+
+    private static void checkPointer(String pointer) {
+        checkArgument(pointer.startsWith("/"), "A JSON Pointer must begin with a slash, as in /id, but is \"%s\".", pointer);
     }
 }

@@ -12,10 +12,11 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides whether a load has recovered. It has once every thread has completed a new operation, and the recent operations have succeeded as often
- * as in the reference run. Times are nanoseconds.
+ * as in the reference run. The recent operations are those of the last quarter of the time since the faults. A load that first works shortly before
+ * its limit therefore continues beyond the limit, for as long as it keeps working. Times are nanoseconds.
  */
 final class Recovery {
-    /** Clients back off for up to two minutes, and Linux abandons a connect after 127 s. The last quarter of this time is the evidence. */
+    /** Clients back off for up to two minutes, and Linux abandons a connect after 127 s. This is the default limit. */
     static final Duration LIMIT = Duration.ofSeconds(400);
 
     /** An operation that has been running for this long after the faults counts as one that never ends. */
@@ -34,6 +35,12 @@ final class Recovery {
     /** The rounds become rarer after each such period, which bounds the cost of a load that does not recover. */
     private static final long SLOWDOWN_PERIOD = TimeUnit.SECONDS.toNanos(20);
 
+    /** Operations that ended longer than this before the limit say too little about the state at the limit. */
+    private static final long STALE = TimeUnit.SECONDS.toNanos(20);
+
+    /** A test says little about a service that rejects nearly everything, even if it has declared the exception. */
+    private static final long FEW_PER_MILLE = 100;
+
     private static final String SUCCESSES = "successes-per-mille";
     private static final String LONGEST = "longest-millis";
 
@@ -41,6 +48,10 @@ final class Recovery {
     private final Harness harness;
     private final long start;
     private boolean isComplete;
+    private boolean isOverdue;
+
+    /** Once the limit has passed, the time since which the load must have worked. */
+    private OptionalLong mustWorkSince = OptionalLong.empty();
 
     /** Starts to measure now. */
     Recovery(Load load, Harness harness) {
@@ -93,22 +104,48 @@ final class Recovery {
 
     /** Returns the start of the interval that counts. It includes the last operation of each thread. */
     private long recentStart() {
-        long byTime = harness.world().now() - Math.max(RECENT, elapsed() / 4);
-        return load.workers.stream().mapToLong(worker -> worker.lastEnd - 1).reduce(byTime, Math::min);
+        return beforeLastOperations(harness.world().now() - Math.max(RECENT, elapsed() / 4));
+    }
+
+    private long beforeLastOperations(long latest) {
+        return load.workers.stream().mapToLong(worker -> worker.lastEnd - 1).reduce(latest, Math::min);
     }
 
     private Share recent() {
         return load.outcomes.share(recentStart(), harness.world().now(), lateNanos());
     }
 
-    /** Returns whether the load has recovered, or has been shown to fail without faults too. */
-    boolean isComplete() {
+    /** Returns whether the load has recovered, has been shown to fail without faults too, or has missed its limit. */
+    boolean isDecided() {
         load.slowdown = 1 + (int) (elapsed() / SLOWDOWN_PERIOD);
-        isComplete = isComplete || (elapsed() >= SHORTEST && (usualPerMille() == 0 || hasRecovered()));
-        return isComplete;
+        if (!isComplete && !isOverdue) {
+            isComplete = elapsed() >= SHORTEST && (usualPerMille() == 0 || hasWorkedSince(recentStart()));
+            isOverdue = !isComplete && elapsed() >= load.workload.recoveryLimit.toNanos() && !mayContinue();
+        }
+        return isComplete || isOverdue;
     }
 
-    private boolean hasRecovered() {
+    /** Returns whether the load may have recovered just before its limit. */
+    private boolean mayContinue() {
+        long now = harness.world().now();
+        if (!load.isOpen() || elapsed() >= 2 * load.workload.recoveryLimit.toNanos()) {
+            return false;
+        } else if (mustWorkSince.isEmpty()) {
+            boolean isStale = load.oldestCall().isEmpty() && beforeLastOperations(now) + 1 < now - STALE;
+            mustWorkSince = OptionalLong.of(isStale ? now - 1 : beforeLastOperations(now));
+            if (isStale) {
+                load.resume();
+            }
+        }
+        long since = mustWorkSince.getAsLong();
+        return beforeLastOperations(now) < since || hasWorkedSince(since);
+    }
+
+    boolean isOverdue() {
+        return isOverdue;
+    }
+
+    private boolean hasWorkedSince(long time) {
         long now = harness.world().now();
         if (!load.isOpen()
                 || load.workers.stream().anyMatch(worker -> worker.lastStart < start)
@@ -117,7 +154,7 @@ final class Recovery {
                         .isPresent()) {
             return false;
         }
-        Share recent = recent();
+        Share recent = load.outcomes.share(time, now, lateNanos());
         long usual = usualPerMille();
         // If operations also fail without faults, a correct program reaches this share by chance within a few seconds.
         return usual == 1_000 ? recent.successes() == recent.all() : 10 * recent.perMille() >= 9 * usual;
@@ -142,6 +179,8 @@ final class Recovery {
                                 + " succeeds, even without faults. The last one failed with " + failure.text());
             } else if (failure != null && usualPerMille() < 1_000 && load.workload.expected.isEmpty()) {
                 load.errors.failsWithoutFaults(failure, usualPerMille());
+            } else if (failure != null && usualPerMille() < FEW_PER_MILLE) {
+                load.errors.rarelySucceeds(failure, usualPerMille());
             }
         } else if (oldest.isPresent() && now - oldest.get().start() >= ENDLESS.toNanos()) {
             raiseEndless(load, oldest.get(), since);

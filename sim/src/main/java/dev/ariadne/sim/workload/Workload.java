@@ -38,6 +38,7 @@ public final class Workload {
 
     int threads = 4;
     Duration interval = Duration.ofSeconds(1);
+    Duration recoveryLimit = Recovery.LIMIT;
 
     @Nullable
     Duration timeLimit;
@@ -95,11 +96,21 @@ public final class Workload {
 
     /**
      * Fails the run if an operation neither returns nor throws within the given time, even during an outage. Pass the sum of the timeouts that the
-     * operation has configured. The check tolerates a further tenth of that time, but at least one second.
+     * operation has configured. The check tolerates a further tenth of that time, but at least one second. A fault of the workload's own machine,
+     * such as a pause, extends the limit by the time for which it overlaps the operation.
      */
     public Workload within(Duration limit) {
         checkTime("within", limit);
         return change(() -> timeLimit = limit);
+    }
+
+    /** Sets the time after the faults within which the operation must work again. The default is 400 s, and the minimum is 30 s. */
+    public Workload recoveringWithin(Duration limit) {
+        checkArgument(
+                limit.toSeconds() >= 30 && limit.toDays() < 365,
+                "Workload.recoveringWithin needs at least 30 s and less than a year, but got %s.",
+                limit);
+        return change(() -> recoveryLimit = limit);
     }
 
     /**

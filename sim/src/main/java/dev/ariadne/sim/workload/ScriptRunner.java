@@ -1,0 +1,272 @@
+package dev.ariadne.sim.workload;
+
+import java.util.List;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import java.net.http.HttpClient;
+import java.net.HttpURLConnection;
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.workload.HttpSession.Response;
+import dev.ariadne.sim.workload.ScriptRequest.Mismatch;
+import static com.google.common.base.Preconditions.checkState;
+/**
+ * Runs an {@link HttpScript}, and decides whether a response is a success, an ordinary failure ({@code IOException}) or wrong ({@code
+ * AssertionError}). Times are nanoseconds.
+ *
+ * <p>A 404 after an acknowledged write needs care if the test has not asserted the status, because a correct service may be eventually consistent,
+ * or may keep its data only in memory. The runner warns, and the read becomes <em>pending</em>: a retry and the final check repeat the read, but not
+ * the write that would hide the loss. The 404 is wrong once it has outlasted the faults by minutes. A restart of a server excuses it, unless the
+ * script has final requests, which declare that its writes are durable.
+ */
+final class ScriptRunner implements Workload.Operation {
+    private static final long POLL_MILLIS = 250;
+    private static final long FINAL_POLL_MILLIS_MAX = 8_000;
+
+    private final HttpScript script;
+    private final Context context;
+    private final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(HttpSession.TIMEOUT)
+            .build();
+    private final Map<String, Progress> operations = new LinkedHashMap<>();
+
+    /**
+     * The facts about the run that a verdict needs.
+     *
+     * @param starts counts the starts of the processes of all machines
+     * @param patience the time without faults after which a pending read is wrong
+     */
+    record Context(LongSupplier clock, BooleanSupplier faultsAreActive, LongSupplier starts, Duration patience) {
+        /** For a script that the test opens itself. */
+        static final Context UNKNOWN = new Context(() -> 0, () -> true, () -> 0, Duration.ZERO);
+    }
+
+    /** The state of one operation, which lasts across its retries. */
+    private static final class Progress {
+        final HttpSession session;
+
+        /** The index of the next request, and the highest index that any attempt has sent. */
+        int next;
+
+        int furthest = -1;
+        long startsBefore;
+        boolean mustStartOver;
+        boolean isPending;
+        long pendingSince;
+
+        /** The last acknowledged write of this attempt. */
+        @Nullable
+        Response write;
+
+        Progress(HttpSession session) {
+            this.session = session;
+        }
+    }
+
+    ScriptRunner(HttpScript script, Context context) {
+        checkState(!script.requests.isEmpty(), "The script for %s has no request. Add one with get, post or put.", script.base);
+        checkState(!script.isDurable || !script.finalRequests.isEmpty(), "A request must follow afterRecovery or afterPowerLoss in the script for %s.", script.base);
+        this.script = script;
+        this.context = context;
+    }
+
+    @Override
+    public void run(String id) throws IOException, InterruptedException {
+        Progress progress = SimThread.simulate(() -> operations.computeIfAbsent(id, any -> new Progress(new HttpSession(script, client, id))));
+        if (SimThread.simulate(context.faultsAreActive::getAsBoolean)) {
+            progress.pendingSince = now();
+        }
+        if (progress.next == 0 || progress.mustStartOver || !(script.isDurable || progress.isPending)) {
+            progress.next = 0;
+            progress.write = null;
+            progress.mustStartOver = false;
+            progress.startsBefore = SimThread.simulate(context.starts::getAsLong);
+            progress.session.reset();
+        }
+        try {
+            for (; progress.next < script.requests.size(); progress.next++) {
+                sendNext(progress);
+            }
+        } catch (AssertionError e) {
+            SimThread.simulate(() -> operations.remove(id)); // the final check would report the same bug again
+            throw e;
+        }
+    }
+
+    private void sendNext(Progress progress) throws IOException, InterruptedException {
+        ScriptRequest request = script.requests.get(progress.next);
+        boolean isRepeated = progress.furthest >= progress.next;
+        progress.furthest = Math.max(progress.furthest, progress.next);
+        long deadline = now() + HttpSession.TIMEOUT.toNanos();
+        while (true) {
+            Response response = send(request, progress);
+            Optional<Mismatch> mismatch = request.check(response, progress.session);
+            if (mismatch.isEmpty() || (isRepeated && request.isDelete() && response.isNotFound())) {
+                succeeded(request, response, progress);
+                return;
+            } else if (!request.isEventual) {
+                throw rejected(request, response, mismatch.get(), progress);
+            } else if (now() >= deadline) {
+                throw pending(response, mismatch.get(), progress);
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+    }
+
+    /** Throws if the service is unavailable. */
+    private static Response send(ScriptRequest request, Progress progress) throws IOException, InterruptedException {
+        Response response = progress.session.send(request);
+        if (response.isTemporary() && !request.accepts(response.status())) {
+            throw new IOException(response.toString());
+        }
+        return response;
+    }
+
+    private void succeeded(ScriptRequest request, Response response, Progress progress) {
+        progress.isPending = false;
+        if (request.isWrite()) {
+            progress.write = response;
+        } else if (request.method.equals("GET")
+                && response.status() == 200
+                && response.body().isEmpty()
+                && request.checks.isEmpty()
+                && mustExist(request, progress)) {
+            warn(request + " returned 200 with an empty body after an acknowledged write. Check the body with expect, or allow any body with expect(\"\").");
+        }
+    }
+
+    /** Throws the assertion if a response is wrong. Otherwise returns the exception of an ordinary failure. */
+    private IOException rejected(ScriptRequest request, Response response, Mismatch mismatch, Progress progress) {
+        if (!request.statuses.isEmpty() || request.accepts(response.status())) {
+            throw mismatch.toAssertion("");
+        }
+        if (response.isNotFound() && ((request.isWrite() && response.isSeeOther()) || mustExist(request, progress))) {
+            Response write = progress.write;
+            Mismatch loss = new Mismatch(
+                    response + ", although the service had acknowledged " + (write == null || response.isSeeOther() ? "the write" : write.request()) + ".",
+                    request.declaration);
+            if (write == null || write.status() != HttpURLConnection.HTTP_ACCEPTED) {
+                if (script.isDurable) {
+                    throw loss.toAssertion("");
+                }
+                warn(request + " returned " + response.status() + " after an acknowledged write."
+                        + " Add expectStatus to the request to make that a failure, or eventually() if the write may become visible later.");
+            }
+            boolean mayHaveForgotten = !script.isDurable && SimThread.simulate(context.starts::getAsLong) != progress.startsBefore;
+            if (!request.isWrite() && !mayHaveForgotten && !context.equals(Context.UNKNOWN)) {
+                return pending(response, loss, progress);
+            }
+        }
+        progress.isPending = false;
+        progress.mustStartOver = true; // for example, a restart has ended the session of a login
+        return new IOException(response.toString());
+    }
+
+    /** Returns whether a request names a resource that this operation has written, and that no request can have removed. */
+    private boolean mustExist(ScriptRequest request, Progress progress) {
+        List<ScriptRequest> earlier = script.requests.subList(0, progress.next);
+        if (!request.path.contains("{")) { // all operations share this resource
+            return earlier.stream().anyMatch(each -> each.method.equals("PUT") && each.path.equals(request.path))
+                    && script.requests.stream().allMatch(each -> !each.isWrite() || each.method.equals("PUT"));
+        }
+        // A request of an abandoned attempt can still arrive.
+        return progress.write != null
+                && earlier.stream().noneMatch(ScriptRequest::isDelete)
+                && script.requests.subList(progress.next + 1, progress.furthest + 1).stream().noneMatch(ScriptRequest::isWrite);
+    }
+
+    /** Like {@link #rejected}, for a response that may still become right. */
+    private IOException pending(Response response, Mismatch mismatch, Progress progress) {
+        if (!progress.isPending) {
+            progress.isPending = true;
+            progress.pendingSince = now();
+        } else if (now() - progress.pendingSince >= context.patience.toNanos()) {
+            throw mismatch.toAssertion(" The response was still wrong after " + context.patience.toSeconds() + " s without faults.");
+        }
+        return new IOException(response.toString());
+    }
+
+    boolean needsFinalCheck() {
+        return script.isDurable || operations.values().stream().anyMatch(progress -> progress.isPending);
+    }
+
+    List<Machine> losingPower() {
+        return script.losingPower;
+    }
+
+    /**
+     * Decides the pending reads, and sends the final requests of each operation whose writes were all acknowledged.
+     *
+     * @param event the time of the check, such as "the recovery"
+     * @throws IOException if a request has kept failing for the given time
+     */
+    void checkFinally(String event, Duration limit) throws IOException, InterruptedException {
+        for (Map.Entry<String, Progress> operation : operations.entrySet()) {
+            Progress progress = operation.getValue();
+            progress.pendingSince = now();
+            boolean isAcknowledged = script.isDurable
+                    && script.requests.stream().skip(progress.next).noneMatch(ScriptRequest::isWrite);
+            repeat(limit, () -> {
+                // A remaining read may save a value that a final request needs.
+                while (progress.isPending || (isAcknowledged && !progress.mustStartOver && progress.next < script.requests.size())) {
+                    sendNext(progress);
+                    progress.next++;
+                }
+            });
+            if (isAcknowledged && progress.session.hasSaved(script.namesOfOperation)) {
+                String suffix = " The service had acknowledged the writes of " + operation.getKey() + ", and this request checked them after " + event + ".";
+                for (ScriptRequest request : script.finalRequests) {
+                    repeat(limit, () -> sendFinal(request, progress, suffix));
+                }
+            }
+        }
+    }
+
+    private void sendFinal(ScriptRequest request, Progress progress, String suffix) throws IOException, InterruptedException {
+        Response response = send(request, progress);
+        Mismatch mismatch = request.check(response, progress.session).orElse(null);
+        if (mismatch == null) {
+            progress.isPending = false;
+        } else if (request.isEventual) {
+            throw pending(response, new Mismatch(mismatch.text() + suffix, mismatch.declaration()), progress);
+        } else {
+            throw mismatch.toAssertion(suffix);
+        }
+    }
+
+    private interface Attempt {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private void repeat(Duration limit, Attempt attempt) throws IOException, InterruptedException {
+        long deadline = now() + limit.toNanos();
+        for (long millis = POLL_MILLIS; ; millis = Math.min(2 * millis, FINAL_POLL_MILLIS_MAX)) {
+            try {
+                attempt.run();
+                return;
+            } catch (IOException e) {
+                if (now() >= deadline) {
+                    throw e;
+                }
+            }
+            TimeUnit.MILLISECONDS.sleep(millis);
+        }
+    }
+
+    private long now() {
+        return context.clock.getAsLong();
+    }
+
+    private static void warn(String text) {
+        SimThread.simulate(() -> RunningProcess.currentThread().owner().warn(text));
+    }
+}
