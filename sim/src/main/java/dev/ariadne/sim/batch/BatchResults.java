@@ -351,11 +351,14 @@ public final class BatchResults {
      * @param remarks stands between those two statements
      */
     public String frequency(Group<RunResult> group, String remarks) {
-        long failed = group.seeds().stream()
-                .filter(seed -> !regressions.contains(seed))
-                .count();
-        String advice = failed == 0 ? "" : "; " + new FailureRate(failed, sampled).advice();
+        String advice = rateOf(group).map(rate -> "; " + rate.advice()).orElse("");
         return failed(group.seeds(), group.derived().size()) + remarks + advice;
+    }
+
+    /** Returns how many of the random seeds have failed in the way of a group, if any has. */
+    Optional<FailureRate> rateOf(Group<RunResult> group) {
+        long failed = group.seeds().stream().filter(seed -> !regressions.contains(seed)).count();
+        return failed == 0 ? Optional.empty() : Optional.of(new FailureRate(failed, sampled));
     }
 
     List<String> summary(String test) {

@@ -131,7 +131,7 @@ public final class Diagnoser {
         String plan = failed.given() == null ? null : PlanText.write(failed.given());
         String stem = failed.seed() + (plan == null ? "" : "-" + HexFormat.of().toHexDigits((short) plan.hashCode()));
         if (plan != null) {
-            runner.folder.write(stem + ".plan", plan);
+            runner.folder.write(stem + ".plan", PlanText.write(runner.planToSave(failed)));
         }
         ReplayLine command = plan == null ? runner.replay.with(SimOption.SEED, stem) : withPlan(stem);
         Variants variants = newVariants();

@@ -44,6 +44,11 @@ final class FaultCase {
         felt |= probe != null && probe.getAsBoolean();
     }
 
+    boolean hasHappened() {
+        ask();
+        return felt || !(fault instanceof Fault.CrashInCall || fault instanceof Fault.FailDisk || fault instanceof Fault.ShortTransfers);
+    }
+
     Effect effect() {
         ask();
         return new Effect(1, begun ? 1 : 0, begun && felt ? 1 : 0, spared ? 1 : 0);

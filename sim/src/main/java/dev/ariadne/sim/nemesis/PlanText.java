@@ -1,5 +1,8 @@
 package dev.ariadne.sim.nemesis;
 
+import java.util.function.BiConsumer;
+import org.jetbrains.annotations.ApiStatus.Internal;
+import com.google.common.collect.Maps;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Iterables;
@@ -39,6 +42,10 @@ import org.jspecify.annotations.Nullable;
  * {@code #}, extra spaces and tabs, and a byte order mark. It accepts LF, CRLF and CR line endings.
  */
 public final class PlanText {
+    /** The prefix of the knobs that describe the run that saved a plan. They come last, because users do not edit them. */
+    @Internal
+    public static final String SAVED_KNOBS = "saved.";
+
     private static final String HEADER = "ariadne-plan 1";
     private static final String END = "end";
     private static final String SPACES = "[ \\t]+";
@@ -58,11 +65,13 @@ public final class PlanText {
         text.add(HEADER);
         text.add("scenario " + plan.scenario());
         text.add("seed " + plan.seed());
-        plan.knobs().forEach((name, value) -> text.add("knob " + name + " " + value));
+        BiConsumer<String, String> knob = (name, value) -> text.add("knob " + name + " " + value);
+ Maps.filterKeys(plan.knobs(), name -> !name.startsWith(SAVED_KNOBS)).forEach(knob);
         plan.faults().forEach(timed -> text.add("fault " + timed.at() + " " + FaultText.write(timed.fault())));
         plan.operations().forEach(timed -> text.add("op " + timed.at() + " " + timed.operation()));
         plan.reseeds().forEach(reseed -> text.add("reseed at=" + reseed.at() + " salt=" + reseed.salt()));
-        text.add(END);
+        Maps.filterKeys(plan.knobs(), name -> name.startsWith(SAVED_KNOBS)).forEach(knob);
+ text.add(END);
         return text.toString();
     }
 

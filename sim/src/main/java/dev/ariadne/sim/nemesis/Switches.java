@@ -50,7 +50,7 @@ public final class Switches {
                 .toList();
     }
 
-    private static TimedFault toLine(Switch made) {
+    public static TimedFault toLine(Switch made) {
         return new TimedFault(
                 0,
                 made.nanos() == Switch.WAKE_UP
@@ -58,7 +58,7 @@ public final class Switches {
                         : new Fault.Hold(made.machine(), made.site(), made.nth(), made.nanos()));
     }
 
-    static Switch fromLine(Fault line) {
+    public static Switch fromLine(Fault line) {
         if (line instanceof Fault.Hold hold) {
             return new Switch(hold.node(), hold.site(), hold.nth(), hold.nanos());
         }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.report;
 
+import dev.ariadne.sim.run.SavedPlans;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
@@ -76,17 +77,18 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
     public static TracedRun saved(Runner runner, long seed, @Nullable Plan plan, String stem) {
         try (TraceFile file = runner.folder.trace(stem + ".trace")) {
             TracedRun run = of(runner, seed, plan, file::add);
-            return new TracedRun(run.result, run.chronicle, run.page, run.save(runner.folder, stem));
+            return new TracedRun(run.result, run.chronicle, run.page, run.save(runner, stem));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Map<String, String> save(OutputFolder folder, String stem) {
+    private Map<String, String> save(Runner runner, String stem) {
+ OutputFolder folder = runner.folder;
         Map<String, String> saved = new LinkedHashMap<>();
         Sim sim = result.sim();
         if (sim != null) {
-            folder.write(stem + ".plan", PlanText.write(sim.plan()));
+            folder.write(stem + ".plan", PlanText.write(runner.hasCompletePlans() ? sim.plan() : SavedPlans.of(result)));
             sim.attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
             folder.write(stem + ".html", page.html());
             saved.put("Page", folder.pathOf(stem + ".html"));
@@ -115,7 +117,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
         sim.plan().knobs().forEach((name, value) -> {
             if (!List.of(DiskModel.KNOB, Scheduling.KNOB, EpisodePlan.KNOB, FaultWindow.OVERRUN_KNOB)
                             .contains(name)
-                    && !name.startsWith(Reference.KNOB)
+                    && !name.startsWith(Reference.KNOB) && !name.startsWith(PlanText.SAVED_KNOBS)
                     && !name.startsWith(Alarms.KNOWN_KNOB)
                     && !name.matches("startup\\d+\\.end")) {
                 all.add(name + "=" + value);

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.run;
 
+import java.util.Objects;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
@@ -84,7 +85,7 @@ public abstract class Runner {
         Plan plan = run.given();
         return plan == null
                 ? replay.with(SimOption.SEED, Long.toString(run.seed())).text()
-                : replay.with(SimOption.PLAN, (plans == null ? folder : folder.movedTo(plans)).save(plan))
+                : replay.with(SimOption.PLAN, (plans == null ? folder : folder.movedTo(plans)).save(planToSave(run)))
                         .text();
     }
 
@@ -94,6 +95,11 @@ public abstract class Runner {
      */
     public boolean hasCompletePlans() {
         return false;
+    }
+
+    /** Returns the plan that a file gets for a run. */
+    public Plan planToSave(RunResult run) {
+        return hasCompletePlans() ? Objects.requireNonNullElseGet(run.given(), run::plan) : SavedPlans.of(run);
     }
 
     /** Returns variants of a complete plan that are likely to shrink further, the best first. */

@@ -1,5 +1,8 @@
 package dev.ariadne.sim.schedule;
 
+import java.util.Comparator;
+import java.util.function.UnaryOperator;
+import com.google.common.base.Strings;
 import dev.ariadne.sim.agent.CodeSite;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,8 +50,12 @@ public final class MachineSites {
         return page == null ? null : page[index & PAGE_MASK];
     }
 
-    /** Adds a site that the machine has reached for the first time. */
-    public Site add(int index) {
+    /**
+     * Adds a site that the machine has reached for the first time.
+     *
+     * @param inPlan returns a source line as the {@link LineTable} names it
+     */
+    public Site add(int index, UnaryOperator<StackTraceElement> inPlan) {
         int number = index >>> PAGE_BITS;
         if (number >= pages.length) {
             pages = Arrays.copyOf(pages, 2 * number + 1);
@@ -59,16 +66,16 @@ public final class MachineSites {
             pages[number] = page;
         }
         CodeSite code = CodeSite.at(index);
-        Site site = create(code, code.name());
+        Site site = create(code, code.nameAt(inPlan.apply(code.frame())));
         page[index & PAGE_MASK] = site;
         return site;
     }
 
     /** Returns the site of a {@linkplain CodeSite#step step} of a call. */
-    public Site step(Site call, CodeSite.Kind kind) {
+    public Site step(Site call, CodeSite.Kind kind, UnaryOperator<StackTraceElement> inPlan) {
         int index = call.code.step(kind).index();
         Site site = find(index);
-        return site == null ? add(index) : site;
+        return site == null ? add(index, inPlan) : site;
     }
 
     /** Keeps the seed from delaying the machine's first bind. */
@@ -106,6 +113,21 @@ public final class MachineSites {
             reached.stream().filter(site -> site.name.equals(name)).forEach(site -> site.pending = created);
             return created;
         });
+    }
+
+    /** Returns whether the machine has come to the pass or the wait at which a switch is planned. */
+    public boolean hasReached(Switch planned) {
+        return reached.stream().anyMatch(site -> site.name.equals(planned.site()) && site.chancesFor(planned) >= planned.nth());
+    }
+
+    /** Returns a switch at each of the other sites of its source file that the machine has passed. The sites of its method come first. */
+    public List<Switch> neighboursOf(Switch planned) {
+        return reached.stream()
+                .filter(site -> site.chancesFor(planned) > 0 && planned.site().startsWith(site.code.frame().getClassName().replaceFirst("\\$.*", "")))
+                .sorted(Comparator.comparingInt(site -> -Strings.commonPrefix(site.name, planned.site()).length()))
+                .map(site -> new Switch(machine, site.name, Math.min(planned.nth(), site.chancesFor(planned)), planned.nanos()))
+                .filter(other -> !other.equals(planned))
+                .toList();
     }
 
     List<Site> reached() {

@@ -68,6 +68,11 @@ public final class Site {
         key = Mixer.mix(name.hashCode());
     }
 
+    /** Returns the name of this site in the run's plan; see {@link LineTable}. */
+    public String name() {
+        return name;
+    }
+
     public CodeSite code() {
         return code;
     }
@@ -82,6 +87,11 @@ public final class Site {
 
     public long passes() {
         return passes;
+    }
+
+    /** Returns how often a switch of the given kind could have happened here. */
+    long chancesFor(Switch kind) {
+        return kind.nanos() == Switch.WAKE_UP ? waits : passes;
     }
 
     long passesInEpisode() {

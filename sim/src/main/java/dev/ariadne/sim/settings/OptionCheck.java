@@ -119,6 +119,7 @@ public final class OptionCheck {
     static List<String> ignoredByReplay(Options options, TestKind kind) {
         return OF_SEARCH.stream()
                 .filter(option -> options.isReplay() && kind.scopes.contains(option.scope))
+.filter(option -> options.get(SimOption.VERIFY).isEmpty())
                 .filter(option -> kind != TestKind.SIM_TEST || !DEADLINES.contains(option))
                 .filter(option -> options.get(option).isPresent())
                 .map(option -> option + " has no effect on a replay.")
@@ -127,6 +128,11 @@ public final class OptionCheck {
 
     /** @throws BadSettingException if an option modifies a replay that the other options do not request */
     public static void rejectOptionsWithoutTheirReplay(Options options) {
+        for (SimOption other : List.of(SimOption.SEED, SimOption.PLAN, SimOption.REPEAT)) {
+            if (options.get(other).isPresent() && options.get(SimOption.VERIFY).isPresent()) {
+                throw new BadSettingException(SimOption.VERIFY + " excludes " + other + "; remove one");
+            }
+        }
         boolean replaysPlan = options.get(SimOption.PLAN).isPresent();
         boolean replaysSeed = !replaysPlan
                 && options.get(SimOption.SEED).isPresent()

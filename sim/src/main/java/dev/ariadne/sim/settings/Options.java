@@ -68,9 +68,9 @@ public record Options(Function<String, Optional<String>> parameters, boolean isC
         return get(option);
     }
 
-    /** Returns whether an option selects the runs, so that no batch runs. */
+    /** Returns whether an option selects the runs, which then replace the usual batch. */
     public boolean isReplay() {
-        return Stream.of(SimOption.SEED, SimOption.PLAN, SimOption.REPEAT)
+        return Stream.of(SimOption.SEED, SimOption.PLAN, SimOption.REPEAT, SimOption.VERIFY)
                 .anyMatch(option -> get(option).isPresent());
     }
 

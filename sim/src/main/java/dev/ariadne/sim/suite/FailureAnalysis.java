@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.batch.KeptPlans;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.batch.Diagnoser;
 import dev.ariadne.sim.check.FailureType;
@@ -180,8 +181,8 @@ final class FailureAnalysis {
         }
         Diagnosis diagnosis = diagnoser
                 .ofBatch(run)
-                .withField("Seeds", sample.failures + " of " + sample.runs + " failed; " + rate.advice())
-                .withField("Verify", simulation.command(SimOption.SEEDS, rate.seedsToConfirmFix()));
+                .withField("Seeds", sample.failures + " of " + sample.runs + " failed; " + rate.advice());
+ diagnosis = new KeptPlans(simulation.runner).addTo(diagnosis, rate.seedsToConfirmFix(), 0);
         SimFailure report = FailureReport.publish(diagnosis, simulation.runner);
         TracedRun shown = diagnosis.shown();
         if ((shown == null ? !settings.deadline.hasPassed() : shown.result().failure() == null)

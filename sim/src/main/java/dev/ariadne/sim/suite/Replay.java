@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.advice.FaultedRun;
 import dev.ariadne.sim.batch.TestParts;
 import dev.ariadne.sim.junit.DebuggedTest;
@@ -10,7 +11,10 @@ import java.util.List;
 
 /** Performs the runs of one test that the options select, such as the seed of a replay line. */
 final class Replay {
-    private Replay() {}
+    /** The seeds with which the verification of a fix ends, unless the user requests others. */
+ private static final int VERIFYING_SEEDS = 9;
+
+ private Replay() {}
 
     /** @param order the tests of {@code -Dsim.order}; the test runs alone unless they include it */
     static Verdict of(SelectedTest selected, List<SelectedTest> order, SuiteSettings settings) {
@@ -31,9 +35,7 @@ final class Replay {
         try {
             new TestParts(simulation.runner, settings.options, test.type())
                     .list(
-                            () -> {
-                                throw new IllegalStateException("a replay runs no batch");
-                            },
+                            () -> new SeedBatch.Settings(1, VERIFYING_SEEDS),
                             List.of())
                     .forEach(part -> part.body().run());
         } catch (SimFailure failure) {

@@ -32,7 +32,7 @@ final class ProbeRecorder implements AccessListener {
     }
 
     private boolean isProbed(Site site) {
-        return probe.isAt(host.id(), site.code().name(), site.passes());
+        return probe.isAt(host.id(), site.name(), site.passes());
     }
 
     @Override
@@ -54,7 +54,7 @@ final class ProbeRecorder implements AccessListener {
                 frames -> frames.filter(frame -> !frame.getClassName().startsWith("dev.ariadne.sim."))
                         .count()));
         probe.addStep(new HoldProbe.Step(
-                code.name(), access.site.passes(), !code.called().isEmpty(), locks, depth));
+                access.site.name(), access.site.passes(), !code.called().isEmpty(), locks, depth));
     }
 
     private boolean isFollowed(Access access) {

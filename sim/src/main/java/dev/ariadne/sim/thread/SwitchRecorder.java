@@ -51,7 +51,7 @@ final class SwitchRecorder implements AccessListener {
         }
         int activity = add(Kind.HOLD, access.thread, access.site, true, nanos);
         SimThread.simulate(() ->
-                host.trace().attach(new HeldPass(activity, access.site.code().name(), access.site.passes())));
+                host.trace().attach(new HeldPass(activity, access.site.name(), access.site.passes())));
         active.add(new Hold(access));
     }
 

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.thread;
 
 import dev.ariadne.sim.schedule.Steps;
+import java.util.Optional;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.Guest;
@@ -130,6 +131,11 @@ public interface ThreadOwner {
 
     /** Is called in a traced run when a thread has created a buffered stream or writer. */
     default void bufferCreated(Object stream, Supplier<Origin> origin) {}
+
+    /** Returns the file of a class if it is one of the user's classes. */
+    default Optional<byte[]> userClassFile(String className) {
+        return Optional.empty();
+    }
 
     NetCalls net();
 

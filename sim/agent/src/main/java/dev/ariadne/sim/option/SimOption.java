@@ -73,7 +73,8 @@ public enum SimOption {
             "3,7",
             "Keeps only these [episodes](api.md#deprecated-methods) of the seed, which are deprecated. `-Dsim.faults` then numbers the faults of these episodes."),
     PLAN("sim.plan", PATH, REPLAY, "FILE", "Replays a plan, such as an edited `SEED.plan`."),
-    WITHOUT(
+    VERIFY("sim.verify", PATH, REPLAY, "FILE", "[Checks a fix](failures.md#is-it-fixed) with the plan of a failure, its faults at neighbouring steps, and other seeds."),
+ WITHOUT(
             "sim.without",
             NUMBER,
             REPLAY,

@@ -1,0 +1,84 @@
+package dev.ariadne.sim.run;
+
+import java.util.List;
+import java.util.TreeMap;
+import java.util.Objects;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import java.util.HexFormat;
+import com.google.common.collect.Maps;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.schedule.Switch;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultHistory;
+import dev.ariadne.sim.nemesis.FaultWindow;
+import dev.ariadne.sim.nemesis.Switches;
+/** Adds to a plan the facts that a replay on changed code needs, and finds the lines that such a replay has missed. */
+public final class SavedPlans {
+    /** Lists the hashes of the lines that did not happen in the run that saved the plan, for example because that run failed first. */
+    private static final String UNUSED_KNOB = PlanText.SAVED_KNOBS + "unused";
+
+    private SavedPlans() {}
+
+    /** Returns the plan of a run, as it is written to a file. */
+    public static Plan of(RunResult run) {
+        Sim sim = run.sim();
+        if (sim == null) {
+            return Objects.requireNonNullElseGet(run.given(), () -> Branch.ofSeed(run.seed()).asPlan());
+        }
+        TreeMap<String, String> knobs = new TreeMap<>(withoutSavedKnobs(sim.plan()).knobs());
+        knobs.putAll(Simulator.of(sim).schedule().lines().knobs());
+        List<String> unused = sim.plan().faults().stream().filter(line -> !hasHappened(line, sim)).map(SavedPlans::hash).toList();
+        if (!sim.plan().faults().isEmpty()) {
+            knobs.put(UNUSED_KNOB, unused.isEmpty() ? "none" : String.join(",", unused));
+        }
+        return sim.plan().withKnobs(knobs);
+    }
+
+    public static Plan withoutSavedKnobs(Plan plan) {
+        return plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !name.startsWith(PlanText.SAVED_KNOBS)));
+    }
+
+    /** Returns the faults and thread switches of a plan that should have happened in its replay, but did not. */
+    public static List<TimedFault> missedLines(Plan plan, Sim replay) {
+        String unused = plan.knobs().get(UNUSED_KNOB);
+        return withAbsoluteTimes(plan, replay).faults().stream()
+                .filter(line -> unused == null ? isCertainlyExpected(line, replay) : !unused.contains(hash(line)))
+                .filter(line -> !hasHappened(line, replay))
+                .toList();
+    }
+
+    /** Some tests schedule all faults in advance, and end before the last ones. Only {@link #UNUSED_KNOB} shows whether that is a change. */
+    private static boolean isCertainlyExpected(TimedFault line, Sim replay) {
+        return Switches.isSwitch(line) || line.fault() instanceof Fault.AtSite || !replay.plan().faults().contains(line);
+    }
+
+    /** Returns the plan itself, unless it comes from a run that hung. The replay then supplies the settings and the times that such a plan lacks. */
+    public static Plan withAbsoluteTimes(Plan plan, Sim replay) {
+        Branch branch = Branch.replaying(plan);
+        List<FaultHistory.Window> windows = replay.nemesis().history().windows();
+        if (branch instanceof Branch.Swept swept && swept.script().window() < windows.size()) {
+            FaultHistory.Window window = windows.get(swept.script().window());
+            return replay.plan().withFaults(swept.script().lines().stream().map(line -> line.in(window)).toList());
+        }
+        return branch instanceof Branch.Fresh && plan.faults().isEmpty() ? replay.plan() : plan;
+    }
+
+    public static boolean hasHappened(TimedFault line, Sim run) {
+        if (Switches.isSwitch(line)) {
+            Switch planned = Switches.fromLine(line.fault());
+            return Simulator.of(run).schedule().sitesOf(planned.machine()).hasReached(planned);
+        }
+        // A deployment begins when the servers are ready, and the run's plan gets its line only then.
+        return FaultWindow.isDeploymentLine(line)
+                ? run.plan().faults().stream().anyMatch(begun -> begun.fault().equals(line.fault()))
+                : run.nemesis().hasHappened(line);
+    }
+
+    private static String hash(TimedFault line) {
+        return HexFormat.of().toHexDigits((line.at() + PlanText.write(line.fault())).hashCode());
+    }
+}
