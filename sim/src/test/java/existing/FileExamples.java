@@ -1,6 +1,8 @@
 package existing;
 
-import java.util.stream.Stream;
+import com.google.common.io.RecursiveDeleteOption;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.Files;
@@ -10,13 +12,10 @@ import java.io.File;
 import java.io.FileOutputStream;
 import java.io.RandomAccessFile;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.function.Executable;
 import java.nio.channels.FileChannel;
 import com.google.common.io.MoreFiles;
-/** Ordinary tests that use the files in the folder that the property {@code existing.folder} names. A machine does not see that folder. */
+/** Ordinary tests that use the files in the folder that the property {@code existing.folder} names. */
 final class FileExamples {
     private FileExamples() {}
 
@@ -25,27 +24,33 @@ final class FileExamples {
     }
 
     static class Destructive {
-        @TestFactory
-        Stream<DynamicTest> changes(@TempDir Path own) {
-            Path path = real("data/kept");
-            File file = path.toFile();
-            return Stream.<Executable>of(
-                            () -> Files.delete(path),
-                            () -> Files.writeString(path, "more", StandardOpenOption.APPEND),
-                            () -> Files.move(real("data"), own.resolve("moved")),
-                            () -> Files.copy(Files.createFile(own.resolve("a")), path, StandardCopyOption.REPLACE_EXISTING),
-                            () -> Files.writeString(Files.createSymbolicLink(own.resolve("b"), path), "new"),
-                            () -> FileChannel.open(path, StandardOpenOption.DELETE_ON_CLOSE).close(),
-                            () -> MoreFiles.deleteRecursively(real("data")),
-                            () -> new FileOutputStream(file).close(),
-                            () -> {
-                                try (RandomAccessFile open = new RandomAccessFile(file, "rw")) {
-                                    open.setLength(0);
-                                }
-                            },
-                            () -> file.renameTo(real("renamed").toFile()),
-                            file::delete)
-                    .map(change -> DynamicTest.dynamicTest("change", file.exists() ? change : () -> {}));
+        static final int FILES = 12;
+
+        private static Path kept(int number) {
+            return real(number + "/kept");
+        }
+
+        @Test
+        void changes(@TempDir Path own) throws IOException {
+            assumeFalse(Examples.isOnMachine());
+            Files.delete(kept(0));
+            Files.writeString(kept(1), "more", StandardOpenOption.APPEND);
+            Files.move(real("2"), own.resolve("moved"));
+            Files.copy(Files.createFile(own.resolve("a")), kept(3), StandardCopyOption.REPLACE_EXISTING);
+            Files.writeString(Files.createSymbolicLink(own.resolve("b"), kept(4)), "new");
+            FileChannel.open(kept(5), StandardOpenOption.DELETE_ON_CLOSE).close();
+            MoreFiles.deleteRecursively(real("6"), RecursiveDeleteOption.ALLOW_INSECURE);
+            Files.createSymbolicLink(real("6"), real("7"));
+            new FileOutputStream(kept(7).toFile()).close();
+            try (RandomAccessFile open = new RandomAccessFile(kept(8).toFile(), "rw")) {
+                open.setLength(0);
+            }
+            assertThat(kept(9).toFile().renameTo(real("renamed").toFile())).isTrue();
+            assertThat(kept(10).toFile().delete()).isTrue();
+            Files.writeString(kept(11), "second JVM");
+            Files.delete(real("../settings"));
+            Files.writeString(real("../log"), " and more", StandardOpenOption.APPEND);
+            Files.writeString(real("../cache"), "new");
         }
     }
 
@@ -58,14 +63,12 @@ final class FileExamples {
         }
     }
 
-    static class Tolerant {
+    static class Crashing {
         @Test
-        void logs() {
-            try {
-                Files.writeString(real("data/kept"), "a line", StandardOpenOption.APPEND);
-            } catch (IOException e) {
-                // The log is optional.
-            }
+        void halts() throws IOException {
+            assumeFalse(Examples.isOnMachine());
+            Files.writeString(Destructive.kept(11), "first JVM");
+            Runtime.getRuntime().halt(1);
         }
     }
 }

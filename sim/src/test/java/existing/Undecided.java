@@ -175,6 +175,14 @@ final class Undecided {
         }
     }
 
+    static class Slow {
+        @Test
+        void outlasts_the_deadline() throws Exception {
+            escape();
+            Thread.sleep(16_000);
+        }
+    }
+
     static class FlakyAndBroken {
         @Test
         void fails_on_some_seeds_and_on_a_plain_jvm() {

@@ -75,28 +75,41 @@ class VerdictsTest {
     }
 
     @Test
-    void plain_jvm_leaves_the_real_files_as_they_were(@TempDir Path folder) throws IOException {
-        Path kept = Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("kept"), "real");
-        System.setProperty("existing.folder", folder.toString());
+    void plain_jvm_leaves_the_real_files_as_they_were(@TempDir Path home) throws IOException {
+        Path project = home.resolve("project");
+        for (int i = 0; i < FileExamples.Destructive.FILES; i++) {
+            Files.writeString(Files.createDirectories(project.resolve("" + i)).resolve("kept"), "real " + i);
+        }
+        Path settings = Files.writeString(home.resolve("settings"), "real");
+        Path log = Files.writeString(home.resolve("log"), "real");
+        System.setProperty("existing.folder", project.toString());
+        System.setProperty("sim.top", project.toString());
         try {
             Map<String, String> results = runAsGiven(
-                    List.of(FileExamples.Harmless.class, FileExamples.Tolerant.class, Undecided.BrokenCleanUp.class, FileExamples.Destructive.class),
+                    List.of(FileExamples.Crashing.class, FileExamples.Harmless.class, FileExamples.Destructive.class),
                     "sim.all=true sim.shrink=0");
 
-            assertThat(results.remove("passes()")).as("the log of an earlier class is no excuse").contains("It also fails on a plain JVM.");
+            assertThat(results.remove("halts()")).contains("A plain JVM exits during the test.");
             assertThat(results.values()).containsOnly("SUCCESSFUL");
         } finally {
             System.clearProperty("existing.folder");
+            System.clearProperty("sim.top");
         }
-        assertThat(kept).hasContent("real");
-        assertThat(folder.toFile().list()).containsOnly("data");
-        assertThat(summary()).contains("1 test that would change real files (FileExamples$Destructive.changes");
+        for (int i = 0; i < FileExamples.Destructive.FILES; i++) {
+            assertThat(project.resolve(i + "/kept")).hasContent("real " + i);
+        }
+        assertThat(project.toFile().list()).hasSize(FileExamples.Destructive.FILES);
+        assertThat(settings).hasContent("real");
+        assertThat(log).hasContent("real and more");
+        assertThat(home.resolve("cache")).exists();
     }
 
     @Test
     @Tag("nightly")
-    void deadline_ends_the_plain_jvm() throws IOException {
-        assertThat(only(runAsGiven(List.of(Undecided.EndlessOnPlainJvm.class), "sim.all=true sim.time=1s"))).isEqualTo("SUCCESSFUL");
+    void deadline_stops_only_tests_that_have_a_verdict() throws IOException {
+        List<Class<?>> classes = List.of(Undecided.Slow.class, Undecided.EndlessOnPlainJvm.class, Undecided.Unsuitable.class);
+
+        assertThat(runAsGiven(classes, "sim.all=true sim.time=1s").values()).containsOnly("SUCCESSFUL");
         assertThat(summary()).contains("Not checked on a plain JVM: 1 test beyond the limit of -Dsim.time.");
     }
 

@@ -1,12 +1,8 @@
 package dev.ariadne.sim.suite;
 
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.Comparator;
-import java.util.Collections;
-import dev.ariadne.sim.settings.Deadline;
-import java.io.File;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.function.Predicate;
+import dev.ariadne.sim.settings.BuildTool;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.Executions;
 import dev.ariadne.sim.junit.launch.Launchers;
@@ -33,10 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestIdentifier;
 
-/**
- * Runs tests in a new JVM without the simulator. That JVM has the options, the properties and the files of the build, but reaches no real server and
- * changes no existing file outside the build folder.
- */
+/** Runs tests in a new JVM without the simulator. That JVM has the options, the properties and the files of the build, but reaches no real server. Its changes to real files are undone. */
 final class PlainJvm {
     private static final long POLL_MILLIS = 100;
     private static final Duration START_TIME = Duration.ofMinutes(1);
@@ -53,11 +46,8 @@ final class PlainJvm {
         NOT_RUN
     }
 
-    /**
-     * @param log the path of the JVM's output
-     * @param changesFiles whether the fence has blocked a change of a real file
-     */
-    record Result(Ending ending, Execution execution, String log, boolean changesFiles) {
+    /** @param log the path of the JVM's output */
+    record Result(Ending ending, Execution execution, String log) {
         /** Returns whether the test has failed, and has failed without the interference of the fence. */
         boolean isRed() {
             return execution.blocked.isEmpty()
@@ -80,21 +70,21 @@ final class PlainJvm {
     private final SuiteSettings settings;
     private final Executions executions;
     private final OutputFolder folder;
-    private final Deadline deadline;
-    private final Set<String> createdFiles;
-    private final Set<String> blockedFiles = new HashSet<>();
+    private final Predicate<SelectedTest> isLate;
+    private final Path backup;
     private long lastProgress = System.nanoTime();
 
     /** The real time that the current test may take. */
     private Duration limit;
 
     private boolean hasStarted;
+    private boolean wasStoppedByDeadline;
     private PlainJvmMain.@Nullable Kind lastKind;
 
-    private PlainJvm(List<SelectedTest> tests, Function<SelectedTest, Duration> limits, Deadline deadline, Set<String> createdFiles, SuiteSettings settings) {
+    private PlainJvm(List<SelectedTest> tests, Function<SelectedTest, Duration> limits, Predicate<SelectedTest> isLate, Path backup, SuiteSettings settings) {
         this.settings = settings;
-        this.deadline = deadline;
-        this.createdFiles = createdFiles;
+        this.isLate = isLate;
+        this.backup = backup;
         limit = limits.apply(tests.get(0));
         folder = new OutputFolder(tests.get(0).name());
         executions = new Executions(tests, () -> 0, () -> false, test -> {
@@ -106,62 +96,42 @@ final class PlainJvm {
 
     /**
      * Runs tests in the given order, and returns their results by their IDs. After a test that does not end, the others continue in a new JVM.
-     * A test that has not ended by the deadline has no result.
      *
      * @param limits returns the real time that a test may take
+     * @param isLate returns whether the deadline for a test has passed, in which case the test is stopped or omitted, and has no result
      */
     static Map<String, Result> run(
-            List<SelectedTest> tests, Function<SelectedTest, Duration> limits, Deadline deadline, SuiteSettings settings) {
-        Set<String> createdFiles = new TreeSet<>(Comparator.reverseOrder()); // a file precedes its folder
-        try {
-            return run(tests, limits, deadline, createdFiles, settings);
-        } finally {
-            // A folder stays if another process has added a file to it.
-            createdFiles.stream().map(File::new).filter(PlainJvm::hasSameParent).forEach(File::delete);
-        }
-    }
-
-    /** Returns false if a test has replaced a folder above a created file with a link, so that the path now leads to another file. */
-    private static boolean hasSameParent(File file) {
-        try {
-            Path parent = Objects.requireNonNull(file.toPath().getParent());
-            return parent.toRealPath().equals(parent);
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    private static Map<String, Result> run(
-            List<SelectedTest> tests, Function<SelectedTest, Duration> limits, Deadline deadline, Set<String> createdFiles, SuiteSettings settings) {
+            List<SelectedTest> tests, Function<SelectedTest, Duration> limits, Predicate<SelectedTest> isLate, SuiteSettings settings) {
         Map<String, Result> results = new HashMap<>();
         settings.progress.setPhase("on a plain JVM, which allows each test " + settings.hang.toSeconds() + " s");
-        for (List<SelectedTest> left = tests;
-                !left.isEmpty() && !deadline.hasPassed();
-                left = left.stream()
-                        .filter(test -> !results.containsKey(test.id()))
-                        .toList()) {
-            List<SelectedTest> next = settings.firstProcessOf(left);
-            if (results.isEmpty()) {
-                Progress.print("Ariadne runs " + Sentences.count(tests.size(), "test") + " on a plain JVM.");
+        List<SelectedTest> left = new ArrayList<>(tests);
+        left.removeIf(isLate);
+        if (left.isEmpty()) {
+            return results;
+        }
+        Progress.print("Ariadne runs " + Sentences.count(left.size(), "test") + " on a plain JVM.");
+        try (FileRestorer restorer = new FileRestorer()) {
+            while (!left.isEmpty()) {
+                List<SelectedTest> next = List.copyOf(settings.firstProcessOf(left));
+                new PlainJvm(next, limits, isLate, restorer.backup, settings).run(next, results);
+                left.removeIf(isLate.or(test -> results.containsKey(test.id())));
             }
-            try {
-                new PlainJvm(next, limits, deadline, createdFiles, settings).run(next, results);
-            } catch (IOException e) {
-                throw new UncheckedIOException("Cannot run tests on a plain JVM", e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while tests ran on a plain JVM", e);
-            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot run tests on a plain JVM", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while tests ran on a plain JVM", e);
         }
         return results;
     }
 
     private void run(List<SelectedTest> tests, Map<String, Result> results) throws IOException, InterruptedException {
         boolean hasTimedOut = !execute(tests);
+        String log = folder.pathOf("plain-jvm.log");
         executions
                 .ended()
-                .forEach(execution -> results.put(execution.test.id(), resultOf(Ending.FINISHED, execution)));
-        if ((lastKind == PlainJvmMain.Kind.RESTART && executions.endedCount() > 0) || (hasTimedOut && deadline.hasPassed())) {
+                .forEach(execution -> results.put(execution.test.id(), new Result(Ending.FINISHED, execution, log)));
+        if (wasStoppedByDeadline || (lastKind == PlainJvmMain.Kind.RESTART && executions.endedCount() > 0)) {
             return;
         }
         boolean isDone = lastKind == PlainJvmMain.Kind.DONE || lastKind == PlainJvmMain.Kind.RESTART;
@@ -170,15 +140,11 @@ final class PlainJvm {
         for (SelectedTest test : isDone ? executions.notEnded() : executions.inProgress()) {
             Execution execution = executions.of(test);
             execution.blocked = executions.blocked();
-            results.put(test.id(), resultOf(ending, execution));
+            results.put(test.id(), new Result(ending, execution, log));
         }
     }
 
-    private Result resultOf(Ending ending, Execution execution) {
-        return new Result(ending, execution, folder.pathOf("plain-jvm.log"), !Collections.disjoint(execution.blocked, blockedFiles));
-    }
-
-    /** Returns false if a test has exceeded its time limit, or the deadline has passed. */
+    /** Returns false if a test has exceeded its time limit or its deadline. */
     private boolean execute(List<SelectedTest> tests) throws IOException, InterruptedException {
         Path task = Files.createTempFile("ariadne-task", null);
         Path events = Files.createTempFile("ariadne-events", null);
@@ -191,10 +157,10 @@ final class PlainJvm {
                         settings.setUpListeners,
                         settings.parameters,
                         BuildContext.forPlainJvm(),
-                        List.copyOf(createdFiles)));
+                        BuildTool.gradleRoot().orElseGet(BuildTool::top).toString()));
             }
             process = ChildJvm.ofOrdinaryBuild(
-                            PlainJvmMain.class.getName(), List.of(task.toString(), events.toString()))
+                            PlainJvmMain.class.getName(), List.of(task.toString(), events.toString(), backup.toString()))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
                             folder.folder().resolve("plain-jvm.log").toFile()))
@@ -206,7 +172,9 @@ final class PlainJvm {
                 // A shutdown hook of a test may never end.
                 Duration allowed =
                         lastKind == PlainJvmMain.Kind.DONE ? EXIT_TIME : hasStarted ? limit : limit.plus(START_TIME);
-                if (hasExited || deadline.hasPassed() || System.nanoTime() - lastProgress > allowed.toNanos()) {
+                List<SelectedTest> running = executions.endedCount() == 0 ? tests.subList(0, 1) : executions.inProgress();
+                wasStoppedByDeadline = !hasExited && running.stream().allMatch(isLate);
+                if (hasExited || wasStoppedByDeadline || System.nanoTime() - lastProgress > allowed.toNanos()) {
                     return hasExited;
                 }
             }
@@ -243,14 +211,6 @@ final class PlainJvm {
         if (event.kind() == PlainJvmMain.Kind.BLOCKED) {
             executions.noteBlocked(event.text());
             return;
-        } else if (event.kind() == PlainJvmMain.Kind.BLOCKED_FILE) {
-            String target = "the real file " + event.text() + " for writing";
-            blockedFiles.add(target);
-            executions.noteBlocked(target);
-            return;
-        } else if (event.kind() == PlainJvmMain.Kind.CREATED_FILE) {
-            createdFiles.add(event.text());
-            return;
         }
         lastKind = event.kind();
         hasStarted = true;
@@ -262,10 +222,7 @@ final class PlainJvm {
                 executions.executionFinished(
                         Objects.requireNonNull(node),
                         failure == null ? TestExecutionResult.successful() : TestExecutionResult.failed(failure));
-            case BLOCKED, BLOCKED_FILE, CREATED_FILE, RESTART, DONE -> {}
-        }
-        if (event.kind() == PlainJvmMain.Kind.FINISHED && PlainJvmMain.isGroup(Objects.requireNonNull(node))) {
-            executions.forgetBlocked(blockedFiles);
+            case BLOCKED, RESTART, DONE -> {}
         }
     }
 }

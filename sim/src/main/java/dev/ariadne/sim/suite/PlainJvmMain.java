@@ -1,9 +1,10 @@
 package dev.ariadne.sim.suite;
 
 import java.util.ArrayList;
-import dev.ariadne.sim.settings.BuildTool;
-import dev.ariadne.sim.hook.file.RealFileFence;
+import java.util.stream.Stream;
 import java.nio.file.Path;
+import dev.ariadne.sim.settings.BuildTool;
+import dev.ariadne.sim.hook.file.RealFileBackup;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Ints;
 import dev.ariadne.sim.agent.install.FenceAgent;
@@ -34,7 +35,7 @@ public final class PlainJvmMain implements TestExecutionListener {
             List<String> setUpListeners,
             Map<String, String> parameters,
             Map<String, String> properties,
-            List<String> createdFiles)
+            String project)
             implements Serializable {}
 
     enum Kind {
@@ -44,9 +45,6 @@ public final class PlainJvmMain implements TestExecutionListener {
         FINISHED,
         /** The fence has blocked a server or a program. */
         BLOCKED,
-        /** The fence has blocked a change of a real file. */
-        BLOCKED_FILE,
-        CREATED_FILE,
         /** The JVM ends, and the remaining tests need a new one. */
         RESTART,
         /** The JVM has executed all its tests. */
@@ -83,17 +81,13 @@ public final class PlainJvmMain implements TestExecutionListener {
     private final FileOutputStream events;
 
     private boolean hasBlocked;
-
-    /** Whether the current class has tried to change a real file. */
-    private boolean hasBlockedFile;
-
     private boolean hasFinishedGroup;
 
     private PlainJvmMain(FileOutputStream events) {
         this.events = events;
     }
 
-    /** The arguments are the file of the task, and the file for the events. */
+    /** The arguments are the file of the task, the file for the events, and the folder for the backup of real files. */
     public static void main(String[] arguments) {
         ProcessHandle.current().parent().ifPresent(parent -> {
             var unused = parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
@@ -106,36 +100,23 @@ public final class PlainJvmMain implements TestExecutionListener {
             FenceAgent.install();
             PlainJvmMain listener = new PlainJvmMain(out);
             RealServerFence.onBlocked(listener::blocked);
-            RealFileFence.configure(
-                    outputs(),
-                    task.createdFiles().stream().map(Path::of).toList(),
-                    file -> listener.write(new Event(Kind.CREATED_FILE, null, file.toString(), null)),
-                    listener::blockedFile);
+            RealFileBackup.start(Path.of(arguments[2]), Path.of(task.project()), outputs(Path.of(task.project())));
             Launchers.execute(task.requests(), task.setUpListeners(), task.parameters(), listener);
             listener.write(new Event(Kind.DONE, null, "", null));
-            System.exit(0); // shutdown hooks can still write events
         } catch (Throwable e) {
             e.printStackTrace();
             System.exit(1);
         }
+        System.exit(0);
     }
 
-    /** Returns the build folder, and the file that jqwik rewrites in every run. */
-    private static List<Path> outputs() {
-        List<Path> outputs = new ArrayList<>(List.of(Path.of("target"), Path.of(".jqwik-database")));
+    /** Returns the build folders, the file that jqwik rewrites in every run, and the files of the kernel. */
+    private static List<Path> outputs(Path project) {
+        List<String> names = new ArrayList<>(List.of("target", ".jqwik-database", "/proc", "/sys", "/dev"));
         if (BuildTool.gradleRoot().isPresent() || BuildTool.current() == BuildTool.GRADLE) {
-            outputs.add(Path.of("build")); // other projects may keep sources there
+            names.add("build"); // other projects may keep sources there
         }
-        return outputs;
-    }
-
-    private synchronized void blockedFile(Path file) {
-        hasBlockedFile = true;
-        write(new Event(Kind.BLOCKED_FILE, null, file.toString(), null));
-    }
-
-    static boolean isGroup(TestIdentifier node) {
-        return node.getUniqueIdObject().getSegments().size() == 2;
+        return Stream.of(BuildTool.module(), project).flatMap(base -> names.stream().map(base::resolve)).toList();
     }
 
     private synchronized void blocked(String target) {
@@ -153,7 +134,7 @@ public final class PlainJvmMain implements TestExecutionListener {
         // A blocked server can spoil state that classes share, so the next class needs a new JVM.
         if (hasBlocked
                 && hasFinishedGroup
-                && isGroup(node)) {
+                && node.getUniqueIdObject().getSegments().size() == 2) {
             write(new Event(Kind.RESTART, null, "", null));
             Runtime.getRuntime().halt(0);
         }
@@ -168,10 +149,7 @@ public final class PlainJvmMain implements TestExecutionListener {
     @Override
     public synchronized void executionFinished(TestIdentifier node, TestExecutionResult result) {
         Throwable thrown = result.getThrowable().orElseGet(() -> new AssertionError("no exception was given"));
-        hasFinishedGroup |= isGroup(node);
-        // A blocked file that the class has tolerated, such as a log, needs no new JVM.
-        hasBlocked |= hasBlockedFile && result.getStatus() != TestExecutionResult.Status.SUCCESSFUL;
-        hasBlockedFile &= !isGroup(node);
+        hasFinishedGroup |= node.getUniqueIdObject().getSegments().size() == 2;
         switch (result.getStatus()) {
             case SUCCESSFUL -> write(new Event(Kind.FINISHED, node, "", null));
             case ABORTED -> executionSkipped(node, Objects.toString(thrown.getMessage(), ""));

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import java.util.HashSet;
 import org.jspecify.annotations.Nullable;
 import dev.ariadne.sim.settings.Deadline;
 import com.google.common.collect.Comparators;
@@ -20,7 +21,9 @@ final class PlainSelection {
     private final Examination examination;
     private final SuiteSettings settings;
     private final Map<SelectedTest, PlainRun> choices = new HashMap<>();
-    private final Set<SelectedTest> undecided;
+    
+    /** The tests whose only verdict comes from the plain JVM, and the tests on which they may depend. The deadline does not apply to them. */
+    private final Set<SelectedTest> required = new HashSet<>();
 
     /**
      * @param undecided the tests on which the simulation has no verdict
@@ -29,7 +32,7 @@ final class PlainSelection {
     PlainSelection(Examination examination, Set<SelectedTest> undecided, Set<SelectedTest> skipped) {
         this.examination = examination;
         settings = examination.settings;
-        this.undecided = undecided;
+        boolean isOrdered = settings.hasOrder || settings.hasClassOrder;
         for (List<SelectedTest> group : SelectedTest.groupsOf(examination.ofBuild.tests)) {
             // A machine does not enforce the boundaries of modules, so their tests run in every mode.
             boolean isWanted = settings.checksOnPlainJvm
@@ -38,10 +41,15 @@ final class PlainSelection {
                     || (settings.hasOrder && !undecided.isEmpty());
             boolean usesDocker =
                     (isWanted || group.stream().anyMatch(skipped::contains)) && examination.usesDocker(group);
+            if ((isOrdered && !undecided.isEmpty()) || group.stream().anyMatch(test -> undecided.contains(test) || skipped.contains(test))) {
+                required.addAll(group);
+            }
             boolean followsLongWait = false;
             for (SelectedTest test : group) {
                 boolean isNeeded = undecided.contains(test) || skipped.contains(test);
-                boolean waitsLong = waited(test).compareTo(Comparators.min(settings.hang, timeLeft())) >= 0;
+                boolean mayPrepareOthers = required.contains(test) && (isOrdered || !test.isMovable());
+                Duration allowed = mayPrepareOthers ? settings.hang : Comparators.min(settings.hang, timeLeft());
+                boolean waitsLong = waited(test).compareTo(allowed) >= 0;
                 // A test in a declared order may need the omitted test before it.
                 boolean mustBeOmitted = waitsLong || (followsLongWait && !test.isMovable());
                 followsLongWait |= waitsLong;
@@ -76,7 +84,7 @@ final class PlainSelection {
         } else if (result == null) {
             return choice == PlainRun.DONE ? PlainRun.DEADLINE : choice;
         }
-        return !result.isBlocked() ? choice : result.changesFiles() ? PlainRun.FILES : PlainRun.BLOCKED;
+        return result.isBlocked() ? PlainRun.BLOCKED : choice;
     }
 
     /** Runs the chosen tests in the order of the build, and returns their results by their IDs. */
@@ -84,23 +92,11 @@ final class PlainSelection {
         List<SelectedTest> chosen = examination.ofBuild.tests.stream()
                 .filter(test -> choices.get(test) == PlainRun.DONE)
                 .toList();
-        Map<String, PlainJvm.Result> results = new HashMap<>(run(chosen));
-        // If other classes have used up the time, the classes that still need a verdict run alone.
-        List<SelectedTest> needed = SelectedTest.groupsOf(chosen).stream()
-                .filter(group -> group.stream().anyMatch(test -> undecided.contains(test) && !results.containsKey(test.id())))
-                .flatMap(List::stream)
-                .toList();
-        if (needed.size() < chosen.size()) {
-            run(needed).forEach(results::putIfAbsent);
-        }
-        return results;
-    }
-
-    private Map<String, PlainJvm.Result> run(List<SelectedTest> tests) {
+        Deadline deadline = Deadline.after(timeLeft());
         return PlainJvm.run(
-                tests,
+                chosen,
                 test -> settings.hang.plus(Comparators.min(waited(test), settings.hang)),
-                Deadline.after(timeLeft()),
+                test -> !required.contains(test) && deadline.hasPassed(),
                 settings);
     }
 }

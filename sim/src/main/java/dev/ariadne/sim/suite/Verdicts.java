@@ -91,7 +91,7 @@ final class Verdicts {
                 && !settings.checksOnPlainJvm
                 && !evidence.usesDocker
                 ) {
-            PlainJvm.Result plain = PlainJvm.run(finding.order(), any -> settings.hang, settings.deadline, settings).get(test.id());
+            PlainJvm.Result plain = PlainJvm.run(finding.order(), any -> settings.hang, any -> settings.deadline.hasPassed(), settings).get(test.id());
             verdict = plain != null && plain.isRed() ? verdict.confirmed(SAME_ORDER) : verdict;
         }
         verdicts.put(test.id(), verdict);
@@ -149,17 +149,15 @@ final class Verdicts {
         for (SelectedTest test : tests) {
             PlainJvm.Result plain = results.get(test.id());
             PlainRun run = selection.of(test, plain);
-            verdicts.put(test.id(), combined(examination.of(test), plain, run).with(run));
+            verdicts.put(test.id(), combined(examination.of(test), plain).with(run));
         }
     }
 
     /** @param plain null if the test has not run on a plain JVM */
-    private Verdict combined(Evidence evidence, PlainJvm.@Nullable Result plain, PlainRun run) {
+    private Verdict combined(Evidence evidence, PlainJvm.@Nullable Result plain) {
         SelectedTest test = evidence.test;
         String why = undecided.get(test.id());
-        if (why != null && run == PlainRun.DEADLINE) {
-            return red.withoutVerdict(evidence, why + " A plain JVM did not finish it within " + SimOption.TIME + ".");
-        } else if (why != null) {
+        if (why != null) {
             return plain == null ? ofDockerTest(evidence, why) : ofPlainJvm(evidence, why, plain);
         }
         Verdict simulated = Objects.requireNonNull(verdicts.get(test.id()));

@@ -13,7 +13,6 @@ public enum PlainRun {
     CONTAINER("with containers"),
     WAITING("with long waits"),
     BLOCKED("with a real server or program"),
-    FILES("that would change real files"),
     DEADLINE("beyond the limit of -Dsim.time");
 
     /** Follows a number of tests in the summary. It is empty if the summary does not count them. */

@@ -98,7 +98,7 @@ final class Summary {
         for (PlainRun kind : PlainRun.values()) {
             long tests = count(result -> result.plainRun() == kind);
             if (tests > 0 && !kind.description.isEmpty()) {
-                parts.add(Sentences.count(tests, "test") + " " + kind.description + (kind == PlainRun.FILES ? namesOf(kind) : ""));
+                parts.add(Sentences.count(tests, "test") + " " + kind.description);
             }
         }
         return parts.isEmpty()
@@ -106,11 +106,6 @@ final class Summary {
                 : Optional.of(
                         "Not checked on a plain JVM: " + String.join(", ", parts)
                                 + ". A machine can miss data races, slow code, leaks, and dependence on the charset or on the order of files.");
-    }
-
-    private String namesOf(PlainRun kind) {
-        List<String> names = entries.stream().filter(entry -> entry.result().plainRun() == kind).map(Entry::title).toList();
-        return names.stream().limit(LISTED_MAX).collect(Collectors.joining(", ", " (", names.size() > LISTED_MAX ? " and others)" : ")"));
     }
 
     /** Groups the entries that are neither passed, skipped nor accepted. Within a group, the test that fails most often is first. */

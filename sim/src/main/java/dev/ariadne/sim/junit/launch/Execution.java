@@ -56,7 +56,7 @@ public final class Execution {
     /** Whether the test's process has used the simulated Docker before the test ended. */
     public boolean followsDocker;
 
-    /** The servers, programs and files that a plain JVM has kept the test's class from using, until the test ended. */
+    /** The servers and programs that a plain JVM has kept the test's class from using, until the test ended. */
     public List<String> blocked = List.of();
 
     /** The entries that the test has published through its {@code TestReporter}. */

@@ -135,14 +135,9 @@ public final class Executions implements TestExecutionListener {
         }
     }
 
-    /** Records that a plain JVM has kept the tests from using a server, a program or a file. */
+    /** Records that a plain JVM has kept the tests from using a server or a program. */
     public synchronized void noteBlocked(String target) {
         blocked.add(target);
-    }
-
-    /** Keeps blocked targets from excusing the failures of later tests. */
-    public synchronized void forgetBlocked(Set<String> targets) {
-        blocked.removeAll(targets);
     }
 
     public synchronized List<String> blocked() {

@@ -22,10 +22,10 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Adds the checks of {@code RealServerFence} and {@code RealFileFence} to a JVM without the simulator. It changes no other code, and opens no package of the JDK. */
+/** Adds the checks of {@code RealServerFence} and {@code RealFileBackup} to a JVM without the simulator. It changes no other code, and opens no package of the JDK. */
 public final class FenceAgent implements ClassFileTransformer {
     private static final String FENCE = HookClasses.internalName("RealServerFence");
-    private static final String FILE_FENCE = HookClasses.internalName("RealFileFence");
+    private static final String BACKUP = HookClasses.internalName("RealFileBackup");
     private static final boolean IS_UNIX = File.separatorChar == '/';
     private static final String PROVIDER = "sun/nio/fs/" + (IS_UNIX ? "Unix" : "Windows") + "FileSystemProvider";
     private static final String SECURE_STREAM = "sun/nio/fs/UnixSecureDirectoryStream";
@@ -72,11 +72,15 @@ public final class FenceAgent implements ClassFileTransformer {
                     code -> pass(code, 0, "starts", "[Ljava/lang/String;")));
 
     private static final List<Check> OF_FILES = List.of(
-            file("java/io/FileOutputStream", "open(", "writes", 1),
+            new Check("java/io/FileOutputStream", "open(", code -> {
+                code.visitVarInsn(Opcodes.ALOAD, 1);
+                code.visitVarInsn(Opcodes.ILOAD, 2);
+                callBackup(code, "writes", OBJECT + "Z");
+            }),
             new Check("java/io/RandomAccessFile", "open(", code -> {
                 code.visitVarInsn(Opcodes.ALOAD, 1);
                 code.visitVarInsn(Opcodes.ILOAD, 2);
-                callFileFence(code, "opens", OBJECT + "I");
+                callBackup(code, "opens", OBJECT + "I");
             }),
             file(FILE, "createNewFile(", "creates", 0),
             file(FILE, "mkdir(", "creates", 0),
@@ -85,7 +89,7 @@ public final class FenceAgent implements ClassFileTransformer {
             file(FILE, "set", "changes", 0),
             new Check(FILE, "createTempFile(", Place.RETURN, code -> {
                 code.visitInsn(Opcodes.DUP);
-                callFileFence(code, "created", OBJECT);
+                callBackup(code, "created", OBJECT);
             }),
             file("java/nio/file/Files", "set", "changes", 0),
             file(PROVIDER, "newByteChannel(", "opens", 1, 2),
@@ -107,7 +111,7 @@ public final class FenceAgent implements ClassFileTransformer {
         code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, stream, "directory", "()Lsun/nio/fs/UnixPath;", false);
         code.visitVarInsn(Opcodes.ALOAD, 1);
         code.visitMethodInsn(Opcodes.INVOKEINTERFACE, "java/nio/file/Path", "resolve", "(" + PATH + ")" + PATH, true);
-        callFileFence(code, "deletes", OBJECT);
+        callBackup(code, "deletes", OBJECT);
     });
 
     private static final List<Check> OF_JDK = Stream.of(OF_SERVERS, OF_FILES, IS_UNIX ? List.of(OF_SECURE_STREAM) : List.<Check>of())
@@ -140,18 +144,18 @@ public final class FenceAgent implements ClassFileTransformer {
         }
     }
 
-    /** Returns a check that passes some local variables to a method of {@code RealFileFence}. */
+    /** Returns a check that passes some local variables to a method of {@code RealFileBackup}. */
     private static Check file(String type, String method, String hook, int... slots) {
         return new Check(type, method, code -> {
             for (int slot : slots) {
                 code.visitVarInsn(Opcodes.ALOAD, slot);
             }
-            callFileFence(code, hook, OBJECT.repeat(slots.length));
+            callBackup(code, hook, OBJECT.repeat(slots.length));
         });
     }
 
-    private static void callFileFence(MethodVisitor code, String hook, String parameters) {
-        code.visitMethodInsn(Opcodes.INVOKESTATIC, FILE_FENCE, hook, "(" + parameters + ")V", false);
+    private static void callBackup(MethodVisitor code, String hook, String parameters) {
+        code.visitMethodInsn(Opcodes.INVOKESTATIC, BACKUP, hook, "(" + parameters + ")V", false);
     }
 
     private static Check docker(String type, String method) {
