@@ -1,7 +1,5 @@
 package existing;
 
-import existing.library.Notes;
-import services.SeparateFolder;
 import static existing.SuiteRuns.replay;
 import static existing.SuiteRuns.run;
 import static existing.SuiteRuns.summary;
@@ -10,18 +8,15 @@ import static searching.Launches.find;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import existing.library.Notes;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import services.SeparateFolder;
 
 /** Checks the mode {@code -Dsim.all=faults}. */
 class AdviceTest {

@@ -107,7 +107,8 @@ class VerdictsTest {
     @Test
     @Tag("nightly")
     void deadline_stops_only_tests_that_have_a_verdict() throws IOException {
-        List<Class<?>> classes = List.of(Undecided.Slow.class, Undecided.EndlessOnPlainJvm.class, Undecided.Unsuitable.class);
+        List<Class<?>> classes =
+                List.of(Undecided.Slow.class, Undecided.EndlessOnPlainJvm.class, Undecided.Unsuitable.class);
 
         assertThat(runAsGiven(classes, "sim.all=true sim.time=1s").values()).containsOnly("SUCCESSFUL");
         assertThat(summary()).contains("Not checked on a plain JVM: 1 test beyond the limit of -Dsim.time.");

@@ -1,27 +1,29 @@
 package searching;
 
-import java.time.Duration;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.net.Socket;
-import javax.tools.ToolProvider;
+import static org.assertj.core.api.Assertions.assertThat;
+import static searching.Launches.find;
+
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
-import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.JavaProgram;
-import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.settings.BuildTool;
 import dev.ariadne.sim.settings.ReplayLine;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeAll;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
-import static org.assertj.core.api.Assertions.assertThat;
-import static searching.Launches.find;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Replays and verifies the plan of a failure after edits of its program, which loses money if it is killed between two writes. */
 class EditedCodeTest {
     private static final String TILL = """
@@ -53,7 +55,8 @@ class EditedCodeTest {
     private static final String EXTRACTED = TILL.replace("credits.write(1)", "credit()")
             .replace("// MEMBERS", "static void credit() throws IOException { credits.write(1); }");
 
-    private static final String FIXED = EXTRACTED.replace("// RECOVERY", "if (new File(\"debits\").length() > new File(\"credits\").length()) credit();");
+    private static final String FIXED = EXTRACTED.replace(
+            "// RECOVERY", "if (new File(\"debits\").length() > new File(\"credits\").length()) credit();");
 
     private static final String CLASSES = "till.classes";
     private static final Launches SAMPLES = new Launches(Samples.class);
@@ -68,7 +71,8 @@ class EditedCodeTest {
     static class Samples {
         @SimTest(seeds = 8)
         void pays(Sim sim) {
-            Machine till = sim.server("till", JavaProgram.classPath("Till", Path.of(System.getProperty(CLASSES)))).readyOnPort(7000);
+            Machine till = sim.server("till", JavaProgram.classPath("Till", Path.of(System.getProperty(CLASSES))))
+                    .readyOnPort(7000);
             sim.client("user", () -> {
                 for (int i = 0; i < 4; i++) {
                     Thread.sleep(200);
@@ -92,7 +96,9 @@ class EditedCodeTest {
     private static void compile(String source) throws IOException {
         Path classes = Files.createTempDirectory(folder, "till");
         Path file = Files.writeString(classes.resolve("Till.java"), source);
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", classes.toString(), file.toString())).isZero();
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-proc:none", "-cp", classes.toString(), file.toString()))
+                .isZero();
         System.setProperty(CLASSES, classes.toString());
     }
 
@@ -100,7 +106,9 @@ class EditedCodeTest {
     static void findTheBug() throws IOException {
         compile(TILL);
         report = SAMPLES.report("pays", "failures=1", "seeds=20");
-        plan = Files.copy(BuildTool.top().resolve(find("Verify: .*-Dsim.verify=(\\S+\\.plan)", report)), folder.resolve("bug.plan"));
+        plan = Files.copy(
+                BuildTool.top().resolve(find("Verify: .*-Dsim.verify=(\\S+\\.plan)", report)),
+                folder.resolve("bug.plan"));
     }
 
     @AfterAll
@@ -111,7 +119,8 @@ class EditedCodeTest {
     @Test
     void plan_without_a_line_table_has_the_same_hash_on_unchanged_code() throws IOException {
         compile(TILL);
-        Path old = Files.writeString(folder.resolve("old.plan"), Files.readString(plan).replaceAll("knob saved.*\n", ""));
+        Path old = Files.writeString(
+                folder.resolve("old.plan"), Files.readString(plan).replaceAll("knob saved.*\n", ""));
 
         assertThat(SAMPLES.report("pays", "plan=" + old)).contains(find("(hash \\w+)", report));
     }
@@ -121,7 +130,10 @@ class EditedCodeTest {
         compile(TILL.replace("\n", "\n\n").replace("// MEMBERS", "static Runnable other() { return () -> {}; }"));
 
         assertThat(report).contains("Till.java:14");
-        assertThat(SAMPLES.report("pays", "plan=" + plan)).startsWith("Assertion failed").contains("Till.java:27").doesNotContain("Till.java:14");
+        assertThat(SAMPLES.report("pays", "plan=" + plan))
+                .startsWith("Assertion failed")
+                .contains("Till.java:27")
+                .doesNotContain("Till.java:14");
     }
 
     @Test
@@ -129,12 +141,17 @@ class EditedCodeTest {
         compile(EXTRACTED);
 
         assertThat(SAMPLES.report("pays", "plan=" + plan)).contains("is inconclusive", "Till.java:14", "-Dsim.verify=");
-        assertThat(SAMPLES.report("pays", "verify=" + plan, "shrink=0")).startsWith("Not fixed: the plan passes, but the same fault at a neighbouring step fails.");
+        assertThat(SAMPLES.report("pays", "verify=" + plan, "shrink=0"))
+                .startsWith("Not fixed: the plan passes, but the same fault at a neighbouring step fails.");
     }
 
     @Test
     void real_fix_is_verified_and_its_renewed_plan_detects_a_regression() throws IOException {
-        Path renewed = Path.of("target/sim/plans", ReplayLine.nameOf(Samples.class) + ".pays." + PlanText.read(plan).seed() + "-renewed.plan").toAbsolutePath();
+        Path renewed = Path.of(
+                        "target/sim/plans",
+                        ReplayLine.nameOf(Samples.class) + ".pays."
+                                + PlanText.read(plan).seed() + "-renewed.plan")
+                .toAbsolutePath();
         Files.deleteIfExists(renewed);
         compile(FIXED);
 
@@ -149,6 +166,7 @@ class EditedCodeTest {
         compile(FIXED);
 
         assertThat(SAMPLES.failures("regression")).isEmpty();
-        assertThat(SAMPLES.failures("regression", "strict=true").get(0)).contains("3 lines of its plan did not happen", "-Dsim.verify=");
+        assertThat(SAMPLES.failures("regression", "strict=true").get(0))
+                .contains("3 lines of its plan did not happen", "-Dsim.verify=");
     }
 }

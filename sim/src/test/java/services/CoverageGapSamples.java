@@ -1,17 +1,18 @@
 package services;
 
-import org.junit.jupiter.api.condition.EnabledIf;
-import searching.Launches;
-import java.time.Duration;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.nio.file.Files;
-import dev.ariadne.sim.junit.SimTest;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.nemesis.Faults;
-import dev.ariadne.sim.nemesis.FaultKind;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.condition.EnabledIf;
+import searching.Launches;
+
 /** The tests that {@link CoverageGapsTest} launches. */
 @EnabledIf(Launches.IS_LAUNCHED)
 class CoverageGapSamples {

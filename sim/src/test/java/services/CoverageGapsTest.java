@@ -1,9 +1,11 @@
 package services;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import searching.Launches;
+
 /** Checks that the summary of a passing test names what the search has left out. */
 class CoverageGapsTest {
     private final Launches samples = new Launches(CoverageGapSamples.class);

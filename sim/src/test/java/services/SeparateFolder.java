@@ -1,12 +1,13 @@
 package services;
 
-import java.util.Objects;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+
 /** Separates a class from the other test classes, because Ariadne distinguishes tests from main code by their folders. */
 public final class SeparateFolder {
     private SeparateFolder() {}
@@ -22,7 +23,9 @@ public final class SeparateFolder {
         return new URLClassLoader(new URL[] {classes.toUri().toURL()}, original) {
             @Override
             public Class<?> loadClass(String name) throws ClassNotFoundException {
-                return name.equals(type.getName()) && findLoadedClass(name) == null ? findClass(name) : super.loadClass(name);
+                return name.equals(type.getName()) && findLoadedClass(name) == null
+                        ? findClass(name)
+                        : super.loadClass(name);
             }
 
             @Override

@@ -183,8 +183,11 @@ class SweepTest {
         assertThat(samples.summary("correct")).containsPattern("Stage 1 is complete: .* in earlier jobs");
         assertThat(faults("tried")).containsAll(triedFirst).hasSizeGreaterThan(triedFirst.size());
 
-        assertThat(samples.failures("correct", "seeds=8", "progress=" + folder, "holdMillis=15")).isEmpty();
-        assertThat(samples.summary("correct")).contains("Only tried on earlier code").doesNotContain("earlier jobs");
+        assertThat(samples.failures("correct", "seeds=8", "progress=" + folder, "holdMillis=15"))
+                .isEmpty();
+        assertThat(samples.summary("correct"))
+                .contains("Only tried on earlier code")
+                .doesNotContain("earlier jobs");
 
         Path file = Files.write(folder.resolve("SweepSamples.correct.progress"), new byte[] {-1, 0, -2});
         assertThat(samples.failures("correct", options)).isEmpty();

@@ -1,7 +1,8 @@
 package workloads;
 
-import java.util.stream.IntStream;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
 /** A library that catches the assertions of its callbacks. */
 public final class Callbacks {
     private Callbacks() {}

@@ -59,10 +59,11 @@ class ErrorRuleTest {
 
     static void mostlyFails(Sim sim) {
         sim.workload("app", id -> {
-            if (!id.matches(".*[2468]0")) {
-                throw new IOException("busy");
-            }
-        }).expecting(IOException.class);
+                    if (!id.matches(".*[2468]0")) {
+                        throw new IOException("busy");
+                    }
+                })
+                .expecting(IOException.class);
         sim.run();
     }
 

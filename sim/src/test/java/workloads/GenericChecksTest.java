@@ -1,9 +1,8 @@
 package workloads;
 
-import java.util.concurrent.atomic.AtomicLong;
-import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
 import static dev.ariadne.sim.nemesis.FaultKind.BLACK_HOLE;
 import static dev.ariadne.sim.nemesis.FaultKind.KILL;
+import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,6 +30,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;

@@ -1,25 +1,27 @@
 package workloads;
 
-import services.Runs;
-import java.util.function.Function;
-import java.util.function.Consumer;
-import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.harness.Budget;
-import dev.ariadne.sim.junit.SimTest;
-import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.machine.TestClasses;
-import dev.ariadne.sim.nemesis.Faults;
-import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.workload.HttpScript;
-import dev.ariadne.sim.workload.Workload;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.harness.Budget;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.loading.OwnPackages;
 import dev.ariadne.sim.loading.RewriteOptions;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.TestClasses;
+import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.workload.HttpScript;
+import dev.ariadne.sim.workload.Workload;
 import dev.ariadne.sim.world.Trace;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import services.Runs;
+
 /** A script distinguishes an outage from a wrong response. */
 @Tag("live")
 class HttpScriptTest {
@@ -34,22 +36,39 @@ class HttpScriptTest {
     /** The example of the manual. */
     private static HttpScript durable(Machine shop) {
         return put().expectStatus(200, 201)
-                .get("/orders/{id}").expectStatus(200).expect("book for {id}")
+                .get("/orders/{id}")
+                .expectStatus(200)
+                .expect("book for {id}")
                 .afterPowerLoss(shop)
-                .get("/orders/{id}").expect("book for {id}")
-                .get("/orders").expectCount("book for {id}", 1);
+                .get("/orders/{id}")
+                .expect("book for {id}")
+                .get("/orders")
+                .expectCount("book for {id}", 1);
     }
 
     private static Sim run(String mode, Function<Machine, HttpScript> script, Consumer<Workload> settings) {
-        return Sim.play(sim -> {
-            TestClasses classes = TestClasses.of(Shop.class, new RewriteOptions(false, false, OwnPackages.NONE, sim.world().trace().probes()));
-            sim.atEnd(classes::close);
-            sim.accept(GenericCheck.PROGRAMMING_ERROR, "This must not hide a wrong response.");
-            sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "The shop imitates outages.");
-            Machine shop = sim.server("shop", classes.find(Shop.class), mode);
-            settings.accept(sim.workload("user", script.apply(shop)).threads(1).every(ofSeconds(4)).recoveringWithin(ofSeconds(60)));
-            sim.run();
-        }, 1, Budget.USUAL, new Trace());
+        return Sim.play(
+                sim -> {
+                    TestClasses classes = TestClasses.of(
+                            Shop.class,
+                            new RewriteOptions(
+                                    false,
+                                    false,
+                                    OwnPackages.NONE,
+                                    sim.world().trace().probes()));
+                    sim.atEnd(classes::close);
+                    sim.accept(GenericCheck.PROGRAMMING_ERROR, "This must not hide a wrong response.");
+                    sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "The shop imitates outages.");
+                    Machine shop = sim.server("shop", classes.find(Shop.class), mode);
+                    settings.accept(sim.workload("user", script.apply(shop))
+                            .threads(1)
+                            .every(ofSeconds(4))
+                            .recoveringWithin(ofSeconds(60)));
+                    sim.run();
+                },
+                1,
+                Budget.USUAL,
+                new Trace());
     }
 
     private static String result(String mode, Function<Machine, HttpScript> script) {
@@ -80,13 +99,15 @@ class HttpScriptTest {
     void final_requests_find_lost_duplicate_and_unreadable_orders() {
         assertThat(result("unsynced", HttpScriptTest::durable)).contains("checked them after the final power loss");
         assertThat(result("duplicates", HttpScriptTest::durable)).contains("\"book for user-2\" 2 times instead of 1");
-        assertThat(result("unreadable", HttpScriptTest::durable)).contains("could not check its writes", "returned 500");
+        assertThat(result("unreadable", HttpScriptTest::durable))
+                .contains("could not check its writes", "returned 500");
     }
 
     @Test
     void late_visibility_only_warns_and_can_be_declared() {
         assertThat(result("lags", shop -> plain())).startsWith("passed").contains("404 after an acknowledged write");
-        assertThat(result("lags", shop -> plain().expectStatus(200).eventually())).isEqualTo("passed");
+        assertThat(result("lags", shop -> plain().expectStatus(200).eventually()))
+                .isEqualTo("passed");
         assertThat(result("drops", shop -> plain().eventually())).contains("still wrong after 45 s");
     }
 
@@ -94,26 +115,46 @@ class HttpScriptTest {
     void empty_response_fails_an_expectation_and_otherwise_warns() {
         assertThat(result("empty", shop -> plain())).contains("does not contain \"book\"");
         assertThat(result("empty", shop -> put().saveJson("order", "/id"))).contains("has no value at /id");
-        assertThat(result("empty", shop -> put().get("/orders/{id}"))).startsWith("passed").contains("empty body");
+        assertThat(result("empty", shop -> put().get("/orders/{id}")))
+                .startsWith("passed")
+                .contains("empty body");
     }
 
     @Test
     void conflicts_rate_limits_and_repeated_deletes_are_not_wrong() {
-        assertThat(result("busy", shop -> plain().expectStatus(200)
-                .delete("/orders/{id}").expectStatus(204)
-                .afterRecovery()
-                .get("/orders/{id}").expectStatus(404))).isEqualTo("passed");
+        assertThat(result(
+                        "busy",
+                        shop -> plain().expectStatus(200)
+                                .delete("/orders/{id}")
+                                .expectStatus(204)
+                                .afterRecovery()
+                                .get("/orders/{id}")
+                                .expectStatus(404)))
+                .isEqualTo("passed");
     }
 
     @Test
     void operation_keeps_its_cookies_and_values_and_follows_redirects() {
-        assertThat(result("correct", shop -> put().header("Token", "{cookie}")
-                .get("/orders/{id}").saveBody("order")
-                .get("/me").expectJson("/cookies/0", "null").expectJson("/token", "null")
-                .post("/login", "{}").withHeader("User", "{id}").saveJson("cookie", "/cookies/0")
-                .post("/login", "{}").expectStatus(303).saveHeader("page", "Location")
-                .get("{page}?{order}").expectJson("/token", "user={id}").expectJson("/query", "book for {id}"))).isEqualTo("passed");
-        assertThat(result("correct", shop -> put().get("/me").expectJson("/token", "x"))).contains("has \"null\" at /token instead of \"x\"");
+        assertThat(result(
+                        "correct",
+                        shop -> put().header("Token", "{cookie}")
+                                .get("/orders/{id}")
+                                .saveBody("order")
+                                .get("/me")
+                                .expectJson("/cookies/0", "null")
+                                .expectJson("/token", "null")
+                                .post("/login", "{}")
+                                .withHeader("User", "{id}")
+                                .saveJson("cookie", "/cookies/0")
+                                .post("/login", "{}")
+                                .expectStatus(303)
+                                .saveHeader("page", "Location")
+                                .get("{page}?{order}")
+                                .expectJson("/token", "user={id}")
+                                .expectJson("/query", "book for {id}")))
+                .isEqualTo("passed");
+        assertThat(result("correct", shop -> put().get("/me").expectJson("/token", "x")))
+                .contains("has \"null\" at /token instead of \"x\"");
     }
 
     @Test

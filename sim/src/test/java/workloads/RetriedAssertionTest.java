@@ -1,23 +1,26 @@
 package workloads;
 
-import services.Runs;
-import services.SeparateFolder;
-import java.io.IOException;
-import dev.ariadne.sim.harness.Sim;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
+
+import dev.ariadne.sim.harness.Sim;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import services.Runs;
+import services.SeparateFolder;
+
 class RetriedAssertionTest {
     /** Runs a method of this class from a folder that does not contain {@link Callbacks}. */
     private static String failure(String method, Path folder) throws IOException, ClassNotFoundException {
         Class<?> own = RetriedAssertionTest.class;
-        return new Runs(SeparateFolder.moveTo(folder, own, own.getClassLoader()).loadClass(own.getName())).failure(method);
+        return new Runs(SeparateFolder.moveTo(folder, own, own.getClassLoader()).loadClass(own.getName()))
+                .failure(method);
     }
 
     private static Runnable failing(int times) {
@@ -37,7 +40,8 @@ class RetriedAssertionTest {
     }
 
     @Test
-    void assertion_is_not_swallowed_if_a_helper_repeats_it_until_it_holds_or_throws_it(@TempDir Path folder) throws Exception {
+    void assertion_is_not_swallowed_if_a_helper_repeats_it_until_it_holds_or_throws_it(@TempDir Path folder)
+            throws Exception {
         assertThat(failure("retriesAndThenSwallows", folder)).startsWith("Swallowed assertion: never holds");
     }
 

@@ -1,6 +1,5 @@
 package workloads;
 
-import dev.ariadne.sim.nemesis.FaultKind;
 import static dev.ariadne.sim.nemesis.FaultKind.BLACK_HOLE;
 import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static dev.ariadne.sim.nemesis.FaultKind.KILL;
@@ -11,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableList;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,17 +1,19 @@
 package workloads;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.Arrays;
 import java.util.stream.Stream;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.nio.channels.FileChannel;
-import java.net.InetSocketAddress;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpExchange;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 /** An HTTP service that keeps each order in a file. The argument names its bug or its peculiarity. */
 public final class Shop {
     private final String mode;
@@ -29,12 +31,21 @@ public final class Shop {
         HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
         server.createContext("/orders", shop::orders);
         server.createContext("/login", exchange -> {
-            exchange.getResponseHeaders().add("Set-Cookie", "user=" + exchange.getRequestHeaders().getFirst("User") + "; Max-Age=60");
+            exchange.getResponseHeaders()
+                    .add("Set-Cookie", "user=" + exchange.getRequestHeaders().getFirst("User") + "; Max-Age=60");
             exchange.getResponseHeaders().add("Location", "/me");
             reply(exchange, 303, "");
         });
-        server.createContext("/me", exchange -> reply(exchange, 200, "{\"cookies\": [\"%s\"], \"token\": \"%s\", \"query\": \"%s\"}".formatted(
-                exchange.getRequestHeaders().getFirst("Cookie"), exchange.getRequestHeaders().getFirst("Token"), exchange.getRequestURI().getQuery())));
+        server.createContext(
+                "/me",
+                exchange -> reply(
+                        exchange,
+                        200,
+                        "{\"cookies\": [\"%s\"], \"token\": \"%s\", \"query\": \"%s\"}"
+                                .formatted(
+                                        exchange.getRequestHeaders().getFirst("Cookie"),
+                                        exchange.getRequestHeaders().getFirst("Token"),
+                                        exchange.getRequestURI().getQuery())));
         server.start();
     }
 

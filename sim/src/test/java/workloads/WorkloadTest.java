@@ -1,7 +1,5 @@
 package workloads;
 
-import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.machine.Task;
 import static dev.ariadne.sim.nemesis.FaultKind.BLACK_HOLE;
 import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
 import static dev.ariadne.sim.nemesis.FaultKind.KILL;
@@ -14,9 +12,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.TestMachine;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.HttpScript;
@@ -110,8 +110,11 @@ class WorkloadTest {
     static void finalCheckOnAMachine(Sim sim) {
         onMachine(sim, () -> {
             sim.accept(GenericCheck.PROGRAMMING_ERROR, "This must not hide an assertion.");
-            HttpScript script = HttpScript.to("http://store").put("/notes/{id}", "note")
-                    .afterPowerLoss(sim.server("store", Store.class)).get("/notes/{id}").expect("note");
+            HttpScript script = HttpScript.to("http://store")
+                    .put("/notes/{id}", "note")
+                    .afterPowerLoss(sim.server("store", Store.class))
+                    .get("/notes/{id}")
+                    .expect("note");
             sim.workload("user", script).threads(1).every(ofSeconds(5));
             sim.run();
         });

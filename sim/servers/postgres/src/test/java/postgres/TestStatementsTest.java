@@ -1,7 +1,7 @@
 package postgres;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static postgres.Jdbc.connect;
 import static postgres.Jdbc.sql;
 

@@ -1,6 +1,5 @@
 package dev.ariadne.checker.report;
 
-import java.util.stream.Stream;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.checker.edn.Keyword;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +87,9 @@ public final class Durability {
                 continue;
             }
             Stream<Write> ofValue = Stream.of(
-                            new Target(write.key, null), new Target(write.key, write.value), new Target(null, write.value))
+                            new Target(write.key, null),
+                            new Target(write.key, write.value),
+                            new Target(null, write.value))
                     .flatMap(target -> deletes.getOrDefault(target, List.of()).stream());
             if (!present.contains(write.value)) {
                 if (ofValue.allMatch(delete -> delete.precedes(write))) {

@@ -1,10 +1,10 @@
 package dev.ariadne.checker.report;
 
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.checker.history.Recorder;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -139,6 +139,7 @@ class DurabilityTest {
         history.run(0, "delete", 1, () -> {});
         assertThatThrownBy(() -> Durability.assertHolds(history, List.of())).hasMessageContaining("only deletes");
         history.run(0, "delete", null, () -> {});
-        assertThatThrownBy(() -> Durability.assertHolds(history, List.of())).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Durability.assertHolds(history, List.of()))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -1,12 +1,10 @@
 package dev.ariadne.sim.batch;
 
-import java.util.stream.Stream;
-import dev.ariadne.sim.harness.Shard;
-import dev.ariadne.sim.search.strategy.SweepingStrategy;
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.harness.BatchReport;
 import dev.ariadne.sim.harness.BatchTally;
 import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.option.SimOption;
@@ -18,6 +16,7 @@ import dev.ariadne.sim.run.Statistics;
 import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.FailureRate;
 import dev.ariadne.sim.search.SweepCoverage;
+import dev.ariadne.sim.search.strategy.SweepingStrategy;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.story.Sentences;
 import java.util.ArrayList;
@@ -29,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the runs of a batch in order, groups their failures, decides when more seeds would add little, and summarizes the runs. */
@@ -308,7 +308,8 @@ public final class BatchResults {
     public List<String> sweepLines() {
         return codeCoverage == null || !suitsSweep
                 ? List.of()
-                : Stream.concat(progressLines().stream(), codeCoverage.gapLines().stream()).toList();
+                : Stream.concat(progressLines().stream(), codeCoverage.gapLines().stream())
+                        .toList();
     }
 
     /** If every run was skipped, throws the assumption that failed in the lowest seed. */
@@ -339,7 +340,8 @@ public final class BatchResults {
         } else if (mustReachAll && !report.never().isEmpty()) {
             return "The test has reachAll = true, but did not reach everything" + inSeeds + "."
                     + (coverage.hasRequestedKinds() && !report.faults().never().isEmpty()
-                            ? " These kinds of plan lines had no effect: " + String.join(", ", report.faults().never()) + "."
+                            ? " These kinds of plan lines had no effect: "
+                                    + String.join(", ", report.faults().never()) + "."
                             : "");
         }
         return null;
@@ -357,7 +359,9 @@ public final class BatchResults {
 
     /** Returns how many of the random seeds have failed in the way of a group, if any has. */
     Optional<FailureRate> rateOf(Group<RunResult> group) {
-        long failed = group.seeds().stream().filter(seed -> !regressions.contains(seed)).count();
+        long failed = group.seeds().stream()
+                .filter(seed -> !regressions.contains(seed))
+                .count();
         return failed == 0 ? Optional.empty() : Optional.of(new FailureRate(failed, sampled));
     }
 
@@ -391,7 +395,8 @@ public final class BatchResults {
         }
         List<String> never = report.never();
         if (coverage.hasRequestedKinds()) {
-            // The faults come last, under their names in plans. An earlier line lists them under the names that the test uses.
+            // The faults come last, under their names in plans. An earlier line lists them under the names that the
+            // test uses.
             never = never.subList(0, never.size() - report.faults().never().size());
         }
         if (!never.isEmpty()) {

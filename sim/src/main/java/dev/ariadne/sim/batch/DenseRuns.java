@@ -1,6 +1,5 @@
 package dev.ariadne.sim.batch;
 
-import java.util.function.BooleanSupplier;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.option.SimOption;
@@ -24,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**

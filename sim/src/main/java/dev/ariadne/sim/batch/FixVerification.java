@@ -1,37 +1,38 @@
 package dev.ariadne.sim.batch;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Objects;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
-import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import java.util.Iterator;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.run.Runner;
-import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.Search;
-import dev.ariadne.sim.run.Strategy;
-import dev.ariadne.sim.run.ProgressLine;
-import dev.ariadne.sim.run.SavedPlans;
+import dev.ariadne.sim.nemesis.FaultHistory;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.SimFailure;
-import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.nemesis.PlanText;
-import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.nemesis.FaultHistory;
-import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.run.ProgressLine;
+import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.run.SavedPlans;
+import dev.ariadne.sim.run.Search;
+import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.schedule.Scheduling;
-import dev.ariadne.sim.settings.Options;
+import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.settings.Deadline;
+import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.settings.Seeds;
-import dev.ariadne.sim.world.Trace;
-import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.world.Reseed;
+import dev.ariadne.sim.world.Trace;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
 /**
  * Checks whether a change has fixed the failure of a plan. A wrong fix often only moves the bug, so a passing replay is followed by the plan's faults at
  * {@linkplain Neighbours neighbouring steps}, by the plan with other random choices, by new seeds, and by the test's usual search.
@@ -65,9 +66,19 @@ final class FixVerification {
         this.given = given;
         plan = given;
         kept = new KeptPlans(runner);
-        deadline = Deadline.after(options.time()).or(Deadline.afterCpuTime(options.duration(SimOption.CPU, Options.UNLIMITED)));
-        batch = new SeedBatch(runner, options, new SeedBatch.Settings(declared.from(), Math.max(declared.seeds(), 2 * number(KeptPlans.RUNS_KNOB)),
-                declared.regressions(), declared.sweep(), declared.guided(), declared.crashAtEveryDiskCall(), declared.reachAll()));
+        deadline = Deadline.after(options.time())
+                .or(Deadline.afterCpuTime(options.duration(SimOption.CPU, Options.UNLIMITED)));
+        batch = new SeedBatch(
+                runner,
+                options,
+                new SeedBatch.Settings(
+                        declared.from(),
+                        Math.max(declared.seeds(), 2 * number(KeptPlans.RUNS_KNOB)),
+                        declared.regressions(),
+                        declared.sweep(),
+                        declared.guided(),
+                        declared.crashAtEveryDiskCall(),
+                        declared.reachAll()));
     }
 
     private long number(String knob) {
@@ -85,7 +96,10 @@ final class FixVerification {
         Sim sim = requirePass(replay, "the plan still fails");
         List<TimedFault> missed = SavedPlans.missedLines(given, sim);
         plan = SavedPlans.withAbsoluteTimes(given, sim);
-        passed.add(missed.isEmpty() ? "the plan" : "the plan, of which " + Sentences.count(missed.size(), "line") + " did not happen");
+        passed.add(
+                missed.isEmpty()
+                        ? "the plan"
+                        : "the plan, of which " + Sentences.count(missed.size(), "line") + " did not happen");
         tryNeighbours(sim, missed);
         tryOtherChoices();
         tryNewSeeds();
@@ -100,22 +114,27 @@ final class FixVerification {
         List<TimedFault> lost = SavedPlans.missedLines(plan, requirePass(renewed, "the renewed plan fails"));
         List<TimedFault> faults = Switches.otherFaults(plan);
         if (!faults.isEmpty() && lost.containsAll(faults)) {
-            throw unverified("none of the plan's faults can happen any more. Check that the plan belongs to this test, and that the test still requests faults");
+            throw unverified(
+                    "none of the plan's faults can happen any more. Check that the plan belongs to this test, and that the test still requests faults");
         }
         System.out.println(runner.folder.test() + ": the fix is verified. These runs passed:");
         passed.forEach(line -> System.out.println("  " + line));
         if (!lost.isEmpty()) {
-            System.out.println("The plan cannot be renewed, because the code has no place for this line: " + PlanText.write(lost.get(0).fault()));
+            System.out.println("The plan cannot be renewed, because the code has no place for this line: "
+                    + PlanText.write(lost.get(0).fault()));
         } else if (!missed.isEmpty()) {
-            System.out.println("Replace your copy of the plan with this one, which uses the nearest steps of the changed code: "
-                    + kept.write(plan.seed() + "-renewed", SavedPlans.of(renewed)));
+            System.out.println(
+                    "Replace your copy of the plan with this one, which uses the nearest steps of the changed code: "
+                            + kept.write(plan.seed() + "-renewed", SavedPlans.of(renewed)));
         }
     }
 
     private void tryNeighbours(Sim replay, List<TimedFault> missed) {
         List<TimedFault> lines = Stream.concat(
                         missed.stream().limit(LINES_MOVED),
-                        Lists.reverse(plan.faults()).stream().filter(line -> SavedPlans.hasHappened(line, replay)).limit(LINES_MOVED))
+                        Lists.reverse(plan.faults()).stream()
+                                .filter(line -> SavedPlans.hasHappened(line, replay))
+                                .limit(LINES_MOVED))
                 .toList();
         int runs = 0;
         for (TimedFault line : lines) {
@@ -140,12 +159,17 @@ final class FixVerification {
         requireTime();
         // A switch stays in the plan, because some sites exist only in a run whose plan names such a site.
         Plan others = Switches.isSwitch(line) ? plan : replacing(line, List.of());
-        Sim survey = requirePass(runner.run(plan.seed(), others, new Trace().withSteps(), runner.hang), "the test fails with fewer faults than the plan has");
-        List<TimedFault> neighbours = Neighbours.of(line, time, survey).stream().limit(NEIGHBOURS_MAX).toList();
+        Sim survey = requirePass(
+                runner.run(plan.seed(), others, new Trace().withSteps(), runner.hang),
+                "the test fails with fewer faults than the plan has");
+        List<TimedFault> neighbours =
+                Neighbours.of(line, time, survey).stream().limit(NEIGHBOURS_MAX).toList();
         List<TimedFault> happened = new ArrayList<>();
         Iterator<TimedFault> inOrder = neighbours.iterator();
-        runAll(Lists.transform(neighbours, other -> Branch.replaying(replacing(line, List.of(other)))),
-                "the plan passes, but the same " + (Switches.isSwitch(line) ? "thread switch" : "fault") + " at a neighbouring step fails",
+        runAll(
+                Lists.transform(neighbours, other -> Branch.replaying(replacing(line, List.of(other)))),
+                "the plan passes, but the same " + (Switches.isSwitch(line) ? "thread switch" : "fault")
+                        + " at a neighbouring step fails",
                 run -> {
                     TimedFault neighbour = inOrder.next();
                     if (SavedPlans.hasHappened(neighbour, run)) {
@@ -164,11 +188,20 @@ final class FixVerification {
 
     /** The choices change at the first fault, so that the fault still finds the same state. */
     private void tryOtherChoices() {
-        long from = Switches.otherFaults(plan).stream().mapToLong(TimedFault::at).findFirst().orElse(0) + 1;
-        Plan random = Scheduling.of(plan.knobs()) == Scheduling.PLANNED ? plan.withKnob(Scheduling.KNOB, Scheduling.RANDOM.label()) : plan;
+        long from = Switches.otherFaults(plan).stream()
+                        .mapToLong(TimedFault::at)
+                        .findFirst()
+                        .orElse(0)
+                + 1;
+        Plan random = Scheduling.of(plan.knobs()) == Scheduling.PLANNED
+                ? plan.withKnob(Scheduling.KNOB, Scheduling.RANDOM.label())
+                : plan;
         List<Branch> runs = new ArrayList<>();
         for (int salt = 1; salt <= RESEEDS; salt++) {
-            runs.add(Branch.replaying(random.withReseeds(Stream.concat(plan.reseeds().stream().filter(earlier -> earlier.at() < from), Stream.of(new Reseed(from, salt))).toList())));
+            runs.add(Branch.replaying(random.withReseeds(Stream.concat(
+                            plan.reseeds().stream().filter(earlier -> earlier.at() < from),
+                            Stream.of(new Reseed(from, salt)))
+                    .toList())));
         }
         runAll(runs, "the plan passes, but fails with other delays and thread switches", run -> {});
         passed.add(RESEEDS + " runs of the plan with other delays and thread switches");
@@ -177,7 +210,10 @@ final class FixVerification {
     private void tryNewSeeds() {
         long count = number(KeptPlans.SEEDS_KNOB);
         if (count > 0) {
-            runAll(Lists.transform(Seeds.range(FIRST_NEW_SEED, count), Branch::ofSeed), "the plan passes, but a new seed fails", run -> {});
+            runAll(
+                    Lists.transform(Seeds.range(FIRST_NEW_SEED, count), Branch::ofSeed),
+                    "the plan passes, but a new seed fails",
+                    run -> {});
             passed.add(Sentences.count(count, "new random seed"));
         }
     }
@@ -205,8 +241,11 @@ final class FixVerification {
             return Objects.requireNonNull(run.sim());
         }
         System.out.println(FailureReport.notice(run, runner.folder.test()));
-        Diagnosis diagnosis = new Diagnoser(runner, options.shrinkBudget(true), options).until(deadline).ofBatch(run);
-        throw FailureReport.publish(kept.addTo(diagnosis, number(KeptPlans.SEEDS_KNOB), number(KeptPlans.RUNS_KNOB)), runner)
+        Diagnosis diagnosis = new Diagnoser(runner, options.shrinkBudget(true), options)
+                .until(deadline)
+                .ofBatch(run);
+        throw FailureReport.publish(
+                        kept.addTo(diagnosis, number(KeptPlans.SEEDS_KNOB), number(KeptPlans.RUNS_KNOB)), runner)
                 .withLine(0, "Not fixed: " + ifFailed + ".");
     }
 

@@ -1,14 +1,15 @@
 package dev.ariadne.sim.batch;
 
-import java.util.Optional;
-import java.nio.file.Files;
-import dev.ariadne.sim.run.Runner;
-import dev.ariadne.sim.run.OutputFolder;
-import dev.ariadne.sim.run.SavedPlans;
-import dev.ariadne.sim.report.Diagnosis;
-import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.report.Diagnosis;
+import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.run.SavedPlans;
+import java.nio.file.Files;
+import java.util.Optional;
+
 /** Keeps the plans for {@link FixVerification} beside the folders of the tests, because each batch empties its own folder. */
 public final class KeptPlans {
     /** The number of random seeds that would probably show the failure again. */
@@ -47,7 +48,9 @@ public final class KeptPlans {
 
     /** Returns the path of a kept plan, if there is one. */
     Optional<String> find(String stem) {
-        return Optional.of(nameOf(stem)).filter(name -> Files.exists(folder.folder().resolve(name))).map(folder::pathOf);
+        return Optional.of(nameOf(stem))
+                .filter(name -> Files.exists(folder.folder().resolve(name)))
+                .map(folder::pathOf);
     }
 
     String command(String path) {

@@ -1,19 +1,20 @@
 package dev.ariadne.sim.batch;
 
-import java.util.List;
-import java.util.TreeSet;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.schedule.Switch;
+import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.schedule.StepVisits;
-import dev.ariadne.sim.nemesis.Fault;
-import dev.ariadne.sim.nemesis.FaultVariants;
-import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.schedule.Switch;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
 /** Finds the other places at which a fault or a thread switch of a plan could happen in changed code, the most similar first. */
 final class Neighbours {
     /** A fault that has no steps nearby, such as a fault of a {@code Host} program, moves by each of these times in both directions. */
@@ -31,35 +32,50 @@ final class Neighbours {
         Schedule schedule = Simulator.of(without).schedule();
         if (Switches.isSwitch(line)) {
             Switch planned = Switches.fromLine(line.fault());
-            return schedule.sitesOf(planned.machine()).neighboursOf(planned).stream().map(Switches::toLine).toList();
+            return schedule.sitesOf(planned.machine()).neighboursOf(planned).stream()
+                    .map(Switches::toLine)
+                    .toList();
         } else if (!FaultVariants.isMovable(line.fault())) {
             return List.of();
         }
         Fault fault = line.fault() instanceof Fault.AtSite aimed ? aimed.fault() : line.fault();
         // Another window may not permit this fault.
-        long window = Math.max(0, without.nemesis().history().windows().stream().filter(each -> each.from() <= time).count() - 1);
+        long window = Math.max(
+                0,
+                without.nemesis().history().windows().stream()
+                                .filter(each -> each.from() <= time)
+                                .count()
+                        - 1);
         List<TimedFault> atSteps = schedule.steps().visits().stream()
                 .filter(step -> step.window() == window)
                 .flatMap(step -> passesAround(step, time))
-                .sorted(Comparator.<Pass>comparingInt(pass -> -similarity(line.fault(), pass.step)).thenComparingLong(pass -> Math.abs(pass.time - time)))
-                .map(pass -> new TimedFault(Math.max(0, pass.time - 1), new Fault.AtSite(pass.step.machine(), nameOf(pass.step).toString(), 1, fault)))
+                .sorted(Comparator.<Pass>comparingInt(pass -> -similarity(line.fault(), pass.step))
+                        .thenComparingLong(pass -> Math.abs(pass.time - time)))
+                .map(pass -> new TimedFault(
+                        Math.max(0, pass.time - 1),
+                        new Fault.AtSite(pass.step.machine(), nameOf(pass.step).toString(), 1, fault)))
                 .toList();
-        return !atSteps.isEmpty() ? atSteps : SHIFT_NANOS.stream()
-                .flatMap(shift -> Stream.of(time + shift, time - shift))
-                .filter(other -> other >= 0)
-                .map(other -> new TimedFault(other, fault))
-                .toList();
+        return !atSteps.isEmpty()
+                ? atSteps
+                : SHIFT_NANOS.stream()
+                        .flatMap(shift -> Stream.of(time + shift, time - shift))
+                        .filter(other -> other >= 0)
+                        .map(other -> new TimedFault(other, fault))
+                        .toList();
     }
 
     /** Returns the last pass of a step before a time, and its first pass from that time on. */
     private static Stream<Pass> passesAround(StepVisits step, long time) {
         TreeSet<Long> times = new TreeSet<>(step.times());
-        return Stream.concat(Stream.ofNullable(times.ceiling(time)), Stream.ofNullable(times.lower(time))).map(other -> new Pass(step, other));
+        return Stream.concat(Stream.ofNullable(times.ceiling(time)), Stream.ofNullable(times.lower(time)))
+                .map(other -> new Pass(step, other));
     }
 
     /** Counts the properties that a step shares with the one at which a fault was aimed: the machine, the peer, and the files of the callers. */
     private static int similarity(Fault fault, StepVisits step) {
-        if (!(fault instanceof Fault.AtSite aimed) || !FaultVariants.isAtStep(fault) || aimed.node() != step.machine()) {
+        if (!(fault instanceof Fault.AtSite aimed)
+                || !FaultVariants.isAtStep(fault)
+                || aimed.node() != step.machine()) {
             return 0;
         }
         Step.Name planned = Step.Name.parse(aimed.site());
@@ -67,7 +83,10 @@ final class Neighbours {
     }
 
     private static List<String> filesOf(Step.Name step) {
-        return step.lines().stream().map(line -> line.replaceFirst(":.*", "")).distinct().toList();
+        return step.lines().stream()
+                .map(line -> line.replaceFirst(":.*", ""))
+                .distinct()
+                .toList();
     }
 
     private static Step.Name nameOf(StepVisits step) {

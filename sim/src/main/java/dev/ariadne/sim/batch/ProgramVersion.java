@@ -1,45 +1,54 @@
 package dev.ariadne.sim.batch;
 
-import java.util.List;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.zip.ZipFile;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
-import java.nio.charset.StandardCharsets;
+import com.google.common.collect.Maps;
+import com.google.common.hash.Funnels;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import com.google.common.hash.Funnels;
-import com.google.common.collect.Maps;
-import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.agent.SharedClasses;
-import dev.ariadne.sim.loading.ClassPath;
-import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.search.SweepProgress;
-import dev.ariadne.sim.search.Branch;
-import dev.ariadne.sim.run.Runner;
-import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.settings.Options;
+import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.loading.ClassPath;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.search.SweepProgress;
+import dev.ariadne.sim.settings.Options;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
 /**
  * Declares to a {@link SweepProgress} everything on which a test's results depend. The checksums ignore the locations and times of files, so a fresh
  * build of the same code on another computer has the same version.
  */
 final class ProgramVersion {
     private static final List<SimOption> OPTIONS = List.of(
-            SimOption.STRICT, SimOption.HOLD_MILLIS, SimOption.FIELDS, SimOption.DATA_RACES, SimOption.LAG, SimOption.WAKE_UPS,
-            SimOption.NATIVE, SimOption.POSTGRES, SimOption.REDIS, SimOption.LINUX_PATH);
+            SimOption.STRICT,
+            SimOption.HOLD_MILLIS,
+            SimOption.FIELDS,
+            SimOption.DATA_RACES,
+            SimOption.LAG,
+            SimOption.WAKE_UPS,
+            SimOption.NATIVE,
+            SimOption.POSTGRES,
+            SimOption.REDIS,
+            SimOption.LINUX_PATH);
 
     /** Matches the properties and variables that describe the computer or the job, and not the test. */
     private static final Pattern OF_JOB = Pattern.compile(
@@ -77,12 +86,15 @@ final class ProgramVersion {
     /** Adds the programs that a run has started from files outside the test's class path. */
     void add(Branch branch, RunResult run) {
         Sim sim = run.sim();
-        for (Path file : sim == null ? Set.<Path>of() : Simulator.of(sim).inventory().files()) {
+        for (Path file :
+                sim == null ? Set.<Path>of() : Simulator.of(sim).inventory().files()) {
             if (!checksums.containsKey(file)) {
                 progress.dependsOn(checksums.computeIfAbsent(file, this::checksumOf));
             }
         }
-        if (branch instanceof Branch.Swept swept && swept.script().lines().isEmpty() && branch.given().knobs().isEmpty()) {
+        if (branch instanceof Branch.Swept swept
+                && swept.script().lines().isEmpty()
+                && branch.given().knobs().isEmpty()) {
             progress.calmRunEnded(run.seed(), run.trace().hashText());
         }
     }
@@ -114,7 +126,8 @@ final class ProgramVersion {
                 Files.copy(file, Funnels.asOutputStream(hasher));
                 if (name.endsWith(".class") && !SharedClasses.contains(name)) {
                     String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-                    hasher.putUnencodedChars(Maps.filterKeys(settings, text::contains).toString());
+                    hasher.putUnencodedChars(
+                            Maps.filterKeys(settings, text::contains).toString());
                 }
             }
         }
@@ -123,9 +136,11 @@ final class ProgramVersion {
     private static void addFile(Path file, Hasher hasher) throws IOException {
         try (ZipFile jar = new ZipFile(file.toFile())) {
             jar.stream()
-                    .filter(entry -> !entry.getName().startsWith("META-INF/maven/")) // these files can contain the time of the build
+                    .filter(entry -> !entry.getName()
+                            .startsWith("META-INF/maven/")) // these files can contain the time of the build
                     .sorted(Comparator.comparing(ZipEntry::getName))
-                    .forEachOrdered(entry -> hasher.putUnencodedChars(entry.getName()).putLong(entry.getCrc()));
+                    .forEachOrdered(
+                            entry -> hasher.putUnencodedChars(entry.getName()).putLong(entry.getCrc()));
         } catch (ZipException notAJar) {
             Files.copy(file, Funnels.asOutputStream(hasher));
         }

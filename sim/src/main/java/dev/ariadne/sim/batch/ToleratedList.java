@@ -90,7 +90,9 @@ final class ToleratedList {
     List<String> summary() {
         List<Entry> all = allEntries();
         List<String> lines = new ArrayList<>();
-        best(all).forEach(entry -> lines.add((GAPS.contains(entry.kind) ? "Not tested: " : "Tolerated: ") + describe(entry)));
+        best(all)
+                .forEach(entry ->
+                        lines.add((GAPS.contains(entry.kind) ? "Not tested: " : "Tolerated: ") + describe(entry)));
         if (all.size() > ENTRIES_MAX) {
             lines.add("Further errors and gaps that are not listed: " + (all.size() - ENTRIES_MAX));
         }

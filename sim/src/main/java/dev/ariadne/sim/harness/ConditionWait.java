@@ -1,8 +1,9 @@
 package dev.ariadne.sim.harness;
 
-import java.util.function.BooleanSupplier;
-import java.time.Duration;
 import com.google.common.primitives.Longs;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
 /**
  * Advances simulated time until a condition holds. The condition is checked after every event until it first queries a server, and at growing
  * intervals from then on. A query causes events itself, so time would hardly pass if each of those events led to another query.

@@ -1,29 +1,30 @@
 package dev.ariadne.sim.loading;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.Collection;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.zip.ZipFile;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
-import java.io.File;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
-import java.util.ArrayDeque;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.agent.rewrite.CatchClauses;
 import dev.ariadne.sim.agent.rewrite.References;
 import dev.ariadne.sim.library.TestJars;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
 /** Reads the catch clauses of the user's code from its class files, so that the result does not depend on which classes this JVM has loaded. */
 public final class OwnHandlers {
     /** Matches the folder of an application's own classes inside its jar. */
@@ -62,7 +63,9 @@ public final class OwnHandlers {
     /** Returns the clauses of all own classes except those of the tests, because most of those belong to other tests. */
     public static List<StackTraceElement> ofMainCode(Collection<Path> classPath, List<String> ownPackages) {
         return classPath.stream()
-                .filter(path -> !TestJars.FOR_TESTS.matcher(path.toString().replace(File.separatorChar, '/')).find())
+                .filter(path -> !TestJars.FOR_TESTS
+                        .matcher(path.toString().replace(File.separatorChar, '/'))
+                        .find())
                 .flatMap(path -> KNOWN.computeIfAbsent(new Root(path, ownPackages), OwnHandlers::read).stream())
                 .toList();
     }
@@ -78,7 +81,8 @@ public final class OwnHandlers {
         } catch (ZipException e) {
             // The JVM also ignores an entry that is not a jar.
         } catch (IOException | UncheckedIOException e) {
-            System.err.println("warning: cannot read " + root.path + ", so the coverage omits its error handlers: " + e);
+            System.err.println(
+                    "warning: cannot read " + root.path + ", so the coverage omits its error handlers: " + e);
         }
         return found;
     }
@@ -95,7 +99,9 @@ public final class OwnHandlers {
 
     private static void readJar(Root root, List<StackTraceElement> found) throws IOException {
         boolean isOfProject = CodeLocation.isProjectJar(root.path.toUri().toString());
-        List<String> folders = root.ownPackages.stream().map(name -> name.replace('.', '/') + "/").toList();
+        List<String> folders = root.ownPackages.stream()
+                .map(name -> name.replace('.', '/') + "/")
+                .toList();
         try (ZipFile jar = new ZipFile(root.path.toFile())) {
             boolean isNested = jar.getEntry("BOOT-INF/classes/") != null || jar.getEntry("WEB-INF/classes/") != null;
             if (!isOfProject && !isNested && folders.isEmpty()) {
@@ -103,7 +109,9 @@ public final class OwnHandlers {
             }
             for (ZipEntry entry : jar.stream().toList()) {
                 String name = entry.getName();
-                boolean isOwn = isNested ? NESTED.matcher(name).find() : isOfProject || folders.stream().anyMatch(name::startsWith);
+                boolean isOwn = isNested
+                        ? NESTED.matcher(name).find()
+                        : isOfProject || folders.stream().anyMatch(name::startsWith);
                 if (isOwn && isOfProgram(name)) {
                     try (InputStream in = jar.getInputStream(entry)) {
                         found.addAll(clausesOf(in.readAllBytes()));

@@ -1,17 +1,18 @@
 package dev.ariadne.sim.machine;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.LinkedHashSet;
-import java.util.Collections;
-import org.jspecify.annotations.Nullable;
-import org.jetbrains.annotations.ApiStatus.Internal;
-import java.nio.file.Path;
 import dev.ariadne.sim.schedule.Steps;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
+
 /** The machines of a run, with their programs and steps. The coverage report compares them with what the search has tried. */
 @Internal
 public final class Inventory {

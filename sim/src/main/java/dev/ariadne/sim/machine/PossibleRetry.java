@@ -1,12 +1,13 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.agent.SourceLine;
+import dev.ariadne.sim.hook.TraceHooks;
+import dev.ariadne.sim.thread.SimThread;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import dev.ariadne.sim.agent.SourceLine;
-import dev.ariadne.sim.hook.TraceHooks;
-import dev.ariadne.sim.thread.SimThread;
+
 /**
  * Decides whether a library that has received a failed assertion from a callback of the test is a retry helper.
  *
@@ -41,11 +42,17 @@ final class PossibleRetry {
      * @param library the frames that have called the callback, innermost first
      * @param waiter the test's frame that has called the library, or null on a background thread
      */
-    PossibleRetry(SimThread thread, SourceLine callback, List<StackTraceElement> library, @Nullable StackTraceElement waiter) {
+    PossibleRetry(
+            SimThread thread,
+            SourceLine callback,
+            List<StackTraceElement> library,
+            @Nullable StackTraceElement waiter) {
         this.thread = thread;
         this.callback = callback;
         this.waiter = waiter;
-        hasName = library.stream().anyMatch(frame -> NAME.matcher(frame.getClassName() + "." + frame.getMethodName()).find());
+        hasName = library.stream()
+                .anyMatch(frame -> NAME.matcher(frame.getClassName() + "." + frame.getMethodName())
+                        .find());
         boolean isSameCall = passesNoArguments(library.get(0));
         boolean isPossible = waiter == null ? hasName && isSameCall : hasName || isSameCall;
         state = isPossible ? State.FAILING : State.REFUTED;
@@ -55,10 +62,11 @@ final class PossibleRetry {
     }
 
     private static boolean passesNoArguments(StackTraceElement caller) {
-        return WALKER.walk(frames -> frames.takeWhile(frame -> !frame.getClassName().equals(caller.getClassName()))
-                .reduce((inner, outer) -> outer)
-                .filter(called -> called.getDescriptor().startsWith("()"))
-                .isPresent());
+        return WALKER.walk(
+                frames -> frames.takeWhile(frame -> !frame.getClassName().equals(caller.getClassName()))
+                        .reduce((inner, outer) -> outer)
+                        .filter(called -> called.getDescriptor().startsWith("()"))
+                        .isPresent());
     }
 
     boolean isUndecided() {

@@ -46,7 +46,10 @@ final class FaultCase {
 
     boolean hasHappened() {
         ask();
-        return felt || !(fault instanceof Fault.CrashInCall || fault instanceof Fault.FailDisk || fault instanceof Fault.ShortTransfers);
+        return felt
+                || !(fault instanceof Fault.CrashInCall
+                        || fault instanceof Fault.FailDisk
+                        || fault instanceof Fault.ShortTransfers);
     }
 
     Effect effect() {

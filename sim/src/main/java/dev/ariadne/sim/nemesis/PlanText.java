@@ -1,11 +1,9 @@
 package dev.ariadne.sim.nemesis;
 
-import java.util.function.BiConsumer;
-import org.jetbrains.annotations.ApiStatus.Internal;
-import com.google.common.collect.Maps;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.world.Reseed;
@@ -18,9 +16,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,12 +66,12 @@ public final class PlanText {
         text.add("scenario " + plan.scenario());
         text.add("seed " + plan.seed());
         BiConsumer<String, String> knob = (name, value) -> text.add("knob " + name + " " + value);
- Maps.filterKeys(plan.knobs(), name -> !name.startsWith(SAVED_KNOBS)).forEach(knob);
+        Maps.filterKeys(plan.knobs(), name -> !name.startsWith(SAVED_KNOBS)).forEach(knob);
         plan.faults().forEach(timed -> text.add("fault " + timed.at() + " " + FaultText.write(timed.fault())));
         plan.operations().forEach(timed -> text.add("op " + timed.at() + " " + timed.operation()));
         plan.reseeds().forEach(reseed -> text.add("reseed at=" + reseed.at() + " salt=" + reseed.salt()));
         Maps.filterKeys(plan.knobs(), name -> name.startsWith(SAVED_KNOBS)).forEach(knob);
- text.add(END);
+        text.add(END);
         return text.toString();
     }
 

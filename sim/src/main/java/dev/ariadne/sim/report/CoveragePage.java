@@ -1,15 +1,15 @@
 package dev.ariadne.sim.report;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
-import dev.ariadne.sim.search.OmittedSteps.Omitted;
 import com.google.common.html.HtmlEscapers;
+import dev.ariadne.sim.search.OmittedSteps.Omitted;
 import dev.ariadne.sim.search.SweepCoverage.Report;
 import dev.ariadne.sim.search.SweepCoverage.StepReport;
 import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.story.SourceFile;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Renders the user's source with the faults that each line has met, and with the timeouts and error handlers that were never used. */
@@ -103,10 +103,19 @@ public final class CoveragePage {
     }
 
     /** @param progress says how far the sweep has come */
-    public static String html(String test, SweepSummary summary, List<String> progress, List<String> tolerated, SourceFile.Finder sources) {
+    public static String html(
+            String test,
+            SweepSummary summary,
+            List<String> progress,
+            List<String> tolerated,
+            SourceFile.Finder sources) {
         Report report = summary.report;
         CoveragePage page = new CoveragePage(report);
-        page.addList("", progress.isEmpty() ? List.of("The test requests no faults from sim.run, so it has no sweep.") : progress);
+        page.addList(
+                "",
+                progress.isEmpty()
+                        ? List.of("The test requests no faults from sim.run, so it has no sweep.")
+                        : progress);
         page.addList("<h2>Tolerated</h2>\n", tolerated);
         page.addList("<h2>Not covered</h2>\n", summary.gapLines());
         page.body.append(report.steps().isEmpty() ? "" : LEGEND);

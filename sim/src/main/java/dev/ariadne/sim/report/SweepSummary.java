@@ -1,10 +1,9 @@
 package dev.ariadne.sim.report;
 
-import java.util.Locale;
 import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.search.OmittedSteps.Omitted;
 import dev.ariadne.sim.search.OmittedSteps.Reason;
-import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.search.StageCounts.StageReport;
 import dev.ariadne.sim.search.SweepCoverage.Report;
 import dev.ariadne.sim.search.SweepCoverage.StepReport;
@@ -12,10 +11,10 @@ import dev.ariadne.sim.story.Sentences;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-
 
 /** States what a sweep has tried and what it has not, as text and as JSON. */
 public final class SweepSummary {
@@ -31,7 +30,9 @@ public final class SweepSummary {
     /** @param missingKinds the requested kinds of faults that had no effect in any run */
     public SweepSummary(Report report, Shard shard, List<String> missingKinds) {
         this.shard = shard;
-        randomKinds = report.randomKinds().stream().filter(kind -> !missingKinds.contains(kind)).toList();
+        randomKinds = report.randomKinds().stream()
+                .filter(kind -> !missingKinds.contains(kind))
+                .toList();
         this.report = report;
         triedSteps =
                 report.steps().stream().filter(step -> !step.tried().isEmpty()).count();
@@ -54,13 +55,17 @@ public final class SweepSummary {
                         + share(triedFaults, faults, "fault") + " at those steps";
         String earlier = report.earlierRuns() == 0 ? "" : ", including " + report.earlierRuns() + " in earlier jobs,";
         List<String> lines = new ArrayList<>();
-        lines.add("Sweep: " + Sentences.count(report.runs() + report.earlierRuns(), "run") + earlier + " " + steps + state());
+        lines.add("Sweep: " + Sentences.count(report.runs() + report.earlierRuns(), "run") + earlier + " " + steps
+                + state());
         if (!shard.equals(Shard.ALL)) {
             lines.add("All figures cover only shard " + shard + "; the other shards try the other faults");
         }
-        long outdated = report.steps().stream().mapToLong(step -> step.onEarlierCode().size()).sum();
+        long outdated = report.steps().stream()
+                .mapToLong(step -> step.onEarlierCode().size())
+                .sum();
         if (outdated > 0) {
-            lines.add("Only tried on earlier code: " + Sentences.count(outdated, "fault") + ", because the program, the test or a setting has changed");
+            lines.add("Only tried on earlier code: " + Sentences.count(outdated, "fault")
+                    + ", because the program, the test or a setting has changed");
         }
         report.stages().stream()
                 .filter(stage -> !report.isComplete() || stage.tried() < stage.trials())
@@ -73,12 +78,16 @@ public final class SweepSummary {
     private String state() {
         String subject = shard.equals(Shard.ALL) ? "the sweep" : "this shard";
         if (!report.isComplete()) {
-            return report.runsLeft() == 0 ? "" : "; about " + Sentences.count(report.runsLeft(), "more seed") + " would complete " + subject;
+            return report.runsLeft() == 0
+                    ? ""
+                    : "; about " + Sentences.count(report.runsLeft(), "more seed") + " would complete " + subject;
         } else if (triedFaults < faults) {
-            return "; " + subject + " has ended its first round, but has not reached " + Sentences.count(faults - triedFaults, "fault");
+            return "; " + subject + " has ended its first round, but has not reached "
+                    + Sentences.count(faults - triedFaults, "fault");
         }
         int omitted = report.omittedSteps().size();
-        return "; " + subject + " is complete" + (omitted == 0 ? "" : ", but omits " + Sentences.count(omitted, "other step"));
+        return "; " + subject + " is complete"
+                + (omitted == 0 ? "" : ", but omits " + Sentences.count(omitted, "other step"));
     }
 
     static String describe(Reason reason) {
@@ -95,7 +104,8 @@ public final class SweepSummary {
     /** A helper often does the I/O, so the place includes its callers. */
     private static String place(Omitted omitted) {
         List<String> lines = Step.callingLines(omitted.step().lines());
-        return (lines.isEmpty() ? "a library" : lines.stream().limit(2).collect(Collectors.joining(" from "))) + " on " + omitted.machine();
+        return (lines.isEmpty() ? "a library" : lines.stream().limit(2).collect(Collectors.joining(" from "))) + " on "
+                + omitted.machine();
     }
 
     /** Returns the steps, servers, timeouts, handlers and kinds of faults that the search has not covered. */
@@ -166,7 +176,9 @@ public final class SweepSummary {
         json.put(
                 "unusedHandlers",
                 report.unusedHandlers().stream().map(Step::line).toList());
-        json.put("omittedSteps", report.omittedSteps().stream().map(SweepSummary::json).toList());
+        json.put(
+                "omittedSteps",
+                report.omittedSteps().stream().map(SweepSummary::json).toList());
         json.put("sparedServers", report.sparedServers());
         json.put("serversWithoutSteps", report.serversWithoutSteps());
         json.put("randomKinds", report.randomKinds());

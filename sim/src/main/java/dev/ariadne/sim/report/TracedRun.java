@@ -1,6 +1,5 @@
 package dev.ariadne.sim.report;
 
-import dev.ariadne.sim.run.SavedPlans;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
@@ -12,6 +11,7 @@ import dev.ariadne.sim.run.DebuggedJvm;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.run.SavedPlans;
 import dev.ariadne.sim.run.TraceFile;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.story.Abbreviation;
@@ -84,11 +84,12 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
     }
 
     private Map<String, String> save(Runner runner, String stem) {
- OutputFolder folder = runner.folder;
+        OutputFolder folder = runner.folder;
         Map<String, String> saved = new LinkedHashMap<>();
         Sim sim = result.sim();
         if (sim != null) {
-            folder.write(stem + ".plan", PlanText.write(runner.hasCompletePlans() ? sim.plan() : SavedPlans.of(result)));
+            folder.write(
+                    stem + ".plan", PlanText.write(runner.hasCompletePlans() ? sim.plan() : SavedPlans.of(result)));
             sim.attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
             folder.write(stem + ".html", page.html());
             saved.put("Page", folder.pathOf(stem + ".html"));
@@ -117,7 +118,8 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
         sim.plan().knobs().forEach((name, value) -> {
             if (!List.of(DiskModel.KNOB, Scheduling.KNOB, EpisodePlan.KNOB, FaultWindow.OVERRUN_KNOB)
                             .contains(name)
-                    && !name.startsWith(Reference.KNOB) && !name.startsWith(PlanText.SAVED_KNOBS)
+                    && !name.startsWith(Reference.KNOB)
+                    && !name.startsWith(PlanText.SAVED_KNOBS)
                     && !name.startsWith(Alarms.KNOWN_KNOB)
                     && !name.matches("startup\\d+\\.end")) {
                 all.add(name + "=" + value);

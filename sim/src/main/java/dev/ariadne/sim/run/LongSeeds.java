@@ -1,6 +1,5 @@
 package dev.ariadne.sim.run;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
@@ -10,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.run;
 
-import java.util.Objects;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

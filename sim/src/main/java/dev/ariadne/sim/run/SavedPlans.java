@@ -1,21 +1,22 @@
 package dev.ariadne.sim.run;
 
-import java.util.List;
-import java.util.TreeMap;
-import java.util.Objects;
-import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import java.util.HexFormat;
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
-import dev.ariadne.sim.search.Branch;
-import dev.ariadne.sim.schedule.Switch;
-import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.FaultWindow;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.schedule.Switch;
+import dev.ariadne.sim.search.Branch;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+
 /** Adds to a plan the facts that a replay on changed code needs, and finds the lines that such a replay has missed. */
 public final class SavedPlans {
     /** Lists the hashes of the lines that did not happen in the run that saved the plan, for example because that run failed first. */
@@ -27,11 +28,16 @@ public final class SavedPlans {
     public static Plan of(RunResult run) {
         Sim sim = run.sim();
         if (sim == null) {
-            return Objects.requireNonNullElseGet(run.given(), () -> Branch.ofSeed(run.seed()).asPlan());
+            return Objects.requireNonNullElseGet(
+                    run.given(), () -> Branch.ofSeed(run.seed()).asPlan());
         }
-        TreeMap<String, String> knobs = new TreeMap<>(withoutSavedKnobs(sim.plan()).knobs());
+        TreeMap<String, String> knobs =
+                new TreeMap<>(withoutSavedKnobs(sim.plan()).knobs());
         knobs.putAll(Simulator.of(sim).schedule().lines().knobs());
-        List<String> unused = sim.plan().faults().stream().filter(line -> !hasHappened(line, sim)).map(SavedPlans::hash).toList();
+        List<String> unused = sim.plan().faults().stream()
+                .filter(line -> !hasHappened(line, sim))
+                .map(SavedPlans::hash)
+                .toList();
         if (!sim.plan().faults().isEmpty()) {
             knobs.put(UNUSED_KNOB, unused.isEmpty() ? "none" : String.join(",", unused));
         }
@@ -53,7 +59,9 @@ public final class SavedPlans {
 
     /** Some tests schedule all faults in advance, and end before the last ones. Only {@link #UNUSED_KNOB} shows whether that is a change. */
     private static boolean isCertainlyExpected(TimedFault line, Sim replay) {
-        return Switches.isSwitch(line) || line.fault() instanceof Fault.AtSite || !replay.plan().faults().contains(line);
+        return Switches.isSwitch(line)
+                || line.fault() instanceof Fault.AtSite
+                || !replay.plan().faults().contains(line);
     }
 
     /** Returns the plan itself, unless it comes from a run that hung. The replay then supplies the settings and the times that such a plan lacks. */
@@ -62,7 +70,10 @@ public final class SavedPlans {
         List<FaultHistory.Window> windows = replay.nemesis().history().windows();
         if (branch instanceof Branch.Swept swept && swept.script().window() < windows.size()) {
             FaultHistory.Window window = windows.get(swept.script().window());
-            return replay.plan().withFaults(swept.script().lines().stream().map(line -> line.in(window)).toList());
+            return replay.plan()
+                    .withFaults(swept.script().lines().stream()
+                            .map(line -> line.in(window))
+                            .toList());
         }
         return branch instanceof Branch.Fresh && plan.faults().isEmpty() ? replay.plan() : plan;
     }

@@ -1,16 +1,17 @@
 package dev.ariadne.sim.schedule;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.Arrays;
-import java.util.Comparator;
 import dev.ariadne.sim.agent.bytecode.MethodLines;
 import dev.ariadne.sim.agent.bytecode.MethodLines.Line;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
 /** Matches the lines of a class with those of an earlier version of it, as a diff does. */
 final class LineMatcher {
     /** A class file has no line number as high as this one. A new line gets a number above it, so that it is never mistaken for an old line. */
@@ -43,7 +44,8 @@ final class LineMatcher {
     /** An anonymous class that has another number matches only if its code is unchanged. */
     private static boolean mayBeSame(MethodLines method, MethodLines old) {
         return MethodLines.withoutNumbers(method.method()).equals(MethodLines.withoutNumbers(old.method()))
-                && (method.className().equals(old.className()) || method.fingerprints().equals(old.fingerprints()));
+                && (method.className().equals(old.className())
+                        || method.fingerprints().equals(old.fingerprints()));
     }
 
     private static double similarity(MethodLines method, MethodLines old) {
@@ -61,7 +63,11 @@ final class LineMatcher {
         List<Line> lines = new ArrayList<>();
         for (int i = 0; i < positions.length; i++) {
             Line line = method.lines().get(i);
-            lines.add(new Line(positions[i] < 0 ? unused + line.number() : old.lines().get(positions[i]).number(), line.fingerprint()));
+            lines.add(new Line(
+                    positions[i] < 0
+                            ? unused + line.number()
+                            : old.lines().get(positions[i]).number(),
+                    line.fingerprint()));
         }
         return new MethodLines(old.className(), old.method(), lines);
     }
@@ -114,7 +120,9 @@ final class LineMatcher {
         int[][] lengths = new int[one.size() + 1][other.size() + 1];
         for (int i = one.size() - 1; i >= 0; i--) {
             for (int j = other.size() - 1; j >= 0; j--) {
-                lengths[i][j] = one.get(i).equals(other.get(j)) ? lengths[i + 1][j + 1] + 1 : Math.max(lengths[i + 1][j], lengths[i][j + 1]);
+                lengths[i][j] = one.get(i).equals(other.get(j))
+                        ? lengths[i + 1][j + 1] + 1
+                        : Math.max(lengths[i + 1][j], lengths[i][j + 1]);
             }
         }
         return lengths;

@@ -1,21 +1,22 @@
 package dev.ariadne.sim.schedule;
 
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.Arrays;
-import java.util.Locale;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import dev.ariadne.sim.agent.bytecode.MethodLines;
-import dev.ariadne.sim.agent.bytecode.MethodLines.Line;
-import java.util.regex.Matcher;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
-import com.google.common.collect.Iterables;
+import dev.ariadne.sim.agent.bytecode.MethodLines;
+import dev.ariadne.sim.agent.bytecode.MethodLines.Line;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Lets a plan survive edits of the user's code. The names of sites and steps contain line numbers, and the random holds depend on those names. A saved
  * plan therefore lists the lines of the methods that ran, and its replay gives each line the number that it had then. If lines have only moved, the
@@ -29,10 +30,12 @@ public final class LineTable {
     private static final Pattern LINE = Pattern.compile("(\\d{1,9}):(\\p{XDigit}{1,4})");
 
     /** The methods of the given plan, by the names of their classes without generated numbers. */
-    private final ListMultimap<String, MethodLines> saved = MultimapBuilder.treeKeys().arrayListValues().build();
+    private final ListMultimap<String, MethodLines> saved =
+            MultimapBuilder.treeKeys().arrayListValues().build();
 
     /** The classes of this run by name. A rolling upgrade runs several versions of a class. */
-    private final ListMultimap<String, UserClass> classes = MultimapBuilder.treeKeys().arrayListValues().build();
+    private final ListMultimap<String, UserClass> classes =
+            MultimapBuilder.treeKeys().arrayListValues().build();
 
     private boolean hasMovedLines;
 
@@ -67,7 +70,8 @@ public final class LineTable {
 
         /** Includes the unused lambdas of a method, so that a replay does not mistake one of them for a lambda that ran. */
         private Stream<MethodLines> methodsToSave() {
-            List<String> names = usedMethods.stream().map(MethodLines::withoutNumbers).toList();
+            List<String> names =
+                    usedMethods.stream().map(MethodLines::withoutNumbers).toList();
             return MethodLines.of(file).stream()
                     .filter(method -> names.contains(MethodLines.withoutNumbers(method.method())))
                     .map(method -> matches.getOrDefault(method, method));
@@ -78,10 +82,13 @@ public final class LineTable {
     public void add(String value) {
         Matcher method = METHOD.matcher(value);
         if (method.matches()) {
-            List<Line> lines = LINE.matcher(method.group(3)).results()
+            List<Line> lines = LINE.matcher(method.group(3))
+                    .results()
                     .map(line -> new Line(Integer.parseInt(line.group(1)), Integer.parseInt(line.group(2), 16)))
                     .toList();
-            saved.put(MethodLines.withoutNumbers(method.group(1)), new MethodLines(method.group(1), method.group(2), lines));
+            saved.put(
+                    MethodLines.withoutNumbers(method.group(1)),
+                    new MethodLines(method.group(1), method.group(2), lines));
         }
     }
 
@@ -104,14 +111,18 @@ public final class LineTable {
     /** Returns the knobs for the saved plan of this run. */
     public Map<String, String> knobs() {
         Map<String, String> knobs = new TreeMap<>();
-        classes.values().stream().flatMap(UserClass::methodsToSave).distinct()
-                .forEachOrdered(method -> knobs.put(String.format(Locale.ROOT, "%s%05d", KNOB, knobs.size() + 1), format(method)));
+        classes.values().stream()
+                .flatMap(UserClass::methodsToSave)
+                .distinct()
+                .forEachOrdered(method ->
+                        knobs.put(String.format(Locale.ROOT, "%s%05d", KNOB, knobs.size() + 1), format(method)));
         return knobs;
     }
 
     private static String format(MethodLines method) {
-        return method.className() + "." + method.method() + " " + method.lines().stream()
-                .map(line -> line.number() + ":" + Integer.toHexString(line.fingerprint()))
-                .collect(Collectors.joining(","));
+        return method.className() + "." + method.method() + " "
+                + method.lines().stream()
+                        .map(line -> line.number() + ":" + Integer.toHexString(line.fingerprint()))
+                        .collect(Collectors.joining(","));
     }
 }

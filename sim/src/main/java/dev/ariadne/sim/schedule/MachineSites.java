@@ -1,15 +1,15 @@
 package dev.ariadne.sim.schedule;
 
-import java.util.Comparator;
-import java.util.function.UnaryOperator;
 import com.google.common.base.Strings;
 import dev.ariadne.sim.agent.CodeSite;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -117,15 +117,20 @@ public final class MachineSites {
 
     /** Returns whether the machine has come to the pass or the wait at which a switch is planned. */
     public boolean hasReached(Switch planned) {
-        return reached.stream().anyMatch(site -> site.name.equals(planned.site()) && site.chancesFor(planned) >= planned.nth());
+        return reached.stream()
+                .anyMatch(site -> site.name.equals(planned.site()) && site.chancesFor(planned) >= planned.nth());
     }
 
     /** Returns a switch at each of the other sites of its source file that the machine has passed. The sites of its method come first. */
     public List<Switch> neighboursOf(Switch planned) {
         return reached.stream()
-                .filter(site -> site.chancesFor(planned) > 0 && planned.site().startsWith(site.code.frame().getClassName().replaceFirst("\\$.*", "")))
-                .sorted(Comparator.comparingInt(site -> -Strings.commonPrefix(site.name, planned.site()).length()))
-                .map(site -> new Switch(machine, site.name, Math.min(planned.nth(), site.chancesFor(planned)), planned.nanos()))
+                .filter(site -> site.chancesFor(planned) > 0
+                        && planned.site()
+                                .startsWith(site.code.frame().getClassName().replaceFirst("\\$.*", "")))
+                .sorted(Comparator.comparingInt(
+                        site -> -Strings.commonPrefix(site.name, planned.site()).length()))
+                .map(site -> new Switch(
+                        machine, site.name, Math.min(planned.nth(), site.chancesFor(planned)), planned.nanos()))
                 .filter(other -> !other.equals(planned))
                 .toList();
     }

@@ -1,18 +1,19 @@
 package dev.ariadne.sim.search;
 
-import java.util.List;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.LinkedHashSet;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import java.nio.file.Path;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.loading.OwnHandlers;
 import dev.ariadne.sim.schedule.Timeouts.Timeout;
 import dev.ariadne.sim.search.SweepCoverage.UnexpiredTimeout;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
 /** Finds the timeouts and error handlers of the user's code that no run has used. */
 final class CodeCoverage {
     private static final Comparator<StackTraceElement> BY_LINE = Comparator.comparing(
@@ -31,7 +32,8 @@ final class CodeCoverage {
     private List<String> ownPackages = List.of();
 
     void add(Survey run) {
-        run.schedule().handlersThatRan().stream().forEach(index -> ran.add(keyOf(SourceLine.at(index).frame())));
+        run.schedule().handlersThatRan().stream()
+                .forEach(index -> ran.add(keyOf(SourceLine.at(index).frame())));
         run.schedule().reachedClasses().forEach(usedClasses::add);
         usedClasses.addAll(run.inventory().entryClasses());
         classPath.addAll(run.inventory().files());
@@ -64,10 +66,14 @@ final class CodeCoverage {
         // A launcher can load classes from files that are not on its class path.
         List<StackTraceElement> loaded = SourceLine.handlers().stream()
                 .map(SourceLine::frame)
-                .filter(frame -> usedClasses.contains(frame.getClassName()) && !frame.getMethodName().contains("clinit"))
+                .filter(frame -> usedClasses.contains(frame.getClassName())
+                        && !frame.getMethodName().contains("clinit"))
                 .toList();
         Map<String, StackTraceElement> unused = new LinkedHashMap<>();
-        Stream.of(loaded, OwnHandlers.reachableFrom(usedClasses, classPath), OwnHandlers.ofMainCode(classPath, ownPackages))
+        Stream.of(
+                        loaded,
+                        OwnHandlers.reachableFrom(usedClasses, classPath),
+                        OwnHandlers.ofMainCode(classPath, ownPackages))
                 .flatMap(handlers -> handlers.stream().sorted(BY_LINE))
                 .forEachOrdered(frame -> unused.putIfAbsent(keyOf(frame), frame));
         unused.keySet().removeAll(ran);
@@ -75,7 +81,8 @@ final class CodeCoverage {
     }
 
     void restore(SavedTables tables) {
-        tables.rows("timeout").forEach(row -> timeouts.merge(SavedTables.frameOf(row.get(0)), Long.parseLong(row.get(1)), Math::max));
+        tables.rows("timeout")
+                .forEach(row -> timeouts.merge(SavedTables.frameOf(row.get(0)), Long.parseLong(row.get(1)), Math::max));
         tables.rows("expired").forEach(expired::addAll);
         tables.rows("handler").forEach(ran::addAll);
     }

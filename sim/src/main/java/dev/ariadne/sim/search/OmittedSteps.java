@@ -1,16 +1,17 @@
 package dev.ariadne.sim.search;
 
-import java.util.List;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.Optional;
 import com.google.common.collect.Iterables;
+import dev.ariadne.sim.nemesis.FaultHistory.Window;
+import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.schedule.StepVisits;
-import dev.ariadne.sim.nemesis.FaultSpace;
-import dev.ariadne.sim.nemesis.FaultHistory.Window;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
 /** Finds the sends and file changes that the sweep's runs have passed, but at which no shard plans a fault. */
 public final class OmittedSteps {
     private final Map<String, Omitted> candidates = new LinkedHashMap<>();
@@ -56,12 +57,15 @@ public final class OmittedSteps {
         }
         for (StepVisits visits : run.inventory().allSteps().visits()) {
             int machine = visits.machine();
-            Optional<Window> first = windows.stream().filter(window -> window.space().victims().contains(machine)).findFirst();
+            Optional<Window> first = windows.stream()
+                    .filter(window -> window.space().victims().contains(machine))
+                    .findFirst();
             if (!isSendOrChange(visits) || watched.contains(visits.step().id())) {
                 continue;
             }
             if (first.isPresent()) {
-                boolean isEarly = Iterables.getLast(visits.times()) <= first.get().from();
+                boolean isEarly =
+                        Iterables.getLast(visits.times()) <= first.get().from();
                 add(visits, isEarly ? Reason.BEFORE_WINDOW : Reason.AFTER_WINDOW, run);
             } else if (run.inventory().isServer(machine) || visits.step().isDisk()) {
                 // The remaining steps are the requests with which a test prepares and checks its servers.
@@ -87,11 +91,15 @@ public final class OmittedSteps {
     }
 
     private void add(StepVisits visits, Reason reason, Survey run) {
-        candidates.putIfAbsent(visits.step().id(), new Omitted(visits.step(), reason, run.inventory().nameOf(visits.machine())));
+        candidates.putIfAbsent(
+                visits.step().id(),
+                new Omitted(visits.step(), reason, run.inventory().nameOf(visits.machine())));
     }
 
     List<Omitted> report() {
-        return candidates.values().stream().filter(each -> !planned.contains(each.step.id())).toList();
+        return candidates.values().stream()
+                .filter(each -> !planned.contains(each.step.id()))
+                .toList();
     }
 
     void restore(SavedTables tables) {
@@ -102,6 +110,7 @@ public final class OmittedSteps {
     }
 
     void save(SavedTables tables) {
-        report().forEach(each -> tables.add("omitted", List.of(SavedTables.fieldOf(each.step), each.reason, each.machine)));
+        report().forEach(each ->
+                tables.add("omitted", List.of(SavedTables.fieldOf(each.step), each.reason, each.machine)));
     }
 }

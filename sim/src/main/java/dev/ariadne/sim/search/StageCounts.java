@@ -1,18 +1,19 @@
 package dev.ariadne.sim.search;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.Collections;
-import com.google.common.collect.Sets;
-import com.google.common.collect.Maps;
-import com.google.common.collect.ListMultimap;
 import com.google.common.collect.LinkedListMultimap;
-import java.util.ArrayDeque;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.search.SweepProgress.Age;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
 /**
  * Counts the trials of each {@link Stage} in the first round of a sweep, over all jobs that have run the same code. A trial is <em>open</em> until it
  * has had its turn. A job can run a trial that follows another fault only after it has repeated that fault, which is the trial's <em>parent</em>.
@@ -68,7 +69,8 @@ public final class StageCounts {
     /** @param causes the trials of the run that has revealed the new trial */
     void planned(Trial trial, List<Trial> causes) {
         String parent = causes.stream()
-                .filter(cause -> cause.lines().equals(trial.lines().subList(0, trial.lines().size() - 1)))
+                .filter(cause -> cause.lines()
+                        .equals(trial.lines().subList(0, trial.lines().size() - 1)))
                 .findFirst()
                 .or(() -> causes.stream().findFirst())
                 .map(progress::keyOf)
@@ -138,13 +140,22 @@ public final class StageCounts {
         Set<String> open = openTrials();
         List<StageReport> reports = new ArrayList<>();
         for (Stage stage : Stage.values()) {
-            Set<String> keys = Maps.filterValues(all, entry -> entry.stage == stage).keySet();
-            List<Age> others = Sets.difference(keys, tried).stream().map(progress::ageOf).toList();
+            Set<String> keys =
+                    Maps.filterValues(all, entry -> entry.stage == stage).keySet();
+            List<Age> others =
+                    Sets.difference(keys, tried).stream().map(progress::ageOf).toList();
             int resumed = Collections.frequency(others, Age.THIS_CODE);
             int done = keys.size() - others.size() + resumed;
-            boolean isComplete = done > 0 && Collections.disjoint(open, keys) && (isRoundComplete || stage != Stage.COMBINATIONS);
+            boolean isComplete =
+                    done > 0 && Collections.disjoint(open, keys) && (isRoundComplete || stage != Stage.COMBINATIONS);
             if (!keys.isEmpty()) {
-                reports.add(new StageReport(stage, keys.size(), done, resumed, isComplete, Collections.frequency(others, Age.EARLIER_CODE)));
+                reports.add(new StageReport(
+                        stage,
+                        keys.size(),
+                        done,
+                        resumed,
+                        isComplete,
+                        Collections.frequency(others, Age.EARLIER_CODE)));
             }
         }
         return reports;

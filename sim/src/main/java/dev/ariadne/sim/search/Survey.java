@@ -10,7 +10,13 @@ import dev.ariadne.sim.schedule.Schedule;
  *
  * @param end the simulated time at which the run ended
  */
-public record Survey(boolean hasPassed, Schedule schedule, FaultHistory faults, DiskCallLog diskCalls, long end, Inventory inventory) {
+public record Survey(
+        boolean hasPassed,
+        Schedule schedule,
+        FaultHistory faults,
+        DiskCallLog diskCalls,
+        long end,
+        Inventory inventory) {
     /** Describes a run without machines. */
     public Survey(boolean hasPassed, Schedule schedule, FaultHistory faults, DiskCallLog diskCalls, long end) {
         this(hasPassed, schedule, faults, diskCalls, end, new Inventory());

@@ -1,18 +1,19 @@
 package dev.ariadne.sim.search;
 
-import java.util.List;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import java.util.SortedSet;
 import com.google.common.collect.Sets;
-import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.machine.Inventory;
 import dev.ariadne.sim.nemesis.FaultHistory.Window;
+import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.search.StageCounts.StageReport;
 import dev.ariadne.sim.search.SweepProgress.Age;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
 /** Adds up what a batch with a {@link Sweep} has tried and what it has not, together with the earlier jobs that have run the same code. */
 public final class SweepCoverage {
     private final SweepProgress progress;
@@ -34,7 +35,8 @@ public final class SweepCoverage {
      *
      * @param onEarlierCode those untried faults that have passed before the code changed
      */
-    public record StepReport(Step step, SortedSet<String> tried, SortedSet<String> untried, SortedSet<String> onEarlierCode) {}
+    public record StepReport(
+            Step step, SortedSet<String> tried, SortedSet<String> untried, SortedSet<String> onEarlierCode) {}
 
     /** A wait in the user's code whose time never ran out. */
     public record UnexpiredTimeout(StackTraceElement line, long nanos) {}
@@ -105,7 +107,8 @@ public final class SweepCoverage {
 
     private StepReport reportOf(Trial.Goal goal) {
         return steps.computeIfAbsent(
-                goal.step().id(), any -> new StepReport(goal.step(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>()));
+                goal.step().id(),
+                any -> new StepReport(goal.step(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>()));
     }
 
     /** Adds a run that the sweep has chosen. Only such a run records its steps. */
@@ -165,7 +168,12 @@ public final class SweepCoverage {
         tables.add("trials", List.of(trials + earlier.number("trials")));
         sweptKinds.forEach(kind -> tables.add("kind", List.of(kind)));
         for (StepReport step : steps.values()) {
-            tables.add("step", Stream.concat(Stream.of(SavedTables.fieldOf(step.step)), Sets.union(step.tried, step.untried).stream()).toList());
+            tables.add(
+                    "step",
+                    Stream.concat(
+                                    Stream.of(SavedTables.fieldOf(step.step)),
+                                    Sets.union(step.tried, step.untried).stream())
+                            .toList());
         }
     }
 

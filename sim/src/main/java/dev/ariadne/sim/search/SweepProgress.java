@@ -86,7 +86,9 @@ public final class SweepProgress {
     /** Receives the hash of a run without faults. Another hash for the same seed reveals a change that no checksum covers. */
     public void calmRunEnded(long seed, String hash) {
         tables.add("calm", List.of(seed, hash));
-        if (inherited.rows("calm").stream().anyMatch(row -> row.get(0).equals(Long.toString(seed)) && !row.get(1).equals(hash))) {
+        if (inherited.rows("calm").stream()
+                .anyMatch(row ->
+                        row.get(0).equals(Long.toString(seed)) && !row.get(1).equals(hash))) {
             codeChanged();
         }
     }
@@ -204,7 +206,8 @@ public final class SweepProgress {
 
     /** The key omits the faults that lead to a step, because the sweep uses whichever faults reach that step first. */
     String keyOf(Trial trial) {
-        List<Script.Line> lines = trial.rule() == Rule.AFTER_FAULT ? List.of(Iterables.getLast(trial.lines())) : trial.lines();
+        List<Script.Line> lines =
+                trial.rule() == Rule.AFTER_FAULT ? List.of(Iterables.getLast(trial.lines())) : trial.lines();
         Trial.Goal goal = trial.goal();
         return hash(trial.group().phase().window() + " "
                 + (goal == null ? program : goal.step().code())

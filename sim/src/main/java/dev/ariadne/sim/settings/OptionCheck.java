@@ -119,7 +119,7 @@ public final class OptionCheck {
     static List<String> ignoredByReplay(Options options, TestKind kind) {
         return OF_SEARCH.stream()
                 .filter(option -> options.isReplay() && kind.scopes.contains(option.scope))
-.filter(option -> options.get(SimOption.VERIFY).isEmpty())
+                .filter(option -> options.get(SimOption.VERIFY).isEmpty())
                 .filter(option -> kind != TestKind.SIM_TEST || !DEADLINES.contains(option))
                 .filter(option -> options.get(option).isPresent())
                 .map(option -> option + " has no effect on a replay.")

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Sim;
@@ -8,6 +7,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.library.Spring;
 import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.Intensity;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.settings.Seeds;

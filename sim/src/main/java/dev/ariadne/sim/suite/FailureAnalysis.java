@@ -1,8 +1,8 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.batch.KeptPlans;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.batch.Diagnoser;
+import dev.ariadne.sim.batch.KeptPlans;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Switches;
@@ -182,7 +182,7 @@ final class FailureAnalysis {
         Diagnosis diagnosis = diagnoser
                 .ofBatch(run)
                 .withField("Seeds", sample.failures + " of " + sample.runs + " failed; " + rate.advice());
- diagnosis = new KeptPlans(simulation.runner).addTo(diagnosis, rate.seedsToConfirmFix(), 0);
+        diagnosis = new KeptPlans(simulation.runner).addTo(diagnosis, rate.seedsToConfirmFix(), 0);
         SimFailure report = FailureReport.publish(diagnosis, simulation.runner);
         TracedRun shown = diagnosis.shown();
         if ((shown == null ? !settings.deadline.hasPassed() : shown.result().failure() == null)

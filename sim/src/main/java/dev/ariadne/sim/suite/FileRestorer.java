@@ -1,17 +1,19 @@
 package dev.ariadne.sim.suite;
 
-import java.util.Objects;
-import dev.ariadne.sim.run.OutputFolder;
-import java.util.Map;
-import java.util.TreeMap;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import java.nio.file.StandardCopyOption;
-import java.util.NavigableMap;
+
 import com.google.common.io.MoreFiles;
 import dev.ariadne.sim.hook.file.RealFileBackup;
+import dev.ariadne.sim.run.OutputFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+
 /** Undoes the changes that {@link RealFileBackup} has recorded. The backup keeps each replaced version, because another process may have written it. */
 final class FileRestorer implements AutoCloseable {
     private static final String AFTER = "after";
@@ -60,7 +62,8 @@ final class FileRestorer implements AutoCloseable {
         if (Files.notExists(record.resolve(RealFileBackup.BEFORE), NOFOLLOW_LINKS)
                 && Files.exists(file, NOFOLLOW_LINKS)
                 && hasSameParent(file)
-                && (!Files.isDirectory(file, NOFOLLOW_LINKS) || MoreFiles.listFiles(file).isEmpty())) {
+                && (!Files.isDirectory(file, NOFOLLOW_LINKS)
+                        || MoreFiles.listFiles(file).isEmpty())) {
             Files.move(file, record.resolve(AFTER));
         }
     }
@@ -72,7 +75,9 @@ final class FileRestorer implements AutoCloseable {
         } else if (!hasSameParent(file)) {
             throw new IOException("a link has replaced its folder");
         }
-        boolean areFiles = Files.isRegularFile(before, NOFOLLOW_LINKS) && Files.isRegularFile(file, NOFOLLOW_LINKS) && Files.isReadable(file);
+        boolean areFiles = Files.isRegularFile(before, NOFOLLOW_LINKS)
+                && Files.isRegularFile(file, NOFOLLOW_LINKS)
+                && Files.isReadable(file);
         boolean areFolders = Files.isDirectory(before, NOFOLLOW_LINKS) && Files.isDirectory(file, NOFOLLOW_LINKS);
         if (areFolders || (areFiles && Files.mismatch(before, file) < 0)) {
             restorePermissions(file, before);

@@ -1,14 +1,12 @@
 package dev.ariadne.sim.suite;
 
-import java.util.ArrayList;
-import java.util.function.Predicate;
-import dev.ariadne.sim.settings.BuildTool;
 import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.Executions;
 import dev.ariadne.sim.junit.launch.Launchers;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.run.ChildJvm;
 import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.settings.BuildTool;
 import dev.ariadne.sim.story.Sentences;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -19,12 +17,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestIdentifier;
@@ -81,7 +81,12 @@ final class PlainJvm {
     private boolean wasStoppedByDeadline;
     private PlainJvmMain.@Nullable Kind lastKind;
 
-    private PlainJvm(List<SelectedTest> tests, Function<SelectedTest, Duration> limits, Predicate<SelectedTest> isLate, Path backup, SuiteSettings settings) {
+    private PlainJvm(
+            List<SelectedTest> tests,
+            Function<SelectedTest, Duration> limits,
+            Predicate<SelectedTest> isLate,
+            Path backup,
+            SuiteSettings settings) {
         this.settings = settings;
         this.isLate = isLate;
         this.backup = backup;
@@ -101,7 +106,10 @@ final class PlainJvm {
      * @param isLate returns whether the deadline for a test has passed, in which case the test is stopped or omitted, and has no result
      */
     static Map<String, Result> run(
-            List<SelectedTest> tests, Function<SelectedTest, Duration> limits, Predicate<SelectedTest> isLate, SuiteSettings settings) {
+            List<SelectedTest> tests,
+            Function<SelectedTest, Duration> limits,
+            Predicate<SelectedTest> isLate,
+            SuiteSettings settings) {
         Map<String, Result> results = new HashMap<>();
         settings.progress.setPhase("on a plain JVM, which allows each test " + settings.hang.toSeconds() + " s");
         List<SelectedTest> left = new ArrayList<>(tests);
@@ -160,7 +168,8 @@ final class PlainJvm {
                         BuildTool.gradleRoot().orElseGet(BuildTool::top).toString()));
             }
             process = ChildJvm.ofOrdinaryBuild(
-                            PlainJvmMain.class.getName(), List.of(task.toString(), events.toString(), backup.toString()))
+                            PlainJvmMain.class.getName(),
+                            List.of(task.toString(), events.toString(), backup.toString()))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
                             folder.folder().resolve("plain-jvm.log").toFile()))
@@ -172,7 +181,8 @@ final class PlainJvm {
                 // A shutdown hook of a test may never end.
                 Duration allowed =
                         lastKind == PlainJvmMain.Kind.DONE ? EXIT_TIME : hasStarted ? limit : limit.plus(START_TIME);
-                List<SelectedTest> running = executions.endedCount() == 0 ? tests.subList(0, 1) : executions.inProgress();
+                List<SelectedTest> running =
+                        executions.endedCount() == 0 ? tests.subList(0, 1) : executions.inProgress();
                 wasStoppedByDeadline = !hasExited && running.stream().allMatch(isLate);
                 if (hasExited || wasStoppedByDeadline || System.nanoTime() - lastProgress > allowed.toNanos()) {
                     return hasExited;

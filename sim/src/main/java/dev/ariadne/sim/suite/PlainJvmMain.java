@@ -1,15 +1,12 @@
 package dev.ariadne.sim.suite;
 
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import dev.ariadne.sim.settings.BuildTool;
-import dev.ariadne.sim.hook.file.RealFileBackup;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Ints;
 import dev.ariadne.sim.agent.install.FenceAgent;
+import dev.ariadne.sim.hook.file.RealFileBackup;
 import dev.ariadne.sim.hook.net.RealServerFence;
 import dev.ariadne.sim.junit.launch.Launchers;
+import dev.ariadne.sim.settings.BuildTool;
 import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -17,9 +14,12 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -116,7 +116,9 @@ public final class PlainJvmMain implements TestExecutionListener {
         if (BuildTool.gradleRoot().isPresent() || BuildTool.current() == BuildTool.GRADLE) {
             names.add("build"); // other projects may keep sources there
         }
-        return Stream.of(BuildTool.module(), project).flatMap(base -> names.stream().map(base::resolve)).toList();
+        return Stream.of(BuildTool.module(), project)
+                .flatMap(base -> names.stream().map(base::resolve))
+                .toList();
     }
 
     private synchronized void blocked(String target) {

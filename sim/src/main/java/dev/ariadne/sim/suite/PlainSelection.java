@@ -1,17 +1,17 @@
 package dev.ariadne.sim.suite;
 
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
-import dev.ariadne.sim.settings.Deadline;
 import com.google.common.collect.Comparators;
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.summary.PlainRun;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses the tests that run on a plain JVM. By default, those are all tests that can run there. */
 final class PlainSelection {
@@ -21,7 +21,7 @@ final class PlainSelection {
     private final Examination examination;
     private final SuiteSettings settings;
     private final Map<SelectedTest, PlainRun> choices = new HashMap<>();
-    
+
     /** The tests whose only verdict comes from the plain JVM, and the tests on which they may depend. The deadline does not apply to them. */
     private final Set<SelectedTest> required = new HashSet<>();
 
@@ -41,7 +41,8 @@ final class PlainSelection {
                     || (settings.hasOrder && !undecided.isEmpty());
             boolean usesDocker =
                     (isWanted || group.stream().anyMatch(skipped::contains)) && examination.usesDocker(group);
-            if ((isOrdered && !undecided.isEmpty()) || group.stream().anyMatch(test -> undecided.contains(test) || skipped.contains(test))) {
+            if ((isOrdered && !undecided.isEmpty())
+                    || group.stream().anyMatch(test -> undecided.contains(test) || skipped.contains(test))) {
                 required.addAll(group);
             }
             boolean followsLongWait = false;

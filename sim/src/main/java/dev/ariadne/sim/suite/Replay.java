@@ -1,7 +1,7 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.advice.FaultedRun;
+import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.batch.TestParts;
 import dev.ariadne.sim.junit.DebuggedTest;
 import dev.ariadne.sim.junit.launch.SelectedTest;
@@ -12,9 +12,9 @@ import java.util.List;
 /** Performs the runs of one test that the options select, such as the seed of a replay line. */
 final class Replay {
     /** The seeds with which the verification of a fix ends, unless the user requests others. */
- private static final int VERIFYING_SEEDS = 9;
+    private static final int VERIFYING_SEEDS = 9;
 
- private Replay() {}
+    private Replay() {}
 
     /** @param order the tests of {@code -Dsim.order}; the test runs alone unless they include it */
     static Verdict of(SelectedTest selected, List<SelectedTest> order, SuiteSettings settings) {
@@ -34,9 +34,7 @@ final class Replay {
         DebuggedTest.run(test.id(), settings.options);
         try {
             new TestParts(simulation.runner, settings.options, test.type())
-                    .list(
-                            () -> new SeedBatch.Settings(1, VERIFYING_SEEDS),
-                            List.of())
+                    .list(() -> new SeedBatch.Settings(1, VERIFYING_SEEDS), List.of())
                     .forEach(part -> part.body().run());
         } catch (SimFailure failure) {
             String reason =

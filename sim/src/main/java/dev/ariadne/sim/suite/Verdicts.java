@@ -87,11 +87,10 @@ final class Verdicts {
         Verdict verdict =
                 finding.verdict().withOtherCauses(OtherCauses.of(evidence, finding.verdict(), settings, polluters));
         // The run of all tests on a plain JVM has this order too.
-        if (!finding.order().isEmpty()
-                && !settings.checksOnPlainJvm
-                && !evidence.usesDocker
-                ) {
-            PlainJvm.Result plain = PlainJvm.run(finding.order(), any -> settings.hang, any -> settings.deadline.hasPassed(), settings).get(test.id());
+        if (!finding.order().isEmpty() && !settings.checksOnPlainJvm && !evidence.usesDocker) {
+            PlainJvm.Result plain = PlainJvm.run(
+                            finding.order(), any -> settings.hang, any -> settings.deadline.hasPassed(), settings)
+                    .get(test.id());
             verdict = plain != null && plain.isRed() ? verdict.confirmed(SAME_ORDER) : verdict;
         }
         verdicts.put(test.id(), verdict);

@@ -50,8 +50,7 @@ final class SwitchRecorder implements AccessListener {
             add(Kind.STEP, access.thread, before, false, 0);
         }
         int activity = add(Kind.HOLD, access.thread, access.site, true, nanos);
-        SimThread.simulate(() ->
-                host.trace().attach(new HeldPass(activity, access.site.name(), access.site.passes())));
+        SimThread.simulate(() -> host.trace().attach(new HeldPass(activity, access.site.name(), access.site.passes())));
         active.add(new Hold(access));
     }
 

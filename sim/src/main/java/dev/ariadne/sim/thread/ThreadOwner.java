@@ -1,17 +1,17 @@
 package dev.ariadne.sim.thread;
 
-import dev.ariadne.sim.schedule.Steps;
-import java.util.Optional;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
+import dev.ariadne.sim.schedule.Steps;
 import dev.ariadne.sim.world.Origin;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

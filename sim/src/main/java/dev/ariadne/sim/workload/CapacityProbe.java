@@ -51,8 +51,9 @@ final class CapacityProbe {
             harness.alarms()
                     .raise(
                             GenericCheck.CAPACITY,
-                            "With " + THREADS + " concurrent operations, " + load.workload.name + " has " + (usable == 1 ? "only 1 of its" : Long.toString(usable))
- + " connections in use, but " + usual + " without faults. Its pool has lost "
+                            "With " + THREADS + " concurrent operations, " + load.workload.name + " has "
+                                    + (usable == 1 ? "only 1 of its" : Long.toString(usable))
+                                    + " connections in use, but " + usual + " without faults. Its pool has lost "
                                     + (usual - usable) + " of its slots.");
         }
     }

@@ -49,7 +49,9 @@ final class ErrorRule {
             unprovoked = failure;
         }
         hasForcedTimeout |= held.hasForcedTimeoutSince(call.start());
-        if (!hasForcedTimeout && !hasFaultSince(call.start() - Math.max(Recovery.LIMIT.toNanos(), load.workload.recoveryLimit.toNanos()))) {
+        if (!hasForcedTimeout
+                && !hasFaultSince(
+                        call.start() - Math.max(Recovery.LIMIT.toNanos(), load.workload.recoveryLimit.toNanos()))) {
             suspect(
                     failure,
                     "The operation " + failure.id() + " failed with " + failure.text()
@@ -83,13 +85,15 @@ final class ErrorRule {
 
     /** Must be called when nearly all operations of the reference run fail, and the test has declared an exception. */
     void rarelySucceeds(Failure failure, long successesPerMille) {
-        harness.alarms().suspect(
-                GenericCheck.FAILURE_WITHOUT_FAULT,
-                "Only " + successesPerMille / 10 + "% of the operations of " + load.workload.name
-                        + " succeed without faults, so the test checks little. One failed with " + failure.text()
-                        + "\nIf the service limits its rate, lower the load with Workload.threads or Workload.every.",
-                Stacks.of(failure.thrown()),
-                failure.thrown());
+        harness.alarms()
+                .suspect(
+                        GenericCheck.FAILURE_WITHOUT_FAULT,
+                        "Only " + successesPerMille / 10 + "% of the operations of " + load.workload.name
+                                + " succeed without faults, so the test checks little. One failed with "
+                                + failure.text()
+                                + "\nIf the service limits its rate, lower the load with Workload.threads or Workload.every.",
+                        Stacks.of(failure.thrown()),
+                        failure.thrown());
     }
 
     private void suspect(Failure failure, String detail) {
@@ -119,10 +123,12 @@ final class ErrorRule {
     /** Raises an alarm if an operation that begins now is still running well after its limit. */
     void limitTime(Call call, Duration limit, BooleanSupplier isRunning) {
         long tolerated = limit.toNanos() + Math.max(TimeUnit.SECONDS.toNanos(1), limit.toNanos() / 10);
-        LongSupplier left =
-                () -> tolerated - elapsed(call) + excused(call) + (harness.schedule().dense().isPresent() ? heldDuring(call) : 0);
+        LongSupplier left = () -> tolerated
+                - elapsed(call)
+                + excused(call)
+                + (harness.schedule().dense().isPresent() ? heldDuring(call) : 0);
         harness.world().schedule(harness.world().now() + Math.max(left.getAsLong(), TIMER_SLACK), () -> {
-            if (!isRunning.getAsBoolean() ) {
+            if (!isRunning.getAsBoolean()) {
                 return;
             } else if (left.getAsLong() > 0) {
                 limitTime(call, limit, isRunning);
@@ -146,7 +152,9 @@ final class ErrorRule {
 
     private String describeExcess(Call call, Duration limit) {
         return elapsed(call) / 1_000_000 + " ms, but its limit is " + limit.toMillis() + " ms."
-                + (excused(call) > 0 ? " Faults of its machine explain at most " + excused(call) / 1_000_000 + " ms." : "")
+                + (excused(call) > 0
+                        ? " Faults of its machine explain at most " + excused(call) / 1_000_000 + " ms."
+                        : "")
                 + (heldLocally.hasStalledSince(call.start())
                         ? " Stalled threads explain at most " + heldDuring(call) / 1_000_000 + " ms."
                         : "");
@@ -162,6 +170,10 @@ final class ErrorRule {
 
     /** Returns the part of an operation's duration that faults of the workload's own machine, such as a pause, can explain. */
     private long excused(Call call) {
-        return harness.faults().possibleDelay(load.workload.machine.id(), call.start(), harness.world().now());
+        return harness.faults()
+                .possibleDelay(
+                        load.workload.machine.id(),
+                        call.start(),
+                        harness.world().now());
     }
 }

@@ -1,13 +1,14 @@
 package dev.ariadne.sim.workload;
 
-import java.time.Duration;
-import java.io.IOException;
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
-import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.machine.Services;
-import dev.ariadne.sim.machine.RunningProcess;
-import dev.ariadne.sim.check.GenericCheck;
+import java.io.IOException;
+import java.time.Duration;
+
 /** Runs the final check of an {@link HttpScript} on the workload's machine, after its load has ended. */
 final class FinalRequests {
     private final Load load;

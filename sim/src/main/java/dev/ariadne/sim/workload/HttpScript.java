@@ -1,21 +1,23 @@
 package dev.ariadne.sim.workload;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.Optional;
-import java.util.function.Function;
-import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.workload.HttpSession.Response;
-import java.util.function.BiFunction;
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
+
 import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
-import static com.google.common.base.Preconditions.checkState;
-import static com.google.common.base.Preconditions.checkArgument;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.workload.HttpSession.Response;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
 /**
  * An operation that consists of HTTP requests. In paths, headers, bodies and expected texts, <code>{id}</code> stands for the ID of the operation,
  * and <code>{name}</code> for a value that it has saved. Each operation has its own cookies, and follows redirects.
@@ -87,7 +89,10 @@ public final class HttpScript implements Workload.Setup {
 
     /** Adds a request with any method. Its body may be empty. Its path begins with a slash, or with a saved URL. */
     public HttpScript request(String method, String path, String body) {
-        checkArgument(path.startsWith("/") || (path.startsWith("{") && !path.startsWith("{id}")), "The path of a request must begin with a slash, but is \"%s\".", path);
+        checkArgument(
+                path.startsWith("/") || (path.startsWith("{") && !path.startsWith("{id}")),
+                "The path of a request must begin with a slash, but is \"%s\".",
+                path);
         checkPlaceholders(path);
         (isDurable ? finalRequests : requests).add(new ScriptRequest(method, path, body));
         return this;
@@ -114,16 +119,26 @@ public final class HttpScript implements Workload.Setup {
 
     /** Fails the run if the previous request succeeds, but its response lacks the text. */
     public HttpScript expect(String text) {
-        return check("expect", (response, session) -> unless(session.count(text, response.body()) > 0, "does not contain \"" + session.fill(text) + "\""));
+        return check(
+                "expect",
+                (response, session) -> unless(
+                        session.count(text, response.body()) > 0, "does not contain \"" + session.fill(text) + "\""));
     }
 
     /** Like {@link #expect}, but the text must occur exactly the given number of times. Pass 1 to detect a duplicate, or 0 to forbid the text. */
     public HttpScript expectCount(String text, int count) {
-        checkArgument(!text.isEmpty() && count >= 0, "HttpScript.expectCount needs a text and a count of at least 0, but got \"%s\" and %s.", text, count);
+        checkArgument(
+                !text.isEmpty() && count >= 0,
+                "HttpScript.expectCount needs a text and a count of at least 0, but got \"%s\" and %s.",
+                text,
+                count);
         checkPlaceholders(text);
         return check("expectCount", (response, session) -> {
             long actual = session.count(text, response.body());
-            return unless(actual == count, "contains \"" + session.fill(text) + "\" " + (actual == 1 ? "once" : actual + " times") + " instead of " + count);
+            return unless(
+                    actual == count,
+                    "contains \"" + session.fill(text) + "\" " + (actual == 1 ? "once" : actual + " times")
+                            + " instead of " + count);
         });
     }
 
@@ -137,13 +152,20 @@ public final class HttpScript implements Workload.Setup {
         return check("expectJson", (response, session) -> {
             Optional<String> actual = response.json(pointer);
             String expected = session.fill(value);
-            return unless(actual.equals(Optional.of(expected)), "has " + actual.map(found -> "\"" + found + "\"").orElse("no value") + " at " + pointer + " instead of \"" + expected + "\"");
+            return unless(
+                    actual.equals(Optional.of(expected)),
+                    "has " + actual.map(found -> "\"" + found + "\"").orElse("no value") + " at " + pointer
+                            + " instead of \"" + expected + "\"");
         });
     }
 
     /** Saves the body of the previous response, without surrounding white space, as <code>{name}</code>. An empty body fails the run. */
     public HttpScript saveBody(String name) {
-        return save("saveBody", name, "body", response -> Optional.of(response.body().strip()));
+        return save(
+                "saveBody",
+                name,
+                "body",
+                response -> Optional.of(response.body().strip()));
     }
 
     /** Saves the value at a JSON Pointer, such as {@code /id}, of the previous response. A missing or empty value fails the run. */
@@ -154,7 +176,11 @@ public final class HttpScript implements Workload.Setup {
 
     /** Saves a header of the previous response. A missing or empty header fails the run. */
     public HttpScript saveHeader(String name, String header) {
-        return save("saveHeader", name, "header " + header, response -> response.headers().firstValue(header));
+        return save(
+                "saveHeader",
+                name,
+                "header " + header,
+                response -> response.headers().firstValue(header));
     }
 
     /**
@@ -186,12 +212,17 @@ public final class HttpScript implements Workload.Setup {
 
     @Override
     public Workload.Operation open() {
-        checkState(!isDurable && requests.stream().noneMatch(request -> request.isEventual), "A script with eventually, afterRecovery or afterPowerLoss must be passed directly to sim.workload.");
+        checkState(
+                !isDurable && requests.stream().noneMatch(request -> request.isEventual),
+                "A script with eventually, afterRecovery or afterPowerLoss must be passed directly to sim.workload.");
         return new ScriptRunner(this, ScriptRunner.Context.UNKNOWN);
     }
 
     private HttpScript save(String method, String name, String part, Function<Response, Optional<String>> read) {
-        checkArgument(name.matches("\\w+") && !name.equals(HttpSession.ID), "The name of a saved value must be a word other than id, but is \"%s\".", name);
+        checkArgument(
+                name.matches("\\w+") && !name.equals(HttpSession.ID),
+                "The name of a saved value must be a word other than id, but is \"%s\".",
+                name);
         names.add(name);
         return check(method, (response, session) -> {
             Optional<String> value = read.apply(response).filter(found -> !found.isEmpty());
@@ -216,10 +247,18 @@ public final class HttpScript implements Workload.Setup {
     }
 
     private void checkPlaceholders(String text) {
-        HttpSession.PLACEHOLDER.matcher(text).results().forEach(found -> checkArgument(names.contains(found.group(1)), "\"%s\" uses %s, but no earlier request saves that value.", text, found.group()));
+        HttpSession.PLACEHOLDER
+                .matcher(text)
+                .results()
+                .forEach(found -> checkArgument(
+                        names.contains(found.group(1)),
+                        "\"%s\" uses %s, but no earlier request saves that value.",
+                        text,
+                        found.group()));
     }
 
     private static void checkPointer(String pointer) {
-        checkArgument(pointer.startsWith("/"), "A JSON Pointer must begin with a slash, as in /id, but is \"%s\".", pointer);
+        checkArgument(
+                pointer.startsWith("/"), "A JSON Pointer must begin with a slash, as in /id, but is \"%s\".", pointer);
     }
 }

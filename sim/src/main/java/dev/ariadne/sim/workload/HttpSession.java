@@ -1,36 +1,38 @@
 package dev.ariadne.sim.workload;
 
-import java.util.List;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.Optional;
-import java.time.Duration;
-import java.util.regex.Pattern;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ExecutionException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
+import com.google.common.primitives.Ints;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import dev.ariadne.sim.thread.SimThread;
 import java.io.IOException;
+import java.net.HttpCookie;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.HttpCookie;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonParser;
-import com.google.gson.JsonParseException;
-import com.google.common.base.Ascii;
-import com.google.common.base.Splitter;
-import com.google.common.primitives.Ints;
-import java.util.regex.Matcher;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import dev.ariadne.sim.thread.SimThread;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** Sends the requests of one operation of an {@link HttpScript}, and keeps that operation's cookies and saved values. */
 final class HttpSession {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -122,7 +124,10 @@ final class HttpSession {
         String text = fill(template);
         String before = template.startsWith("{") && text.matches("(?s)\\d.*") ? "(?<!\\d)" : "";
         String after = template.endsWith("}") && text.matches("(?s).*\\d") ? "(?!\\d)" : "";
-        return Pattern.compile(before + Pattern.quote(text) + after).matcher(body).results().count();
+        return Pattern.compile(before + Pattern.quote(text) + after)
+                .matcher(body)
+                .results()
+                .count();
     }
 
     /** A saved value at the start of a path is a URL. Any other saved value is data, which needs escaping. */
@@ -130,23 +135,32 @@ final class HttpSession {
         return PLACEHOLDER.matcher(template).replaceAll(found -> {
             String value = fill(found.group());
             boolean isData = found.start() > 0 && !found.group(1).equals(ID);
-            return Matcher.quoteReplacement(isData ? URLEncoder.encode(value, UTF_8).replace("+", "%20") : value);
+            return Matcher.quoteReplacement(
+                    isData ? URLEncoder.encode(value, UTF_8).replace("+", "%20") : value);
         });
     }
 
     /** Sends a request, and follows the redirects that the request does not expect. */
     Response send(ScriptRequest request) throws IOException, InterruptedException {
         String path = SimThread.simulate(() -> fillPath(request.path));
-        URI uri = request.path.startsWith("/") ? URI.create(script.base + path) : URI.create(script.base + "/").resolve(path);
+        URI uri = request.path.startsWith("/")
+                ? URI.create(script.base + path)
+                : URI.create(script.base + "/").resolve(path);
         String name = request.method + " " + path;
         boolean isSeeOther = false;
         for (int redirects = 0; ; redirects++) {
-            HttpResponse<String> response = await(client.sendAsync(build(request, uri, isSeeOther), HttpResponse.BodyHandlers.ofString()));
+            HttpResponse<String> response =
+                    await(client.sendAsync(build(request, uri, isSeeOther), HttpResponse.BodyHandlers.ofString()));
             response.headers().allValues("set-cookie").forEach(this::keepCookie);
             int status = response.statusCode();
             Optional<String> location = response.headers().firstValue("location");
             if (!REDIRECTS.contains(status) || request.accepts(status) || location.isEmpty()) {
-                return new Response(redirects == 0 ? name : name + ", redirected to " + uri + ",", status, response.headers(), response.body(), isSeeOther);
+                return new Response(
+                        redirects == 0 ? name : name + ", redirected to " + uri + ",",
+                        status,
+                        response.headers(),
+                        response.body(),
+                        isSeeOther);
             } else if (redirects == REDIRECTS_MAX) {
                 // During an election, two nodes may each name the other as the leader.
                 throw new IOException(name + " was redirected more than " + REDIRECTS_MAX + " times.");
@@ -168,7 +182,8 @@ final class HttpSession {
             builder.setHeader("cookie", String.join("; ", cookies.values()));
         }
         script.headers.forEach((name, value) -> {
-            if (script.names.stream().allMatch(saved -> values.containsKey(saved) || !value.contains("{" + saved + "}"))) {
+            if (script.names.stream()
+                    .allMatch(saved -> values.containsKey(saved) || !value.contains("{" + saved + "}"))) {
                 builder.setHeader(name, fill(value));
             }
         });

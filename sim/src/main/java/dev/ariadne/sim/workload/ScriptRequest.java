@@ -1,15 +1,16 @@
 package dev.ariadne.sim.workload;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.Optional;
-import java.util.function.BiFunction;
 import com.google.common.base.Joiner;
 import dev.ariadne.sim.thread.SimThread;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+
 /** One request of an {@link HttpScript}, and the checks of its response. Its texts still contain their placeholders. */
 final class ScriptRequest {
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
@@ -61,7 +62,8 @@ final class ScriptRequest {
     /** Applies the checks in order, and returns the first mismatch. */
     Optional<Mismatch> check(HttpSession.Response response, HttpSession session) {
         if (!accepts(response.status())) {
-            String expected = statuses.isEmpty() ? "from 200 to 299" : Joiner.on(" or ").join(statuses);
+            String expected =
+                    statuses.isEmpty() ? "from 200 to 299" : Joiner.on(" or ").join(statuses);
             return Optional.of(new Mismatch(response + ", but the status must be " + expected + ".", declaration));
         }
         for (Check check : checks) {

@@ -1,23 +1,25 @@
 package dev.ariadne.sim.workload;
 
-import java.util.List;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import java.net.http.HttpClient;
-import java.net.HttpURLConnection;
-import dev.ariadne.sim.thread.SimThread;
+import static com.google.common.base.Preconditions.checkState;
+
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.HttpSession.Response;
 import dev.ariadne.sim.workload.ScriptRequest.Mismatch;
-import static com.google.common.base.Preconditions.checkState;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Runs an {@link HttpScript}, and decides whether a response is a success, an ordinary failure ({@code IOException}) or wrong ({@code
  * AssertionError}). Times are nanoseconds.
@@ -73,15 +75,22 @@ final class ScriptRunner implements Workload.Operation {
     }
 
     ScriptRunner(HttpScript script, Context context) {
-        checkState(!script.requests.isEmpty(), "The script for %s has no request. Add one with get, post or put.", script.base);
-        checkState(!script.isDurable || !script.finalRequests.isEmpty(), "A request must follow afterRecovery or afterPowerLoss in the script for %s.", script.base);
+        checkState(
+                !script.requests.isEmpty(),
+                "The script for %s has no request. Add one with get, post or put.",
+                script.base);
+        checkState(
+                !script.isDurable || !script.finalRequests.isEmpty(),
+                "A request must follow afterRecovery or afterPowerLoss in the script for %s.",
+                script.base);
         this.script = script;
         this.context = context;
     }
 
     @Override
     public void run(String id) throws IOException, InterruptedException {
-        Progress progress = SimThread.simulate(() -> operations.computeIfAbsent(id, any -> new Progress(new HttpSession(script, client, id))));
+        Progress progress = SimThread.simulate(
+                () -> operations.computeIfAbsent(id, any -> new Progress(new HttpSession(script, client, id))));
         if (SimThread.simulate(context.faultsAreActive::getAsBoolean)) {
             progress.pendingSince = now();
         }
@@ -140,7 +149,9 @@ final class ScriptRunner implements Workload.Operation {
                 && response.body().isEmpty()
                 && request.checks.isEmpty()
                 && mustExist(request, progress)) {
-            warn(request + " returned 200 with an empty body after an acknowledged write. Check the body with expect, or allow any body with expect(\"\").");
+            warn(
+                    request
+                            + " returned 200 with an empty body after an acknowledged write. Check the body with expect, or allow any body with expect(\"\").");
         }
     }
 
@@ -152,16 +163,19 @@ final class ScriptRunner implements Workload.Operation {
         if (response.isNotFound() && ((request.isWrite() && response.isSeeOther()) || mustExist(request, progress))) {
             Response write = progress.write;
             Mismatch loss = new Mismatch(
-                    response + ", although the service had acknowledged " + (write == null || response.isSeeOther() ? "the write" : write.request()) + ".",
+                    response + ", although the service had acknowledged "
+                            + (write == null || response.isSeeOther() ? "the write" : write.request()) + ".",
                     request.declaration);
             if (write == null || write.status() != HttpURLConnection.HTTP_ACCEPTED) {
                 if (script.isDurable) {
                     throw loss.toAssertion("");
                 }
-                warn(request + " returned " + response.status() + " after an acknowledged write."
-                        + " Add expectStatus to the request to make that a failure, or eventually() if the write may become visible later.");
+                warn(
+                        request + " returned " + response.status() + " after an acknowledged write."
+                                + " Add expectStatus to the request to make that a failure, or eventually() if the write may become visible later.");
             }
-            boolean mayHaveForgotten = !script.isDurable && SimThread.simulate(context.starts::getAsLong) != progress.startsBefore;
+            boolean mayHaveForgotten =
+                    !script.isDurable && SimThread.simulate(context.starts::getAsLong) != progress.startsBefore;
             if (!request.isWrite() && !mayHaveForgotten && !context.equals(Context.UNKNOWN)) {
                 return pending(response, loss, progress);
             }
@@ -181,7 +195,8 @@ final class ScriptRunner implements Workload.Operation {
         // A request of an abandoned attempt can still arrive.
         return progress.write != null
                 && earlier.stream().noneMatch(ScriptRequest::isDelete)
-                && script.requests.subList(progress.next + 1, progress.furthest + 1).stream().noneMatch(ScriptRequest::isWrite);
+                && script.requests.subList(progress.next + 1, progress.furthest + 1).stream()
+                        .noneMatch(ScriptRequest::isWrite);
     }
 
     /** Like {@link #rejected}, for a response that may still become right. */
@@ -190,7 +205,8 @@ final class ScriptRunner implements Workload.Operation {
             progress.isPending = true;
             progress.pendingSince = now();
         } else if (now() - progress.pendingSince >= context.patience.toNanos()) {
-            throw mismatch.toAssertion(" The response was still wrong after " + context.patience.toSeconds() + " s without faults.");
+            throw mismatch.toAssertion(
+                    " The response was still wrong after " + context.patience.toSeconds() + " s without faults.");
         }
         return new IOException(response.toString());
     }
@@ -217,13 +233,15 @@ final class ScriptRunner implements Workload.Operation {
                     && script.requests.stream().skip(progress.next).noneMatch(ScriptRequest::isWrite);
             repeat(limit, () -> {
                 // A remaining read may save a value that a final request needs.
-                while (progress.isPending || (isAcknowledged && !progress.mustStartOver && progress.next < script.requests.size())) {
+                while (progress.isPending
+                        || (isAcknowledged && !progress.mustStartOver && progress.next < script.requests.size())) {
                     sendNext(progress);
                     progress.next++;
                 }
             });
             if (isAcknowledged && progress.session.hasSaved(script.namesOfOperation)) {
-                String suffix = " The service had acknowledged the writes of " + operation.getKey() + ", and this request checked them after " + event + ".";
+                String suffix = " The service had acknowledged the writes of " + operation.getKey()
+                        + ", and this request checked them after " + event + ".";
                 for (ScriptRequest request : script.finalRequests) {
                     repeat(limit, () -> sendFinal(request, progress, suffix));
                 }
@@ -231,7 +249,8 @@ final class ScriptRunner implements Workload.Operation {
         }
     }
 
-    private void sendFinal(ScriptRequest request, Progress progress, String suffix) throws IOException, InterruptedException {
+    private void sendFinal(ScriptRequest request, Progress progress, String suffix)
+            throws IOException, InterruptedException {
         Response response = send(request, progress);
         Mismatch mismatch = request.check(response, progress.session).orElse(null);
         if (mismatch == null) {

@@ -16,13 +16,17 @@ class LongSeedsTest {
     @Test
     void a_seed_shows_its_simulated_time_and_busiest_thread_only_while_it_takes_long() {
         LongSeeds seeds = new LongSeeds("ShopTest.sells", () -> realNanos, lines::add);
-        Plays.pass(7, seeds.watching(sim -> {
-            sim.server("shop", Ticker.class).onPrint(line -> {
-                realNanos += 1_000_000_000;
-                seeds.sample();
-            });
-            sim.runFor(Duration.ofMillis(30));
-        }, "warm-up"));
+        Plays.pass(
+                7,
+                seeds.watching(
+                        sim -> {
+                            sim.server("shop", Ticker.class).onPrint(line -> {
+                                realNanos += 1_000_000_000;
+                                seeds.sample();
+                            });
+                            sim.runFor(Duration.ofMillis(30));
+                        },
+                        "warm-up"));
         realNanos *= 10;
         seeds.sample();
 

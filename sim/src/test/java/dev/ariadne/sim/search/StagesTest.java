@@ -161,12 +161,14 @@ class StagesTest {
         otherFile.dependsOn("b");
         SweepProgress otherRun = new SweepProgress(lines);
         otherRun.calmRunEnded(1, "another hash");
-        SweepProgress ofLastRelease = new SweepProgress(lines.stream().takeWhile(line -> !line.startsWith("row")).toList());
+        SweepProgress ofLastRelease = new SweepProgress(
+                lines.stream().takeWhile(line -> !line.startsWith("row")).toList());
         SweepProgress truncated = new SweepProgress(lines.subList(0, lines.size() - 1));
 
         assertThat(firstStageAfter(same).isComplete()).isTrue();
         for (SweepProgress outdated : List.of(otherFile, otherRun, ofLastRelease, truncated)) {
-            assertThat(firstStageAfter(outdated)).isEqualTo(new StageCounts.StageReport(Stage.EFFECTS, 3, 0, 0, false, 3));
+            assertThat(firstStageAfter(outdated))
+                    .isEqualTo(new StageCounts.StageReport(Stage.EFFECTS, 3, 0, 0, false, 3));
         }
     }
 
@@ -179,7 +181,8 @@ class StagesTest {
         first.tried(trials.get(0), true);
         earlier.planned(trials.get(1), List.of(trials.get(0)));
         earlier.save();
-        StageCounts later = new StageCounts(new SweepProgress(first.text().lines().toList()));
+        StageCounts later =
+                new StageCounts(new SweepProgress(first.text().lines().toList()));
         later.planned(trials.get(0));
 
         assertThat(later.leadsToOpenTrials(trials.get(0))).isTrue();

@@ -1,10 +1,10 @@
 package dev.ariadne.kvstore.internal.http;
 
-import java.util.function.Predicate;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +16,17 @@ final class UnsupportedHeaders {
      * @param harmless the only value that is accepted
      * @param methods selects the methods for which the header has a meaning
      */
-    private record Rule(String name, @Nullable String harmless, Predicate<HttpMethod> methods, int status, String remedy) {}
+    private record Rule(
+            String name, @Nullable String harmless, Predicate<HttpMethod> methods, int status, String remedy) {}
 
     private static final List<Rule> RULES = List.of(
             new Rule("Transfer-Encoding", "chunked", any -> true, 501, "use only chunked"),
-            new Rule("Content-Encoding", "identity", List.of(HttpMethod.PUT, HttpMethod.POST)::contains, 415, "send the body without this header"),
+            new Rule(
+                    "Content-Encoding",
+                    "identity",
+                    List.of(HttpMethod.PUT, HttpMethod.POST)::contains,
+                    415,
+                    "send the body without this header"),
             new Rule("Content-Range", null, HttpMethod.PUT::equals, 400, "send the whole value"));
 
     private UnsupportedHeaders() {}

@@ -107,9 +107,16 @@ class HttpProtocolTest implements EmptyBackend {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Idempotency-Key: \"a\"", "If-Unmodified-Since: Sat, 29 Oct 1994 19:43:31 GMT", "If: ([\"7\"])", "X-HTTP-Method-Override: DELETE"})
+    @ValueSource(
+            strings = {
+                "Idempotency-Key: \"a\"",
+                "If-Unmodified-Since: Sat, 29 Oct 1994 19:43:31 GMT",
+                "If: ([\"7\"])",
+                "X-HTTP-Method-Override: DELETE"
+            })
     void header_that_http_lets_a_server_ignore_has_no_effect(String header) {
-        assertThat(say("PUT /v1/kv/a HTTP/1.1\r\nHost: a\r\n" + header + "\r\n\r\n")).startsWith(MET + "204 ");
+        assertThat(say("PUT /v1/kv/a HTTP/1.1\r\nHost: a\r\n" + header + "\r\n\r\n"))
+                .startsWith(MET + "204 ");
         assertThat(asked).isEqualTo(new Put(Bytes.utf8("a"), Bytes.EMPTY));
     }
 

@@ -123,12 +123,15 @@ public final class CodeSite {
 
     /** Returns the name that this site would have at another source line. */
     public String nameAt(StackTraceElement other) {
-        return other.equals(frame) ? name : nameOf(other) + name.substring(nameOf(frame).length());
+        return other.equals(frame)
+                ? name
+                : nameOf(other) + name.substring(nameOf(frame).length());
     }
 
     /** Returns the name of the first site of a source line. */
     public static String nameOf(StackTraceElement line) {
-        return (line.getClassName() + "." + line.getMethodName() + ":" + Math.max(0, line.getLineNumber())).replace(' ', '_');
+        return (line.getClassName() + "." + line.getMethodName() + ":" + Math.max(0, line.getLineNumber()))
+                .replace(' ', '_');
     }
 
     /** Returns the class, method and source line. */

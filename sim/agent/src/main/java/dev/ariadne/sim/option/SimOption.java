@@ -73,8 +73,13 @@ public enum SimOption {
             "3,7",
             "Keeps only these [episodes](api.md#deprecated-methods) of the seed, which are deprecated. `-Dsim.faults` then numbers the faults of these episodes."),
     PLAN("sim.plan", PATH, REPLAY, "FILE", "Replays a plan, such as an edited `SEED.plan`."),
-    VERIFY("sim.verify", PATH, REPLAY, "FILE", "[Checks a fix](failures.md#is-it-fixed) with the plan of a failure, its faults at neighbouring steps, and other seeds."),
- WITHOUT(
+    VERIFY(
+            "sim.verify",
+            PATH,
+            REPLAY,
+            "FILE",
+            "[Checks a fix](failures.md#is-it-fixed) with the plan of a failure, its faults at neighbouring steps, and other seeds."),
+    WITHOUT(
             "sim.without",
             NUMBER,
             REPLAY,

@@ -1,17 +1,18 @@
 package dev.ariadne.sim.agent.bytecode;
 
-import java.util.List;
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Label;
+
 /**
  * The source lines of the methods that have one name, each with a fingerprint that does not change when the line moves.
  *
@@ -33,12 +34,19 @@ public record MethodLines(String className, String method, List<Line> lines) {
     public static List<MethodLines> of(byte[] classFile) {
         Map<String, Map<Integer, Integer>> methods = new LinkedHashMap<>();
         ClassReader reader = new ClassReader(classFile);
-        reader.accept(new ClassVisitor(Opcodes.ASM9) {
-            @Override
-            public MethodVisitor visitMethod(int access, String name, String descriptor, @Nullable String signature, String @Nullable [] exceptions) {
-                return new Fingerprinter(methods.computeIfAbsent(name, any -> new TreeMap<>()));
-            }
-        }, ClassReader.SKIP_FRAMES);
+        reader.accept(
+                new ClassVisitor(Opcodes.ASM9) {
+                    @Override
+                    public MethodVisitor visitMethod(
+                            int access,
+                            String name,
+                            String descriptor,
+                            @Nullable String signature,
+                            String @Nullable [] exceptions) {
+                        return new Fingerprinter(methods.computeIfAbsent(name, any -> new TreeMap<>()));
+                    }
+                },
+                ClassReader.SKIP_FRAMES);
         List<MethodLines> all = new ArrayList<>();
         methods.forEach((name, fingerprints) -> {
             List<Line> lines = new ArrayList<>();
@@ -87,7 +95,8 @@ public record MethodLines(String className, String method, List<Line> lines) {
         }
 
         private void add(String text) {
-            fingerprints.computeIfPresent(line, (any, hash) -> Math.floorMod(31 * hash + text.hashCode(), FINGERPRINTS));
+            fingerprints.computeIfPresent(
+                    line, (any, hash) -> Math.floorMod(31 * hash + text.hashCode(), FINGERPRINTS));
         }
     }
 }

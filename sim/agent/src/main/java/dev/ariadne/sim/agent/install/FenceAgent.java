@@ -1,20 +1,20 @@
 package dev.ariadne.sim.agent.install;
 
-import java.util.LinkedHashSet;
-import java.util.stream.Stream;
-import java.io.File;
 import dev.ariadne.sim.agent.HookClasses;
 import dev.ariadne.sim.agent.rules.JdkRequirements;
 import dev.ariadne.sim.library.DockerClients;
+import java.io.File;
 import java.io.IOException;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.security.ProtectionDomain;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -114,7 +114,8 @@ public final class FenceAgent implements ClassFileTransformer {
         callBackup(code, "deletes", OBJECT);
     });
 
-    private static final List<Check> OF_JDK = Stream.of(OF_SERVERS, OF_FILES, IS_UNIX ? List.of(OF_SECURE_STREAM) : List.<Check>of())
+    private static final List<Check> OF_JDK = Stream.of(
+                    OF_SERVERS, OF_FILES, IS_UNIX ? List.of(OF_SECURE_STREAM) : List.<Check>of())
             .flatMap(List::stream)
             .toList();
 
@@ -139,8 +140,8 @@ public final class FenceAgent implements ClassFileTransformer {
         instrumentation.addTransformer(agent, true);
         instrumentation.retransformClasses(classes.toArray(Class<?>[]::new));
         if (!agent.inserted.containsAll(OF_JDK)) {
-            throw new IllegalStateException("Cannot keep the tests away from real servers and files on JDK " + Runtime.version()
-                    + ". Use " + JdkRequirements.SUPPORTED + ".");
+            throw new IllegalStateException("Cannot keep the tests away from real servers and files on JDK "
+                    + Runtime.version() + ". Use " + JdkRequirements.SUPPORTED + ".");
         }
     }
 

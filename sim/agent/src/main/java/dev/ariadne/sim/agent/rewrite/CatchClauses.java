@@ -1,17 +1,18 @@
 package dev.ariadne.sim.agent.rewrite;
 
-import java.util.List;
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.LinkedHashMap;
-import java.util.Set;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+
 /** Finds the catch clauses that a programmer has written, at the lines under which {@link LineReports} reports them. */
 public final class CatchClauses extends ClassVisitor {
     private final String className;
@@ -99,7 +100,8 @@ public final class CatchClauses extends ClassVisitor {
         public void visitEnd() {
             types.forEach((handler, type) -> {
                 int first = lines.getOrDefault(handler, 0);
-                if (first > 0 && (!type.equals("java/lang/Throwable") || !hasGeneratedClauses || named.contains(handler))) {
+                if (first > 0
+                        && (!type.equals("java/lang/Throwable") || !hasGeneratedClauses || named.contains(handler))) {
                     found.add(new StackTraceElement(className, method, source, first));
                 }
             });

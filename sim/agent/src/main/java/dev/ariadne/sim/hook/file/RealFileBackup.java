@@ -1,19 +1,21 @@
 package dev.ariadne.sim.hook.file;
 
-import java.util.List;
-import java.util.Set;
-import java.util.Objects;
-import java.util.stream.Stream;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import java.nio.file.StandardCopyOption;
-import java.util.HashSet;
+
+import java.io.IOException;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Copies each real file before a test on a plain JVM first changes it, so that the parent process can undo the change. A simulated run cannot predict
  * the changes, because it hides most files outside the project, and ends at a call that is not simulated.
@@ -35,7 +37,12 @@ public final class RealFileBackup {
 
     /** @param ignored the files and folders whose changes are permanent */
     public static void start(Path backup, Path project, List<Path> ignored) {
-        scope = new Scope(resolved(backup), resolved(project), Stream.concat(Stream.of(backup), ignored.stream()).map(RealFileBackup::resolved).toList());
+        scope = new Scope(
+                resolved(backup),
+                resolved(project),
+                Stream.concat(Stream.of(backup), ignored.stream())
+                        .map(RealFileBackup::resolved)
+                        .toList());
     }
 
     // Each file is a Path, a File or a String.
@@ -119,10 +126,14 @@ public final class RealFileBackup {
     private static synchronized void save(Path path, boolean isAbsent) throws IOException {
         Scope current = scope;
         // Several JVMs and modules can add their coverage to one file of JaCoCo.
-        if (current == null || SEEN.contains(path) || path.toString().endsWith(".exec") || current.ignored().stream().anyMatch(path::startsWith)) {
+        if (current == null
+                || SEEN.contains(path)
+                || path.toString().endsWith(".exec")
+                || current.ignored().stream().anyMatch(path::startsWith)) {
             return;
         }
-        boolean isNew = isAbsent || Stream.iterate(path, Objects::nonNull, Path::getParent).anyMatch(CREATED::contains);
+        boolean isNew = isAbsent
+                || Stream.iterate(path, Objects::nonNull, Path::getParent).anyMatch(CREATED::contains);
         if (!isNew || path.startsWith(current.project())) {
             try {
                 record(current.backup(), path, isNew);
@@ -143,7 +154,8 @@ public final class RealFileBackup {
         String name = path.toString();
         Path folder = backup.resolve(Integer.toHexString(name.hashCode()));
         while (Files.exists(folder)) {
-            if (Files.exists(folder.resolve(PATH)) && Files.readString(folder.resolve(PATH)).equals(name)) {
+            if (Files.exists(folder.resolve(PATH))
+                    && Files.readString(folder.resolve(PATH)).equals(name)) {
                 return;
             }
             folder = Path.of(folder + "+");
@@ -152,7 +164,10 @@ public final class RealFileBackup {
         if (!isNew) {
             Files.copy(path, folder.resolve(BEFORE), StandardCopyOption.COPY_ATTRIBUTES, NOFOLLOW_LINKS);
         }
-        Files.move(Files.writeString(folder.resolve("unfinished"), name), folder.resolve(PATH), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(
+                Files.writeString(folder.resolve("unfinished"), name),
+                folder.resolve(PATH),
+                StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Resolves the links in a file's parent. Returns null for another file system, and for an argument that the JDK will reject. */
@@ -169,7 +184,9 @@ public final class RealFileBackup {
 
     private static Path inResolvedParent(Path path) {
         Path parent = path.getParent();
-        return parent == null ? path : resolved(parent).resolve(path.getFileName()).normalize();
+        return parent == null
+                ? path
+                : resolved(parent).resolve(path.getFileName()).normalize();
     }
 
     private static Path resolved(Path path) {

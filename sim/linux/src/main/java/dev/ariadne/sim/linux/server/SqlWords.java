@@ -1,10 +1,11 @@
 package dev.ariadne.sim.linux.server;
 
 import java.util.List;
-import java.util.Set;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * Finds the possible writes of a SQL request that the server's response does not report. An unknown function counts as a write, because a needless
  * fault costs only one run, whereas a missed commit makes the sweep's coverage untrue.
@@ -72,7 +73,8 @@ public final class SqlWords {
         if (!isName || BEFORE_TABLE_OR_TYPE.contains(at(index - (hasSchema ? 3 : 1)))) {
             return false;
         }
-        return (hasSchema && !at(index - 2).equals("pg_catalog")) || !(KEYWORDS.contains(name) || BUILT_IN.contains(name));
+        return (hasSchema && !at(index - 2).equals("pg_catalog"))
+                || !(KEYWORDS.contains(name) || BUILT_IN.contains(name));
     }
 
     /** The start of the request is like the end of an earlier statement. */

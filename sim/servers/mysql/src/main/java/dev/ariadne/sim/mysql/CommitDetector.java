@@ -1,8 +1,9 @@
 package dev.ariadne.sim.mysql;
 
-import java.util.regex.Pattern;
 import dev.ariadne.sim.linux.server.SqlWords;
 import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
 /** Detects the requests of one connection that may commit a change. The number of affected rows omits the writes of routines and of schema changes. */
 final class CommitDetector {
     /** The server executes a comment that begins with an exclamation mark, so only the start of such a comment is skipped. */
@@ -27,8 +28,10 @@ final class CommitDetector {
 
     /** @param sql the statements of the request; empty for other commands */
     void request(String sql) {
-        SqlWords words = new SqlWords(
-                TOKEN.matcher(sql).results().filter(token -> token.group(1) == null).map(MatchResult::group));
+        SqlWords words = new SqlWords(TOKEN.matcher(sql)
+                .results()
+                .filter(token -> token.group(1) == null)
+                .map(MatchResult::group));
         // A procedure can commit at any point, even if it then fails or leaves another transaction open.
         boolean runsHiddenStatements = words.hasStatement("call", "execute");
         mayWrite = runsHiddenStatements || words.callsUnknownFunction();

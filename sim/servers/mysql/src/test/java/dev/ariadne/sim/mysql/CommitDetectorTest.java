@@ -1,8 +1,10 @@
 package dev.ariadne.sim.mysql;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class CommitDetectorTest {
     private final CommitDetector detector = new CommitDetector();
 

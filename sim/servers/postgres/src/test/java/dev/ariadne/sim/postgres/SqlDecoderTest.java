@@ -107,7 +107,9 @@ class SqlDecoderTest {
                         "SELECT id, body FROM queue.pop ('jobs')",
                         "select * from pay($1) as result")
                 .rejects("select count(*) from orders", "select id from orders where id in (1, 2)", "select (1)")
-                .rejects("select 'pay(1)', now() -- pay(2)", "with t (n) as (select 1) select n::bit(3) from t for update");
+                .rejects(
+                        "select 'pay(1)', now() -- pay(2)",
+                        "with t (n) as (select 1) select n::bit(3) from t for update");
         assertThat(commits(connected(), "select transfer(1, 2)", "SELECT 1", 'T'))
                 .isFalse();
     }
@@ -117,7 +119,8 @@ class SqlDecoderTest {
         String error = "ESERROR\0CP0001\0Mfailed\0\0";
         assertThat(commits("call pay(1)", "CCALL\0", "ZI")).isTrue();
         assertThat(commits("call pay(1)", error, "ZI")).isTrue();
-        assertThat(commits("do $$ begin commit; raise 'failed'; end $$", error, "ZI")).isTrue();
+        assertThat(commits("do $$ begin commit; raise 'failed'; end $$", error, "ZI"))
+                .isTrue();
         assertThat(commits("select pay(1)", error, "ZI")).isFalse();
         assertThat(commits("commit; begin", "CCOMMIT\0", "CBEGIN\0", "ZT")).isTrue();
         assertThat(commits("commit prepared 'a'", "CCOMMIT PREPARED\0", "ZI")).isTrue();
