@@ -50,7 +50,7 @@ class ReportsTest {
                         .replaceAll(" +# on commit .*", "")
                         .replaceAll("[\\w/]*target/sim/", "target/sim/")
                         .replaceAll("(?m)^Replay: .*? '?-Dsim\\.(seed|plan)", "Replay: COMMAND -Dsim.$1")
-.replaceAll("(?m)^Verify: .*? '?-Dsim\\.verify", "Verify: COMMAND -Dsim.verify")
+                        .replaceAll("(?m)^Verify: .*? '?-Dsim\\.verify", "Verify: COMMAND -Dsim.verify")
                 + "\n";
         Path file = FOLDER.resolve(method + ".txt");
         if (Boolean.getBoolean("docs.update")) {

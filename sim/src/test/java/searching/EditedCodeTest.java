@@ -142,7 +142,8 @@ class EditedCodeTest {
 
         assertThat(SAMPLES.report("pays", "plan=" + plan)).contains("is inconclusive", "Till.java:14", "-Dsim.verify=");
         assertThat(SAMPLES.report("pays", "verify=" + plan, "shrink=0"))
-                .startsWith("Not fixed: the plan passes, but the same fault at a neighbouring step fails.");
+                .startsWith(
+                        "The fix is not verified: the plan passes, but the same fault at a neighbouring step fails.");
     }
 
     @Test

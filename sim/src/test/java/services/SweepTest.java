@@ -181,7 +181,8 @@ class SweepTest {
 
         assertThat(samples.failures("correct", options)).isEmpty();
         assertThat(samples.summary("correct")).containsPattern("Stage 1 is complete: .* in earlier jobs");
-        assertThat(faults("tried")).containsAll(triedFirst).hasSizeGreaterThan(triedFirst.size());
+        assertThat(faults("tried")).isNotEmpty().noneMatch(fault -> fault.contains("kill"));
+        assertThat(faults("triedInEarlierJobs")).isEqualTo(triedFirst);
 
         assertThat(samples.failures("correct", "seeds=8", "progress=" + folder, "holdMillis=15"))
                 .isEmpty();

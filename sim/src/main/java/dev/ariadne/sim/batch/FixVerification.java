@@ -24,6 +24,7 @@ import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.settings.Seeds;
 import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks whether a change has fixed the failure of a plan. A wrong fix often only moves the bug, so a passing replay is followed by the plan's faults at
- * {@linkplain Neighbours neighbouring steps}, by the plan with other random choices, by new seeds, and by the test's usual search.
+ * {@linkplain Neighbours neighbouring steps}, by the plan with other random choices or repeated faults, by new seeds, and by the test's usual search.
  */
 final class FixVerification {
     /** The number of a plan's last lines that are moved. The same number of missed lines is moved too. */
@@ -43,11 +44,15 @@ final class FixVerification {
 
     private static final int NEIGHBOURS_MAX = 40;
     private static final int RESEEDS = 10;
+    private static final int REPEATING_RUNS = 40;
 
     /** The new seeds begin here, so that they differ from those of the usual search. */
     private static final long FIRST_NEW_SEED = 1_000_001;
 
     private static final long SEEDS_MAX = 100_000;
+
+    /** The failure may also be another bug, so the message does not claim that the fix is wrong. */
+    private static final String NOT_VERIFIED = "The fix is not verified: ";
 
     private final Runner runner;
     private final Options options;
@@ -101,22 +106,24 @@ final class FixVerification {
                         ? "the plan"
                         : "the plan, of which " + Sentences.count(missed.size(), "line") + " did not happen");
         tryNeighbours(sim, missed);
-        tryOtherChoices();
-        tryNewSeeds();
-        try {
-            batch.check();
-        } catch (SimFailure failure) {
-            throw failure.withLine(0, "Not fixed: the plan passes, but the test's usual search fails.");
-        }
-        requireTime();
-        passed.add("the test's usual search, whose summary is above");
         RunResult renewed = missed.isEmpty() ? replay : runner.run(plan.seed(), plan);
-        List<TimedFault> lost = SavedPlans.missedLines(plan, requirePass(renewed, "the renewed plan fails"));
+        Sim ofRenewed = requirePass(renewed, "the renewed plan fails");
+        List<TimedFault> lost = SavedPlans.missedLines(plan, ofRenewed);
         List<TimedFault> faults = Switches.otherFaults(plan);
         if (!faults.isEmpty() && lost.containsAll(faults)) {
             throw unverified(
                     "none of the plan's faults can happen any more. Check that the plan belongs to this test, and that the test still requests faults");
         }
+        tryOtherChoices();
+        tryRepetitions(ofRenewed);
+        tryNewSeeds();
+        try {
+            batch.check();
+        } catch (SimFailure failure) {
+            throw failure.withLine(0, NOT_VERIFIED + "the plan passes, but the test's usual search fails.");
+        }
+        requireTime();
+        passed.add("the test's usual search, whose summary is above");
         System.out.println(runner.folder.test() + ": the fix is verified. These runs passed:");
         passed.forEach(line -> System.out.println("  " + line));
         if (!lost.isEmpty()) {
@@ -207,6 +214,22 @@ final class FixVerification {
         passed.add(RESEEDS + " runs of the plan with other delays and thread switches");
     }
 
+    private void tryRepetitions(Sim replay) {
+        Draws draws = Draws.of(plan.seed(), "verify");
+        List<Branch> runs = new ArrayList<>();
+        for (int i = 0; i < REPEATING_RUNS; i++) {
+            List<TimedFault> copies = Neighbours.repetitions(replay.nemesis().history(), draws);
+            if (!copies.isEmpty()) {
+                runs.add(Branch.replaying(plan.withSortedFaults(
+                        Stream.concat(plan.faults().stream(), copies.stream()).toList())));
+            }
+        }
+        if (!runs.isEmpty()) {
+            runAll(runs, "the plan passes, but fails if its faults are repeated", run -> {});
+            passed.add(Sentences.count(runs.size(), "run") + " with repeated faults");
+        }
+    }
+
     private void tryNewSeeds() {
         long count = number(KeptPlans.SEEDS_KNOB);
         if (count > 0) {
@@ -246,7 +269,7 @@ final class FixVerification {
                 .ofBatch(run);
         throw FailureReport.publish(
                         kept.addTo(diagnosis, number(KeptPlans.SEEDS_KNOB), number(KeptPlans.RUNS_KNOB)), runner)
-                .withLine(0, "Not fixed: " + ifFailed + ".");
+                .withLine(0, NOT_VERIFIED + ifFailed + ".");
     }
 
     private void requireTime() {
@@ -256,7 +279,7 @@ final class FixVerification {
     }
 
     private SimFailure unverified(String reason) {
-        List<String> lines = new ArrayList<>(List.of("The fix is not verified: " + reason + ".", "These runs passed:"));
+        List<String> lines = new ArrayList<>(List.of(NOT_VERIFIED + reason + ".", "These runs passed:"));
         passed.forEach(line -> lines.add("  " + line));
         return new SimFailure(lines, null);
     }

@@ -1,8 +1,13 @@
 package dev.ariadne.sim.batch;
 
+import com.google.common.collect.Streams;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultHistory;
+import dev.ariadne.sim.nemesis.FaultHistory.Begun;
+import dev.ariadne.sim.nemesis.FaultHistory.Window;
+import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
@@ -10,6 +15,8 @@ import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.schedule.StepVisits;
 import dev.ariadne.sim.schedule.Switch;
+import dev.ariadne.sim.world.Draws;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
@@ -19,6 +26,9 @@ import java.util.stream.Stream;
 final class Neighbours {
     /** A fault that has no steps nearby, such as a fault of a {@code Host} program, moves by each of these times in both directions. */
     private static final List<Long> SHIFT_NANOS = List.of(100_000L, 1_000_000L, 10_000_000L, 100_000_000L);
+
+    private static final int REPETITIONS_MAX = 3;
+    private static final int OCTAVES = 6;
 
     private Neighbours() {}
 
@@ -62,6 +72,41 @@ final class Neighbours {
                         .filter(other -> other >= 0)
                         .map(other -> new TimedFault(other, fault))
                         .toList();
+    }
+
+    /**
+     * Returns up to three shorter copies of the faults in a run's last window, each soon after one of those faults. A wrong fix often survives one fault,
+     * but not a second one before it has recovered.
+     */
+    static List<TimedFault> repetitions(FaultHistory run, Draws draws) {
+        long last = run.begun().stream().mapToLong(Begun::time).max().orElse(-1);
+        Window window = Streams.findLast(run.windows().stream().filter(each -> each.from() <= last))
+                .orElse(null);
+        if (window == null) {
+            return List.of();
+        }
+        List<Begun> faults = run.begun().stream()
+                .filter(begun -> begun.time() >= window.from())
+                .toList();
+        FaultSpace.Timing timing = window.space().timing();
+        List<TimedFault> copies = new ArrayList<>();
+        for (int left = 1 + draws.nextInt(REPETITIONS_MAX); left > 0; left--) {
+            Fault fault = faults.get(draws.nextInt(faults.size())).fault();
+            Begun earlier = faults.get(draws.nextInt(faults.size()));
+            long time = (draws.nextBoolean() ? earlier.time() : earlier.end()) + randomPart(timing.outage(), draws);
+            if (time <= window.from() + timing.window()) {
+                copies.add(new TimedFault(
+                        time,
+                        FaultVariants.withDuration(
+                                fault, randomPart(fault.duration().orElse(0), draws))));
+            }
+        }
+        return copies;
+    }
+
+    /** Returns a positive time up to a limit, and prefers short times. */
+    private static long randomPart(long nanos, Draws draws) {
+        return 1 + draws.nextLong(Math.max(1, nanos >> draws.nextInt(OCTAVES)));
     }
 
     /** Returns the last pass of a step before a time, and its first pass from that time on. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.report;
 
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.search.OmittedSteps.Omitted;
@@ -213,7 +214,8 @@ public final class SweepSummary {
 
     private static Map<String, Object> json(StepReport step) {
         Map<String, Object> json = json(step.step());
-        json.put("tried", List.copyOf(step.tried()));
+        json.put("tried", List.copyOf(Sets.difference(step.tried(), step.resumed())));
+        json.put("triedInEarlierJobs", List.copyOf(step.resumed()));
         json.put("untried", List.copyOf(step.untried()));
         json.put("triedOnEarlierCode", List.copyOf(step.onEarlierCode()));
         return json;

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.search;
 
-import com.google.common.collect.Iterables;
 import dev.ariadne.sim.nemesis.FaultHistory.Window;
 import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.schedule.StepVisits;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -64,8 +64,7 @@ public final class OmittedSteps {
                 continue;
             }
             if (first.isPresent()) {
-                boolean isEarly =
-                        Iterables.getLast(visits.times()) <= first.get().from();
+                boolean isEarly = Collections.max(visits.times()) <= first.get().from();
                 add(visits, isEarly ? Reason.BEFORE_WINDOW : Reason.AFTER_WINDOW, run);
             } else if (run.inventory().isServer(machine) || visits.step().isDisk()) {
                 // The remaining steps are the requests with which a test prepares and checks its servers.
@@ -80,7 +79,7 @@ public final class OmittedSteps {
 
     private static Reason reasonIn(Window window, StepVisits visits) {
         FaultSpace space = window.space();
-        if (Iterables.getLast(visits.times()) < window.from()) {
+        if (Collections.max(visits.times()) < window.from()) {
             return Reason.BEFORE_WINDOW;
         } else if (visits.times().get(0) - window.from() >= space.timing().window()) {
             return Reason.AFTER_WINDOW;

@@ -33,10 +33,15 @@ public final class SweepCoverage {
     /**
      * The names of the faults that have begun at a step, and of the other faults that suit it.
      *
+     * @param resumed those tried faults that only earlier jobs have tried
      * @param onEarlierCode those untried faults that have passed before the code changed
      */
     public record StepReport(
-            Step step, SortedSet<String> tried, SortedSet<String> untried, SortedSet<String> onEarlierCode) {}
+            Step step,
+            SortedSet<String> tried,
+            SortedSet<String> resumed,
+            SortedSet<String> untried,
+            SortedSet<String> onEarlierCode) {}
 
     /** A wait in the user's code whose time never ran out. */
     public record UnexpiredTimeout(StackTraceElement line, long nanos) {}
@@ -108,7 +113,7 @@ public final class SweepCoverage {
     private StepReport reportOf(Trial.Goal goal) {
         return steps.computeIfAbsent(
                 goal.step().id(),
-                any -> new StepReport(goal.step(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>()));
+                any -> new StepReport(goal.step(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>()));
     }
 
     /** Adds a run that the sweep has chosen. Only such a run records its steps. */
@@ -149,9 +154,10 @@ public final class SweepCoverage {
             for (String label : step.untried) {
                 Age age = progress.ageOf(SweepProgress.keyOf(new Trial.Goal(step.step, label)));
                 if (age != Age.NEVER) {
-                    (age == Age.THIS_CODE ? step.tried : step.onEarlierCode).add(label);
+                    (age == Age.THIS_CODE ? step.resumed : step.onEarlierCode).add(label);
                 }
             }
+            step.tried.addAll(step.resumed);
             step.untried.removeAll(step.tried);
         }
     }
