@@ -69,6 +69,7 @@ class EditedCodeTest {
 
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
+        @SuppressWarnings("AddressSelection") // a machine has one address
         @SimTest(seeds = 8)
         void pays(Sim sim) {
             Machine till = sim.server("till", JavaProgram.classPath("Till", Path.of(System.getProperty(CLASSES))))
@@ -85,6 +86,11 @@ class EditedCodeTest {
             });
             sim.run(Faults.of(FaultKind.KILL).during(Duration.ofSeconds(1)).every(Duration.ofSeconds(1)));
             assertThat(till.readBytes("credits")).isEqualTo(till.readBytes("debits"));
+        }
+
+        @SimTest(seeds = 1)
+        void without_faults(Sim sim) {
+            sim.runFor(Duration.ofSeconds(1));
         }
 
         @SimTest(seeds = 8, plans = "stale.plan")
@@ -160,6 +166,11 @@ class EditedCodeTest {
         assertThat(SAMPLES.failures("pays", "plan=" + renewed)).isEmpty();
         compile("\n" + EXTRACTED);
         assertThat(SAMPLES.report("pays", "plan=" + renewed)).startsWith("Assertion failed");
+    }
+
+    @Test
+    void verification_fails_if_the_test_no_longer_injects_faults() {
+        assertThat(SAMPLES.report("without_faults", "verify=" + plan)).contains("none of the plan's faults can happen");
     }
 
     @Test

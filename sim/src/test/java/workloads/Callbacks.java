@@ -8,9 +8,12 @@ public final class Callbacks {
     private Callbacks() {}
 
     public static void insist(Runnable action) {
-        if (!holds(action) && !holds(action)) {
-            action.run();
+        for (int i = 0; i < 2; i++) {
+            if (holds(action)) {
+                return;
+            }
         }
+        action.run();
     }
 
     public static void retrySlowly(Runnable action) throws InterruptedException {

@@ -3,6 +3,7 @@ package workloads;
 import static dev.ariadne.sim.nemesis.FaultKind.BLACK_HOLE;
 import static dev.ariadne.sim.nemesis.FaultKind.KILL;
 import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -225,7 +226,7 @@ class GenericChecksTest {
     }
 
     static void closesBeforeARaisedLimit(Sim sim) {
-        circuitBreaker(sim, 880).recoveringWithin(ofSeconds(900));
+        circuitBreaker(sim, 880).recoveringWithin(ofMinutes(15));
         killServer(sim);
     }
 

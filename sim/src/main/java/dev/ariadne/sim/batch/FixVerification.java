@@ -54,6 +54,9 @@ final class FixVerification {
     /** The failure may also be another bug, so the message does not claim that the fix is wrong. */
     private static final String NOT_VERIFIED = "The fix is not verified: ";
 
+    private static final String OUT_OF_TIME =
+            "the time ran out. Raise or remove " + SimOption.TIME + " and " + SimOption.CPU;
+
     private final Runner runner;
     private final Options options;
     private final Plan given;
@@ -122,10 +125,12 @@ final class FixVerification {
         } catch (SimFailure failure) {
             throw failure.withLine(0, NOT_VERIFIED + "the plan passes, but the test's usual search fails.");
         }
-        requireTime();
+        if (!batch.outcome().omissions.isEmpty()) {
+            throw unverified(OUT_OF_TIME);
+        }
         passed.add("the test's usual search, whose summary is above");
-        System.out.println(runner.folder.test() + ": the fix is verified. These runs passed:");
-        passed.forEach(line -> System.out.println("  " + line));
+        printSuccess();
+
         if (!lost.isEmpty()) {
             System.out.println("The plan cannot be renewed, because the code has no place for this line: "
                     + PlanText.write(lost.get(0).fault()));
@@ -133,6 +138,15 @@ final class FixVerification {
             System.out.println(
                     "Replace your copy of the plan with this one, which uses the nearest steps of the changed code: "
                             + kept.write(plan.seed() + "-renewed", SavedPlans.of(renewed)));
+        }
+    }
+
+    private void printSuccess() {
+        System.out.println(runner.folder.test() + ": the fix is verified. These runs passed:");
+        passed.forEach(line -> System.out.println("  " + line));
+        if (batch.outcome().isExploring || batch.outcome().sweepObstacle != null) {
+            System.out.println("warning: The sweep has not tried all its faults on the changed code. Raise "
+                    + SimOption.SEEDS + " until it is complete.");
         }
     }
 
@@ -274,7 +288,7 @@ final class FixVerification {
 
     private void requireTime() {
         if (deadline.hasPassed()) {
-            throw unverified("the time ran out. Raise or remove " + SimOption.TIME + " and " + SimOption.CPU);
+            throw unverified(OUT_OF_TIME);
         }
     }
 

@@ -6,6 +6,7 @@ import com.google.common.collect.MultimapBuilder;
 import dev.ariadne.sim.agent.bytecode.MethodLines;
 import dev.ariadne.sim.agent.bytecode.MethodLines.Line;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +49,7 @@ public final class LineTable {
         private UserClass(String name, byte[] file) {
             this.file = file;
             List<MethodLines> earlier = saved.isEmpty() ? List.of() : saved.get(MethodLines.withoutNumbers(name));
-            matches = earlier.isEmpty() ? Map.of() : LineMatcher.match(MethodLines.of(file), earlier);
+            matches = earlier.isEmpty() ? Collections.emptyMap() : LineMatcher.match(MethodLines.of(file), earlier);
         }
 
         /** Returns a frame of this class as the plan names it, and records that its method has run. */

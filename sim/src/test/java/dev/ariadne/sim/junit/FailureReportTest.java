@@ -108,7 +108,7 @@ class FailureReportTest {
     void replay_command_repeats_the_shrunk_run() {
         String shown = messages("fails_elsewhere_with_fewer_crashes").get(0);
         String[] options = Pattern.compile("-Dsim\\.(\\S+=\\S+)")
-                .matcher(shown)
+                .matcher(Launches.find("(Replay: .*)", shown))
                 .results()
                 .map(option -> option.group(1))
                 .toArray(String[]::new);
