@@ -87,6 +87,27 @@ class GenericChecksTest {
         assertThat(topOfStack(run)).contains("Echo.call");
     }
 
+    static void keepsItsBackoff(Sim sim) {
+        against(sim, () -> {
+            AtomicInteger backoff = new AtomicInteger();
+            return id -> {
+                Thread.sleep(backoff.get());
+                try {
+                    Echo.once(id, TIMEOUT);
+                } catch (IOException e) {
+                    backoff.set(1_500);
+                    throw e;
+                }
+            };
+        });
+        killServer(sim);
+    }
+
+    @Test
+    void client_that_stays_slow_warns() {
+        assertThat(String.join("", warnings("keepsItsBackoff", 1))).contains("is still slow after the faults");
+    }
+
     /** Opens its port before it checks its lock file, so it is ready for a moment in each start. The argument is the lock's lifetime in seconds. */
     public static final class LockedServer {
         public static void main(String[] arguments) throws Exception {

@@ -47,6 +47,10 @@ class HttpScriptTest {
     }
 
     private static Sim run(String mode, Function<Machine, HttpScript> script, Consumer<Workload> settings) {
+        return run(mode, script, settings, 1);
+    }
+
+    private static Sim run(String mode, Function<Machine, HttpScript> script, Consumer<Workload> settings, long seed) {
         return Sim.play(
                 sim -> {
                     TestClasses classes = TestClasses.of(
@@ -58,7 +62,9 @@ class HttpScriptTest {
                                     sim.world().trace().probes()));
                     sim.atEnd(classes::close);
                     sim.accept(GenericCheck.PROGRAMMING_ERROR, "This must not hide a wrong response.");
-                    sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "The shop imitates outages.");
+                    if (!mode.equals("cold cache")) {
+                        sim.accept(GenericCheck.FAILURE_WITHOUT_FAULT, "The shop imitates outages.");
+                    }
                     Machine shop = sim.server("shop", classes.find(Shop.class), mode);
                     settings.accept(sim.workload("user", script.apply(shop))
                             .threads(1)
@@ -66,7 +72,7 @@ class HttpScriptTest {
                             .recoveringWithin(ofSeconds(60)));
                     sim.run();
                 },
-                1,
+                seed,
                 Budget.USUAL,
                 new Trace());
     }
@@ -98,7 +104,8 @@ class HttpScriptTest {
     @Test
     void final_requests_find_lost_duplicate_and_unreadable_orders() {
         assertThat(result("unsynced", HttpScriptTest::durable)).contains("checked them after the final power loss");
-        assertThat(result("duplicates", HttpScriptTest::durable)).contains("\"book for user-2\" 2 times instead of 1");
+        assertThat(Runs.describe(run("duplicates", HttpScriptTest::durable, Workload::retrying, 2)))
+                .contains("\"book for user-2\" 2 times instead of 1", "after the recovery");
         assertThat(result("unreadable", HttpScriptTest::durable))
                 .contains("could not check its writes", "returned 500");
     }
@@ -141,8 +148,8 @@ class HttpScriptTest {
                                 .get("/orders/{id}")
                                 .saveBody("order")
                                 .get("/me")
-                                .expectJson("/cookies/0", "null")
-                                .expectJson("/token", "null")
+                                .expectJson("/cookies/0", "\"null\"")
+                                .expectJson("/token", "\"null\"")
                                 .post("/login", "{}")
                                 .withHeader("User", "{id}")
                                 .saveJson("cookie", "/cookies/0")
@@ -160,5 +167,33 @@ class HttpScriptTest {
     @Test
     void misspelled_placeholder_is_rejected() {
         assertThatThrownBy(() -> put().get("/orders/{order}")).hasMessageContaining("no earlier request saves");
+    }
+
+    private static HttpScript listed(Machine shop) {
+        return put().afterPowerLoss(shop).get("/orders").expectCount("book for {id}", 1);
+    }
+
+    @Test
+    void power_loss_precedes_the_reads_in_odd_seeds() {
+        assertThat(result("syncs on read", HttpScriptTest::listed)).contains("after the final power loss");
+    }
+
+    @Test
+    void final_check_is_repeated_after_idle_time() {
+        assertThat(result("duplicates later", HttpScriptTest::listed))
+                .contains("2 times", "after 180 s without requests");
+    }
+
+    @Test
+    void recurring_errors_of_the_final_check_warn() {
+        assertThat(result("cold cache", shop -> put().afterPowerLoss(shop).get("/orders/{id}")))
+                .startsWith("passed")
+                .contains("had to repeat", "returned 500");
+    }
+
+    @Test
+    void json_literal_does_not_match_a_string() {
+        assertThat(result("correct", shop -> put().get("/me").expectJson("/token", "null")))
+                .contains("has \"null\" at /token instead of null");
     }
 }

@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** An HTTP service that keeps each order in a file. The argument names its bug or its peculiarity. */
 public final class Shop {
     private final String mode;
+    private final long start = System.nanoTime();
     private final Path folder = Path.of("orders");
     private final Map<String, Integer> requests = new TreeMap<>();
 
@@ -59,8 +61,10 @@ public final class Shop {
             if (!quirk.startsWith("drops") && !(Files.exists(file) && Arrays.equals(Files.readAllBytes(file), order))) {
                 Files.write(quirk.equals("duplicates") ? folder.resolve("copy") : file, order);
             }
-            sync(file);
-            sync(folder);
+            if (!mode.equals("syncs on read")) {
+                sync(file);
+                sync(folder);
+            }
             reply(exchange, quirk.equals("duplicates") ? 503 : quirk.equals("busy") ? 409 : 200, "");
         } else if (method.equals("DELETE")) {
             reply(exchange, !Files.deleteIfExists(file) ? 404 : quirk.equals("busy") ? 503 : 204, "");
@@ -68,12 +72,19 @@ public final class Shop {
             StringBuilder all = new StringBuilder();
             try (Stream<Path> files = Files.list(folder)) {
                 for (Path each : files.toList()) {
+                    sync(each);
                     all.append(Files.readString(each, ISO_8859_1)).append('\n');
                 }
+            }
+            sync(folder);
+            if (mode.equals("duplicates later") && System.nanoTime() - start > TimeUnit.MINUTES.toNanos(2)) {
+                all.append("book for user-2");
             }
             reply(exchange, mode.equals("unreadable") ? 500 : 200, all.toString());
         } else if (quirk.endsWith("busy")) {
             reply(exchange, 429, "");
+        } else if (isFirst && mode.equals("cold cache")) {
+            reply(exchange, 500, "");
         } else if (quirk.equals("lags") || !Files.exists(file)) {
             reply(exchange, 404, "");
         } else {

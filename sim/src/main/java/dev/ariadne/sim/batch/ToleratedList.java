@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class ToleratedList {
     private static final int ENTRIES_MAX = 5;
     private static final int WIDTH = 200;
-    private static final Set<Kind> GAPS = EnumSet.of(Kind.UNREACHED_THRESHOLD, Kind.UNCALLED_METHODS);
+    private static final Set<Kind> GAPS =
+            EnumSet.of(Kind.UNREACHED_THRESHOLD, Kind.UNCALLED_METHODS, Kind.WORKLOAD_GAP);
 
     /** Bounds the memory for a program whose error messages never repeat. */
     private static final int ERRORS_MAX = 1_000;

@@ -13,9 +13,11 @@ public record Tolerated(Kind kind, String key, String description) {
     public enum Kind {
         SWALLOWED_WRITE_ERROR,
         ATTEMPT_WITHOUT_FAULT,
+        FINAL_CHECK_ERROR,
         UNCHECKED_EXCEPTION,
         ERROR_LOG,
         UNREACHED_THRESHOLD,
         UNCALLED_METHODS,
+        WORKLOAD_GAP,
     }
 }

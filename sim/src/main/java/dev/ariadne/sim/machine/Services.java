@@ -2,6 +2,7 @@ package dev.ariadne.sim.machine;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.process.MachineHooks;
 import dev.ariadne.sim.socket.Routing;
@@ -44,6 +45,11 @@ public final class Services {
     /** Returns the number of processes that a machine has started. */
     public static int incarnation(Machine machine) {
         return machine.incarnation();
+    }
+
+    /** Adds an error or a gap to the summary of the test. */
+    public static void tolerate(Machine machine, Tolerated entry) {
+        machine.machines().tolerate(entry);
     }
 
     /** Declares that a server is not ready while it recovers its data. The function must not affect the run. */

@@ -11,6 +11,9 @@ final class DenseRounds {
     /** More operations find more races for each boot, but make a failure more expensive to shrink. */
     private static final int OPERATIONS = 480;
 
+    /** The final check of a script reads the data of each operation up to three times. */
+    private static final int OPERATIONS_WITH_FINAL_CHECK = 60;
+
     private static final int ROUNDS_MIN = 5;
 
     /** Most races need only one operation in each thread, but some need a thread that returns for another. */
@@ -24,11 +27,13 @@ final class DenseRounds {
     private int arrived;
 
     /** Begins the first round. */
-    DenseRounds(DenseSchedule schedule, int threads, Draws draws) {
+    DenseRounds(DenseSchedule schedule, Workload workload, Draws draws) {
         this.schedule = schedule;
-        this.threads = threads;
+        threads = workload.threads;
+        boolean hasFinalCheck = workload.setup instanceof HttpScript script && script.isDurable;
+        int operations = hasFinalCheck ? OPERATIONS_WITH_FINAL_CHECK : OPERATIONS;
         operationsPerThread = OPERATIONS_PER_THREAD[draws.nextInt(OPERATIONS_PER_THREAD.length)];
-        left = Math.max(ROUNDS_MIN, OPERATIONS / (threads * operationsPerThread));
+        left = Math.max(ROUNDS_MIN, operations / (threads * operationsPerThread));
         schedule.beginRound(threads * operationsPerThread);
     }
 

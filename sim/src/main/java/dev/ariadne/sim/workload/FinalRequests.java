@@ -1,16 +1,28 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
+import dev.ariadne.sim.world.World;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Runs the final check of an {@link HttpScript} on the workload's machine, after its load has ended. */
 final class FinalRequests {
+    private static final Duration IDLE = Duration.ofMinutes(3);
+
+    /** Bounds the cost of the idle time for servers that poll or send heartbeats. */
+    private static final long IDLE_EVENTS_MAX = 20_000;
+
+    /** A restart or a stale connection explains the first errors of a check, but not errors that keep returning after successes. */
+    private static final int EXPLAINED_ERRORS_MAX = 2;
+
     private final Load load;
     private final ScriptRunner runner;
     private final Harness harness;
@@ -28,13 +40,64 @@ final class FinalRequests {
         if (!runner.needsFinalCheck()) {
             return;
         }
-        // A restart could remove a duplicate that exists only in memory, so the first check precedes the power loss.
-        check("the recovery");
-        if (!hasFailed && !runner.losingPower().isEmpty()) {
-            runner.losingPower().forEach(Machine::powerOff);
-            runner.losingPower().forEach(Machine::start);
-            harness.awaitReady();
-            check("the final power loss");
+        // Reads and idle time can flush unsaved data, whereas a power loss can erase a duplicate or a queued job. The
+        // seeds therefore alternate.
+        boolean losesPower = !runner.losingPower().isEmpty();
+        boolean losesPowerFirst = losesPower && harness.world().seed() % 2 != 0;
+        if (losesPowerFirst) {
+            checkAfterPowerLoss();
+        } else {
+            check("the recovery");
+        }
+        if (!hasFailed && runner.hasFinalRequests()) {
+            checkAfterIdleTime();
+        }
+        if (!hasFailed && losesPower && !losesPowerFirst) {
+            checkAfterPowerLoss();
+        }
+    }
+
+    private void checkAfterPowerLoss() {
+        runner.losingPower().forEach(Machine::powerOff);
+        runner.losingPower().forEach(Machine::start);
+        harness.awaitReady();
+        check("the final power loss");
+    }
+
+    private void checkAfterIdleTime() {
+        World world = harness.world();
+        long start = world.now();
+        long lastEvent = world.steps() + IDLE_EVENTS_MAX;
+        harness.poll(
+                Duration.ofNanos(Math.min(IDLE.toNanos(), harness.nanosLeft() / 4)), () -> world.steps() >= lastEvent);
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(world.now() - start);
+        if (seconds < IDLE.toSeconds()) {
+            load.reportGap(
+                    "idle time",
+                    "The final check of " + load.workload.name + " waited only " + seconds + " s for background work");
+        }
+        check(seconds + " s without requests");
+    }
+
+    private void reportErrors(String event, List<IOException> errors) {
+        List<IOException> unexpected =
+                errors.stream().filter(error -> !load.workload.expects(error)).toList();
+        if (unexpected.isEmpty()) {
+            return;
+        }
+        IOException last = unexpected.get(unexpected.size() - 1);
+        String detail = "The final check of " + load.workload.name + " had to repeat " + unexpected.size()
+                + " of its requests after " + event + ". One failed with " + last;
+        if (unexpected.size() > EXPLAINED_ERRORS_MAX) {
+            harness.alarms()
+                    .suspect(
+                            GenericCheck.FAILURE_WITHOUT_FAULT,
+                            detail + "\nOther requests had already succeeded, and no fault was active.",
+                            Stacks.of(last),
+                            last);
+        } else {
+            Services.tolerate(
+                    load.workload.machine, new Tolerated(Tolerated.Kind.FINAL_CHECK_ERROR, "final check", detail));
         }
     }
 
@@ -50,7 +113,8 @@ final class FinalRequests {
     private void send(String event) throws InterruptedException {
         Duration limit = load.workload.recoveryLimit;
         try {
-            runner.checkFinally(event, limit);
+            List<IOException> errors = runner.checkFinally(event, limit);
+            SimThread.simulate(() -> reportErrors(event, errors));
         } catch (IOException e) {
             hasFailed = true;
             String detail = "The workload " + load.workload.name + " could not check its writes after " + event

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * An operation that consists of HTTP requests. In paths, headers, bodies and expected texts, <code>{id}</code> stands for the ID of the operation,
@@ -35,6 +36,9 @@ import java.util.function.Function;
  * that violates an expectation is <em>wrong</em>, and fails the run as an assertion does.
  */
 public final class HttpScript implements Workload.Setup {
+    private static final Pattern JSON_LITERAL =
+            Pattern.compile("true|false|null|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?|\".*\"|\\[.*]|\\{(\".*)?}");
+
     final String base;
     final Map<String, String> headers = new LinkedHashMap<>();
     final List<ScriptRequest> requests = new ArrayList<>();
@@ -143,19 +147,22 @@ public final class HttpScript implements Workload.Setup {
     }
 
     /**
-     * Like {@link #expect}, but a member of the JSON response must equal the value. Write a string without its quotes.
+     * Like {@link #expect}, but a member of the JSON response must equal the value. A value that looks like JSON, such as {@code false}
+     * or {@code 42}, also requires that type. A string needs its quotes only if it looks like JSON.
      *
      * @param pointer a JSON Pointer, such as {@code /items/0/name}
      */
     public HttpScript expectJson(String pointer, String value) {
         checkPointer(pointer);
+        boolean isLiteral = JSON_LITERAL.matcher(value).matches();
         return check("expectJson", (response, session) -> {
-            Optional<String> actual = response.json(pointer);
+            Optional<String> literal = response.element(pointer).map(Object::toString);
+            Optional<String> actual = isLiteral ? literal : response.json(pointer);
             String expected = session.fill(value);
             return unless(
                     actual.equals(Optional.of(expected)),
-                    "has " + actual.map(found -> "\"" + found + "\"").orElse("no value") + " at " + pointer
-                            + " instead of \"" + expected + "\"");
+                    "has " + literal.orElse("no value") + " at " + pointer + " instead of "
+                            + (isLiteral ? expected : "\"" + expected + "\""));
         });
     }
 
@@ -195,6 +202,7 @@ public final class HttpScript implements Workload.Setup {
 
     /**
      * Makes the following requests the final check. They run at the end of {@code Sim.run}, for each operation whose writes were all acknowledged.
+     * They run again after three idle minutes, so they must be repeatable.
      * In such a script, a retry after an outage continues at the failed request, because a repeated write would hide the loss of the first one.
      */
     public HttpScript afterRecovery() {
@@ -204,7 +212,7 @@ public final class HttpScript implements Workload.Setup {
         return this;
     }
 
-    /** Like {@link #afterRecovery}, but then cuts the power of the given servers, restarts them, and repeats the final check. */
+    /** Like {@link #afterRecovery}, but also checks after a power loss of the given servers. Odd seeds cut the power first, and even seeds last. */
     public HttpScript afterPowerLoss(Machine server, Machine... others) {
         losingPower.addAll(Lists.asList(server, others));
         return afterRecovery();
@@ -224,6 +232,7 @@ public final class HttpScript implements Workload.Setup {
                 "The name of a saved value must be a word other than id, but is \"%s\".",
                 name);
         names.add(name);
+        previous(method).savesValue = true;
         return check(method, (response, session) -> {
             Optional<String> value = read.apply(response).filter(found -> !found.isEmpty());
             value.ifPresent(found -> session.save(name, found));

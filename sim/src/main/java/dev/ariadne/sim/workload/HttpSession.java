@@ -65,6 +65,12 @@ final class HttpSession {
 
         /** Returns the value at a JSON Pointer. A string has no quotes, and null counts as absent. */
         Optional<String> json(String pointer) {
+            return element(pointer)
+                    .filter(found -> !found.isJsonNull())
+                    .map(found -> found.isJsonPrimitive() ? found.getAsString() : found.toString());
+        }
+
+        Optional<JsonElement> element(String pointer) {
             JsonElement value;
             try {
                 value = JsonParser.parseString(body);
@@ -81,9 +87,7 @@ final class HttpSession {
                     return Optional.empty();
                 }
             }
-            return Optional.ofNullable(value)
-                    .filter(found -> !found.isJsonNull())
-                    .map(found -> found.isJsonPrimitive() ? found.getAsString() : found.toString());
+            return Optional.ofNullable(value);
         }
 
         @Override
@@ -110,6 +114,15 @@ final class HttpSession {
 
     boolean hasSaved(Set<String> names) {
         return values.keySet().containsAll(names);
+    }
+
+    boolean hasCookies() {
+        return !cookies.isEmpty();
+    }
+
+    /** Returns a text that is equal for two sessions if they would send the same request. */
+    String keyOf(ScriptRequest request) {
+        return fill(request + " " + request.body + " " + script.headers + " " + request.headers) + cookies;
     }
 
     /** Replaces the placeholders that have a value. */

@@ -3,6 +3,7 @@ package dev.ariadne.sim.workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -42,6 +43,15 @@ public final class Outcomes {
                         .filter(outcome -> outcome.isSuccess && outcome.nanos < lateNanos)
                         .count(),
                 between(from, to).count());
+    }
+
+    /** Returns the durations of the operations that began at or after the given time, and have ended. */
+    LongSummaryStatistics durationsSince(long start) {
+        return byEnd.tailMap(start).entrySet().stream()
+                .flatMapToLong(ended -> ended.getValue().stream()
+                        .mapToLong(Outcome::nanos)
+                        .filter(nanos -> ended.getKey() - nanos >= start))
+                .summaryStatistics();
     }
 
     long longest(long from, long to) {

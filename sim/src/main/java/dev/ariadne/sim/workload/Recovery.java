@@ -83,6 +83,10 @@ final class Recovery {
         return harness.reference().get(load.measurement(SUCCESSES));
     }
 
+    static OptionalLong usualLongestMillis(Load load, Harness harness) {
+        return harness.reference().get(load.measurement(LONGEST));
+    }
+
     private long elapsed() {
         return harness.world().now() - start;
     }
@@ -92,9 +96,8 @@ final class Recovery {
     }
 
     private long lateNanos() {
-        long usualMillis = elapsed() < PATIENCE
-                ? 0
-                : harness.reference().get(load.measurement(LONGEST)).orElse(0);
+        long usualMillis =
+                elapsed() < PATIENCE ? 0 : usualLongestMillis(load, harness).orElse(0);
         return lateNanos(usualMillis);
     }
 
@@ -141,6 +144,11 @@ final class Recovery {
         return beforeLastOperations(now) < since || hasWorkedSince(since);
     }
 
+    /** Returns the further checks for a load that has recovered. */
+    RecoveryConfirmation confirmation() {
+        return new RecoveryConfirmation(load, harness, start);
+    }
+
     boolean isOverdue() {
         return isOverdue;
     }
@@ -154,8 +162,11 @@ final class Recovery {
                         .isPresent()) {
             return false;
         }
-        Share recent = load.outcomes.share(time, now, lateNanos());
-        long usual = usualPerMille();
+        return isUsual(load.outcomes.share(time, now, lateNanos()), usualPerMille());
+    }
+
+    /** @param usual the successes in 1,000 operations of the reference run */
+    static boolean isUsual(Share recent, long usual) {
         // If operations also fail without faults, a correct program reaches this share by chance within a few seconds.
         return usual == 1_000 ? recent.successes() == recent.all() : 10 * recent.perMille() >= 9 * usual;
     }

@@ -28,6 +28,7 @@ final class ScriptRequest {
     final Throwable declaration = new Throwable();
 
     boolean isEventual;
+    boolean savesValue;
 
     /** @param mismatch returns a phrase such as "has no header Location" if a response is wrong, and may save a value in the session */
     record Check(BiFunction<HttpSession.Response, HttpSession, Optional<String>> mismatch, Throwable declaration) {}

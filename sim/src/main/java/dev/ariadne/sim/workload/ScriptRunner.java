@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * script has final requests, which declare that its writes are durable.
  */
 final class ScriptRunner implements Workload.Operation {
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final long POLL_MILLIS = 250;
     private static final long FINAL_POLL_MILLIS_MAX = 8_000;
 
@@ -40,6 +42,9 @@ final class ScriptRunner implements Workload.Operation {
             .connectTimeout(HttpSession.TIMEOUT)
             .build();
     private final Map<String, Progress> operations = new LinkedHashMap<>();
+
+    /** The responses of the current final check since its last write. All operations can share one response for a listing. */
+    private final Map<String, Response> finalResponses = new LinkedHashMap<>();
 
     /**
      * The facts about the run that a verdict needs.
@@ -68,6 +73,10 @@ final class ScriptRunner implements Workload.Operation {
         /** The last acknowledged write of this attempt. */
         @Nullable
         Response write;
+
+        /** The last outage of the current final request. A rate limit does not count, because the final check has no pauses. */
+        @Nullable
+        IOException outage;
 
         Progress(HttpSession session) {
             this.session = session;
@@ -133,9 +142,19 @@ final class ScriptRunner implements Workload.Operation {
 
     /** Throws if the service is unavailable. */
     private static Response send(ScriptRequest request, Progress progress) throws IOException, InterruptedException {
-        Response response = progress.session.send(request);
+        Response response;
+        try {
+            response = progress.session.send(request);
+        } catch (IOException e) {
+            progress.outage = e;
+            throw e;
+        }
         if (response.isTemporary() && !request.accepts(response.status())) {
-            throw new IOException(response.toString());
+            IOException outage = new IOException(response.toString());
+            if (response.status() != TOO_MANY_REQUESTS) {
+                progress.outage = outage;
+            }
+            throw outage;
         }
         return response;
     }
@@ -215,6 +234,10 @@ final class ScriptRunner implements Workload.Operation {
         return script.isDurable || operations.values().stream().anyMatch(progress -> progress.isPending);
     }
 
+    boolean hasFinalRequests() {
+        return script.isDurable;
+    }
+
     List<Machine> losingPower() {
         return script.losingPower;
     }
@@ -223,9 +246,12 @@ final class ScriptRunner implements Workload.Operation {
      * Decides the pending reads, and sends the final requests of each operation whose writes were all acknowledged.
      *
      * @param event the time of the check, such as "the recovery"
+     * @return one error for each final request that succeeded only after an outage
      * @throws IOException if a request has kept failing for the given time
      */
-    void checkFinally(String event, Duration limit) throws IOException, InterruptedException {
+    List<IOException> checkFinally(String event, Duration limit) throws IOException, InterruptedException {
+        List<IOException> errors = new ArrayList<>();
+        finalResponses.clear();
         for (Map.Entry<String, Progress> operation : operations.entrySet()) {
             Progress progress = operation.getValue();
             progress.pendingSince = now();
@@ -243,17 +269,27 @@ final class ScriptRunner implements Workload.Operation {
                 String suffix = " The service had acknowledged the writes of " + operation.getKey()
                         + ", and this request checked them after " + event + ".";
                 for (ScriptRequest request : script.finalRequests) {
+                    progress.outage = null;
                     repeat(limit, () -> sendFinal(request, progress, suffix));
+                    Optional.ofNullable(progress.outage).ifPresent(errors::add);
                 }
             }
         }
+        return errors;
     }
 
     private void sendFinal(ScriptRequest request, Progress progress, String suffix)
             throws IOException, InterruptedException {
-        Response response = send(request, progress);
+        String key = SimThread.simulate(() -> progress.session.keyOf(request));
+        Response shared = finalResponses.remove(key);
+        Response response = shared == null ? send(request, progress) : shared;
         Mismatch mismatch = request.check(response, progress.session).orElse(null);
         if (mismatch == null) {
+            if (request.isWrite()) {
+                finalResponses.clear();
+            } else if (!progress.session.hasCookies() && !request.savesValue) {
+                finalResponses.put(key, response);
+            }
             progress.isPending = false;
         } else if (request.isEventual) {
             throw pending(response, new Mismatch(mismatch.text() + suffix, mismatch.declaration()), progress);

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Workload {
     private static final int THREADS_MAX = 1_000;
+    private static final int CONFIRMING_OPERATIONS_MAX = 1_000;
 
     final String name;
     final Machine machine;
@@ -43,6 +44,8 @@ public final class Workload {
     @Nullable
     Duration timeLimit;
 
+    int confirmingOperations;
+    boolean reopens = true;
     boolean retries;
     boolean probesCapacity;
     boolean allowsDenseRuns = true;
@@ -111,6 +114,24 @@ public final class Workload {
                 "Workload.recoveringWithin needs at least 30 s and less than a year, but got %s.",
                 limit);
         return change(() -> recoveryLimit = limit);
+    }
+
+    /**
+     * Continues after the recovery until a series of this many operations is as successful and about as fast as without faults. The run fails after
+     * three bad series. Pass more operations than your largest pool has slots.
+     */
+    public Workload confirmingRecovery(int operations) {
+        checkArgument(
+                operations >= 1 && operations <= CONFIRMING_OPERATIONS_MAX,
+                "Workload.confirmingRecovery needs from 1 to %s operations, but got %s.",
+                CONFIRMING_OPERATIONS_MAX,
+                operations);
+        return change(() -> confirmingOperations = operations);
+    }
+
+    /** Keeps using an embedded store after a failed operation. By default, the workload restarts the process and opens the store again. */
+    public Workload withoutReopening() {
+        return change(() -> reopens = false);
     }
 
     /**
