@@ -1,5 +1,9 @@
 package services;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
@@ -7,9 +11,14 @@ import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.condition.EnabledIf;
 import searching.Launches;
 
@@ -58,5 +67,59 @@ class CoverageGapSamples {
         sim.server("spared", Spared.class).readyOnLog("ready");
         sim.client("user", () -> Thread.sleep(6_000));
         sim.run(Faults.of(FaultKind.KILL, FaultKind.CLOG).on(writer).during(Duration.ofSeconds(2)));
+    }
+
+    @SuppressWarnings("ImmutableEnumChecker") // the sample needs an enum with state
+    enum Cache {
+        INSTANCE;
+
+        final List<String> ids = new ArrayList<>();
+    }
+
+    enum Size {
+        SMALL,
+        LARGE
+    }
+
+    @SimTest(seeds = 8)
+    void hidden_state(Sim sim) {
+        sim.embeddedWorkload("store", () -> {
+                    try (FileChannel file = FileChannel.open(Path.of("map"), CREATE, READ, WRITE)) {
+                        file.map(FileChannel.MapMode.READ_WRITE, 0, 8).putInt(1);
+                    }
+                    return id -> {
+                        Cache.INSTANCE.ids.add(id + Size.SMALL + Size.LARGE);
+                        new CompletableFuture<String>()
+                                .completeOnTimeout(id, 100, TimeUnit.MILLISECONDS)
+                                .join();
+                        new CompletableFuture<String>()
+                                .orTimeout(110, TimeUnit.MILLISECONDS)
+                                .exceptionally(thrown -> id)
+                                .join();
+                        new CompletableFuture<String>()
+                                .completeOnTimeout(id, 7, TimeUnit.SECONDS)
+                                .complete(id);
+                        new CompletableFuture<String>()
+                                .orTimeout(8, TimeUnit.SECONDS)
+                                .complete(id);
+                    };
+                })
+                .threads(1);
+        sim.run(Faults.of(FaultKind.KILL).during(Duration.ofSeconds(2)));
+    }
+
+    public static final class LateWriter {
+        public static void main(String[] arguments) throws Exception {
+            System.out.println("ready");
+            Thread.sleep(100);
+            Files.writeString(Path.of("log"), "entry");
+            Thread.sleep(Long.MAX_VALUE);
+        }
+    }
+
+    @SimTest(seeds = 3)
+    void late_files(Sim sim) {
+        sim.server("writer", LateWriter.class).readyOnLog("ready");
+        sim.run(Faults.usual().without(FaultKind.DISK_FULL).during(Duration.ofSeconds(2)));
     }
 }

@@ -36,4 +36,21 @@ class CoverageGapsTest {
     void shard_claims_only_its_own_share() throws IOException {
         assertThat(summary("seeds=24", "shard=1/2")).contains("only shard 1/2").doesNotContain("the sweep is complete");
     }
+
+    @Test
+    void summary_names_enums_with_state_mapped_files_and_the_timeouts_of_futures() throws IOException {
+        assertThat(samples.failures("hidden_state")).isEmpty();
+        assertThat(samples.summary("hidden_state"))
+                .contains("Cache keeps its field ids when store restarts", "Not tested: store maps a file")
+                .containsPattern("never expired: 7 s at \\S+, 8 s at \\S+\n")
+                .doesNotContain("Size keeps");
+    }
+
+    @Test
+    void summary_names_the_disk_faults_that_the_usual_faults_have_omitted() throws IOException {
+        assertThat(samples.failures("late_files")).isEmpty();
+        assertThat(samples.summary("late_files"))
+                .containsPattern("Not tested: writer writes files.*WRITE_FAILURE")
+                .doesNotContain("DISK_FULL");
+    }
 }

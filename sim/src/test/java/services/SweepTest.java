@@ -182,7 +182,8 @@ class SweepTest {
         assertThat(samples.failures("correct", options)).isEmpty();
         assertThat(samples.summary("correct")).containsPattern("Stage 1 is complete: .* in earlier jobs");
         assertThat(faults("tried")).isNotEmpty().noneMatch(fault -> fault.contains("kill"));
-        assertThat(faults("triedInEarlierJobs")).isEqualTo(triedFirst);
+        triedFirst.removeAll(faults("tried")); // this job can repeat a fault with another duration
+        assertThat(faults("triedInEarlierJobs")).isNotEmpty().isEqualTo(triedFirst);
 
         assertThat(samples.failures("correct", "seeds=8", "progress=" + folder, "holdMillis=15"))
                 .isEmpty();

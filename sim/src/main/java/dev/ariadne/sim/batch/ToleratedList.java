@@ -3,6 +3,7 @@ package dev.ariadne.sim.batch;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.check.Tolerated.Kind;
@@ -26,8 +27,13 @@ import org.jspecify.annotations.Nullable;
 final class ToleratedList {
     private static final int ENTRIES_MAX = 5;
     private static final int WIDTH = 200;
+
+    /** The gaps that apply to the whole test, so that no run needs to be named. */
+    private static final Set<Kind> OF_ALL_RUNS =
+            EnumSet.of(Kind.SHARED_ENUM, Kind.OMITTED_DISK_FAULTS, Kind.MAPPED_FILE);
+
     private static final Set<Kind> GAPS =
-            EnumSet.of(Kind.UNREACHED_THRESHOLD, Kind.UNCALLED_METHODS, Kind.WORKLOAD_GAP);
+            Sets.union(OF_ALL_RUNS, EnumSet.of(Kind.UNREACHED_THRESHOLD, Kind.UNCALLED_METHODS, Kind.WORKLOAD_GAP));
 
     /** Bounds the memory for a program whose error messages never repeat. */
     private static final int ERRORS_MAX = 1_000;
@@ -62,7 +68,11 @@ final class ToleratedList {
     void add(RunId run, Sim sim) {
         hasMachines |= sim.hasMachines();
         for (Tolerated error : Simulator.of(sim).tolerated()) {
-            if (errors.size() < ERRORS_MAX || error.kind() != Kind.ERROR_LOG) {
+            if (OF_ALL_RUNS.contains(error.kind())) {
+                if (sim.requiresFaults() || error.kind() != Kind.MAPPED_FILE) {
+                    errors.putIfAbsent(error.key(), new Entry(error.kind(), error.description(), null, 0));
+                }
+            } else if (errors.size() < ERRORS_MAX || error.kind() != Kind.ERROR_LOG) {
                 errors.merge(error.key(), new Entry(error.kind(), error.description(), run, 1), Entry::plus);
             }
         }

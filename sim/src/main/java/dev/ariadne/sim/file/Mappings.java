@@ -124,6 +124,7 @@ final class Mappings {
         cache.users++;
         if (mode == MapMode.READ_WRITE) {
             files.activities.record(Activity.Kind.MAP, disk.file, position, size);
+            files.services.mappedForWriting();
             scheduleCollection();
         }
         return new Mapping(cache, position, size);

@@ -18,6 +18,9 @@ public interface ProcessServices {
     /** Reports that the program looked for a file, or tried to list a directory, that is not on its disk. */
     default void notFound(Path path, boolean isDirectory) {}
 
+    /** Reports that the program has mapped a file of its disk for writing. The call runs outside the simulation. */
+    default void mappedForWriting() {}
+
     /** Returns the address of a mapping, or zero if it is unknown. */
     default long address(MappedByteBuffer buffer) {
         return 0;

@@ -13,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,11 +104,17 @@ final class Initializers {
     }
 
     private final Map<Class<?>, Entry> entries = new HashMap<>();
+    private final Set<String> sharedEnums = new TreeSet<>();
     private boolean isPerProcess;
 
     /** Gives each process its own static state, until the next {@link #reset}. */
     void separateProcesses() {
         isPerProcess = true;
+    }
+
+    /** Returns the names of the initialized enums that all processes share. */
+    List<String> sharedEnums() {
+        return List.copyOf(sharedEnums);
     }
 
     StaticFields fields(Class<?> type) {
@@ -155,6 +163,9 @@ final class Initializers {
         }
         if (copy == null) {
             entry.swapOut();
+            if (isPerProcess && type.isEnum()) {
+                sharedEnums.add(type.getName());
+            }
             entry.current = new Copy(owner);
             entry.copies.add(entry.current);
             entry.isRunning = true;
@@ -193,6 +204,7 @@ final class Initializers {
     /** Returns all classes to their uninitialized state. */
     synchronized void reset() {
         isPerProcess = false;
+        sharedEnums.clear();
         for (Entry entry : entries.values()) {
             entry.fields.clear();
             entry.copies.clear();

@@ -2,6 +2,7 @@ package dev.ariadne.sim.loading;
 
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.agent.rewrite.CatchClauses;
+import dev.ariadne.sim.agent.rewrite.CatchClauses.Clause;
 import dev.ariadne.sim.agent.rewrite.References;
 import dev.ariadne.sim.library.TestJars;
 import java.io.File;
@@ -30,19 +31,19 @@ public final class OwnHandlers {
     /** Matches the folder of an application's own classes inside its jar. */
     private static final Pattern NESTED = Pattern.compile("^(BOOT|WEB)-INF/classes/");
 
-    private static final Map<Root, List<StackTraceElement>> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<Root, List<Clause>> KNOWN = new ConcurrentHashMap<>();
 
     private record Root(Path path, List<String> ownPackages) {}
 
     private OwnHandlers() {}
 
     /** Returns the clauses of the given classes, and of the classes in folders to which they refer, directly or transitively. */
-    public static List<StackTraceElement> reachableFrom(Collection<String> classes, Collection<Path> classPath) {
+    public static List<Clause> reachableFrom(Collection<String> classes, Collection<Path> classPath) {
         List<Path> folders = classPath.stream().filter(Files::isDirectory).toList();
         Set<String> seen = new LinkedHashSet<>();
         classes.forEach(name -> seen.add(name.replace('.', '/')));
         ArrayDeque<String> left = new ArrayDeque<>(seen);
-        List<StackTraceElement> found = new ArrayList<>();
+        List<Clause> found = new ArrayList<>();
         while (!left.isEmpty()) {
             String name = left.remove() + ".class";
             for (Path folder : isOfProgram(name) ? folders : List.<Path>of()) {
@@ -61,7 +62,7 @@ public final class OwnHandlers {
     }
 
     /** Returns the clauses of all own classes except those of the tests, because most of those belong to other tests. */
-    public static List<StackTraceElement> ofMainCode(Collection<Path> classPath, List<String> ownPackages) {
+    public static List<Clause> ofMainCode(Collection<Path> classPath, List<String> ownPackages) {
         return classPath.stream()
                 .filter(path -> !TestJars.FOR_TESTS
                         .matcher(path.toString().replace(File.separatorChar, '/'))
@@ -70,8 +71,8 @@ public final class OwnHandlers {
                 .toList();
     }
 
-    private static List<StackTraceElement> read(Root root) {
-        List<StackTraceElement> found = new ArrayList<>();
+    private static List<Clause> read(Root root) {
+        List<Clause> found = new ArrayList<>();
         try {
             if (Files.isDirectory(root.path)) {
                 readFolder(root.path, found);
@@ -87,7 +88,7 @@ public final class OwnHandlers {
         return found;
     }
 
-    private static void readFolder(Path folder, List<StackTraceElement> found) throws IOException {
+    private static void readFolder(Path folder, List<Clause> found) throws IOException {
         try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : files.toList()) {
                 if (isOfProgram(folder.relativize(file).toString().replace(File.separatorChar, '/'))) {
@@ -97,7 +98,7 @@ public final class OwnHandlers {
         }
     }
 
-    private static void readJar(Root root, List<StackTraceElement> found) throws IOException {
+    private static void readJar(Root root, List<Clause> found) throws IOException {
         boolean isOfProject = CodeLocation.isProjectJar(root.path.toUri().toString());
         List<String> folders = root.ownPackages.stream()
                 .map(name -> name.replace('.', '/') + "/")
@@ -121,7 +122,7 @@ public final class OwnHandlers {
         }
     }
 
-    private static List<StackTraceElement> clausesOf(byte[] file) {
+    private static List<Clause> clausesOf(byte[] file) {
         try {
             return CatchClauses.of(file);
         } catch (RuntimeException malformed) {

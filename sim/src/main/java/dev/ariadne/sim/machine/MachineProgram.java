@@ -44,6 +44,9 @@ final class MachineProgram implements Program {
         host.disk().tellTime(() -> epochNanos(host.now()) / 1_000_000);
         SimFiles.prepare(host.disk(), machine.body().workingDirectory());
         MachineProcess process = new MachineProcess(this, machine, threaded);
+        if (last != null && machine.machines().supervisor().exposed().contains(host.id())) {
+            process.reportSharedEnums();
+        }
         last = process;
         return process;
     }

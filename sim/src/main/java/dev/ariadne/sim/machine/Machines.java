@@ -103,7 +103,7 @@ public final class Machines {
         dropped.report(alarms, damage, this::tolerate);
     }
 
-    void tolerate(Tolerated error) {
+    public void tolerate(Tolerated error) {
         tolerated.putIfAbsent(error.key(), error);
     }
 

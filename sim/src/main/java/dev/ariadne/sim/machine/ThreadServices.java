@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.file.IoCall;
 import dev.ariadne.sim.file.ProcessServices;
 import dev.ariadne.sim.hook.Guest;
@@ -52,6 +53,20 @@ final class ThreadServices implements ProcessServices {
             // The host does not permit this name, so it has no such file.
         } finally {
             Guest.endOutside();
+        }
+    }
+
+    @Override
+    public void mappedForWriting() {
+        MachineProcess process = machine.machines().lastProcess(host.id());
+        if (process != null && process.isUnderTest()) {
+            machine.machines()
+                    .tolerate(
+                            new Tolerated(
+                                    Tolerated.Kind.MAPPED_FILE,
+                                    "mapped file",
+                                    machine.name()
+                                            + " maps a file for writing. Writes to a mapping are not steps, so the sweep tries no crash between them"));
         }
     }
 

@@ -71,6 +71,11 @@ public final class SweepSummary {
         report.stages().stream()
                 .filter(stage -> !report.isComplete() || stage.tried() < stage.trials())
                 .forEach(stage -> lines.add(line(stage)));
+        if (!report.isComplete()
+                && report.stages().stream().mapToLong(StageReport::trials).sum() > faults) {
+            lines.add(
+                    "The stages count a fault again for each machine and duration, and include the faults that need no step");
+        }
         lines.add("Longest outage: "
                 + (report.longestOutage() == 0 ? "none" : Sentences.duration(report.longestOutage())));
         return lines;
@@ -81,7 +86,10 @@ public final class SweepSummary {
         if (!report.isComplete()) {
             return report.runsLeft() == 0
                     ? ""
-                    : "; about " + Sentences.count(report.runsLeft(), "more seed") + " would complete " + subject;
+                    : "; about " + Sentences.count(report.runsLeft(), "more seed") + " would complete " + subject
+                            + ((faults > 0 && triedFaults == faults)
+                                    ? ", which also tries other machines, times and durations"
+                                    : "");
         } else if (triedFaults < faults) {
             return "; " + subject + " has ended its first round, but has not reached "
                     + Sentences.count(faults - triedFaults, "fault");

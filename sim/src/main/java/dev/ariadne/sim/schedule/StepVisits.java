@@ -4,7 +4,9 @@ import dev.ariadne.sim.disk.DiskCall;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The times at which one machine has passed a step with one peer, during one fault window. */
@@ -18,6 +20,7 @@ public final class StepVisits {
     private final int peer;
     private final List<Long> times = new ArrayList<>();
     final Set<DiskCall> calls = EnumSet.noneOf(DiskCall.class);
+    final Map<StepVisits, Long> successors = new LinkedHashMap<>();
     private boolean isDecoded;
     private boolean hasCommitted;
     private long passes;
@@ -69,6 +72,11 @@ public final class StepVisits {
     /** Returns whether a pass has made a disk call of the given kind. */
     public boolean makes(DiskCall call) {
         return calls.contains(call);
+    }
+
+    /** Returns the machine's sends and file changes that have directly followed this file change, each with the first time at which it did. */
+    public Map<StepVisits, Long> successors() {
+        return Collections.unmodifiableMap(successors);
     }
 
     public long passes() {

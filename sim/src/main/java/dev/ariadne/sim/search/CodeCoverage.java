@@ -1,6 +1,10 @@
 package dev.ariadne.sim.search;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import dev.ariadne.sim.agent.SourceLine;
+import dev.ariadne.sim.agent.rewrite.CatchClauses.Clause;
 import dev.ariadne.sim.loading.OwnHandlers;
 import dev.ariadne.sim.schedule.Timeouts.Timeout;
 import dev.ariadne.sim.search.SweepCoverage.UnexpiredTimeout;
@@ -32,13 +36,17 @@ final class CodeCoverage {
     private List<String> ownPackages = List.of();
 
     void add(Survey run) {
-        run.schedule().handlersThatRan().stream()
-                .forEach(index -> ran.add(keyOf(SourceLine.at(index).frame())));
+        run.schedule().handlersThatRan().stream().forEach(index -> {
+            String type = SourceLine.caughtTypeAt(index);
+            StackTraceElement line = SourceLine.at(index).frame();
+            ran.add(type == null ? keyOf(line) : keyOf(new Clause(line, type)));
+        });
         run.schedule().reachedClasses().forEach(usedClasses::add);
         usedClasses.addAll(run.inventory().entryClasses());
         classPath.addAll(run.inventory().files());
         ownPackages = run.schedule().declaredPackages();
-        for (Timeout timeout : run.schedule().timeouts().all()) {
+        for (Timeout timeout : Iterables.concat(
+                run.schedule().timeouts().all(), run.schedule().futureTimeouts().all())) {
             StackTraceElement line = timeout.line();
             if (line != null) {
                 timeouts.merge(line, timeout.nanos(), Math::max);
@@ -51,6 +59,10 @@ final class CodeCoverage {
 
     private static String keyOf(StackTraceElement frame) {
         return frame.getClassName() + ":" + frame.getLineNumber();
+    }
+
+    private static String keyOf(Clause clause) {
+        return keyOf(clause.line()) + ":" + clause.type();
     }
 
     List<UnexpiredTimeout> unexpiredTimeouts() {
@@ -70,13 +82,20 @@ final class CodeCoverage {
                         && !frame.getMethodName().contains("clinit"))
                 .toList();
         Map<String, StackTraceElement> unused = new LinkedHashMap<>();
+        List<Clause> reachable = OwnHandlers.reachableFrom(usedClasses, classPath);
+        List<Clause> ofMainCode = OwnHandlers.ofMainCode(classPath, ownPackages);
         Stream.of(
                         loaded,
-                        OwnHandlers.reachableFrom(usedClasses, classPath),
-                        OwnHandlers.ofMainCode(classPath, ownPackages))
+                        reachable.stream().map(Clause::line).toList(),
+                        ofMainCode.stream().map(Clause::line).toList())
                 .flatMap(handlers -> handlers.stream().sorted(BY_LINE))
                 .forEachOrdered(frame -> unused.putIfAbsent(keyOf(frame), frame));
-        unused.keySet().removeAll(ran);
+        SetMultimap<String, String> clauses = LinkedHashMultimap.create();
+        Stream.concat(reachable.stream(), ofMainCode.stream())
+                .forEach(clause -> clauses.put(keyOf(clause.line()), keyOf(clause)));
+        unused.keySet()
+                .removeIf(
+                        line -> clauses.get(line).size() > 1 ? ran.containsAll(clauses.get(line)) : ran.contains(line));
         return List.copyOf(unused.values());
     }
 

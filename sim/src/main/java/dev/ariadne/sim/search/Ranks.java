@@ -37,6 +37,9 @@ final class Ranks {
     /** The delay for each fault that must precede the trial's own fault, because each makes the step less certain to be reached. */
     static final int EARLIER_FAULT = 1;
 
+    /** The delay for a crash after a recovery. It needs a run of its own, and the crashes during that recovery find more bugs. */
+    static final int AFTER_RECOVERY = 8;
+
     /** The delay for a trial that lasts longer than its window. */
     static final int OVERRUN = 1;
 

@@ -8,6 +8,7 @@ public enum Rule {
     AROUND_TIMEOUT,
     VERY_LONG,
     AFTER_FAULT,
+    AFTER_RECOVERY,
     HANDOVER,
     TIMED_OUTAGE,
     DISK_CALL,

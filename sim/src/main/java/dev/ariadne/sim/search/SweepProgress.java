@@ -209,6 +209,10 @@ public final class SweepProgress {
         List<Script.Line> lines =
                 trial.rule() == Rule.AFTER_FAULT ? List.of(Iterables.getLast(trial.lines())) : trial.lines();
         Trial.Goal goal = trial.goal();
+        if (goal != null && trial.rule() == Rule.AFTER_RECOVERY) {
+            // The step that follows a recovery depends on the seed.
+            return hash(trial.group().phase().window() + " " + keyOf(goal.step()) + goal.label());
+        }
         return hash(trial.group().phase().window() + " "
                 + (goal == null ? program : goal.step().code())
                 + Lists.transform(lines, line -> PlanText.write(line.fault())));

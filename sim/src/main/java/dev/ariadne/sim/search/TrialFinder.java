@@ -39,6 +39,7 @@ final class TrialFinder {
     private final Consumer<Trial> sink;
     private final Round round;
     private final Draws draws;
+    private final RecoveryTrials recoveries;
 
     /** The machines, each with a peer, that have passed each step. */
     private final Map<String, List<StepVisits>> passers = new LinkedHashMap<>();
@@ -88,6 +89,7 @@ final class TrialFinder {
         this.sink = sink;
         this.round = round;
         this.draws = draws;
+        recoveries = new RecoveryTrials(sink);
     }
 
     /** Finds the trials of a run without faults. */
@@ -106,6 +108,7 @@ final class TrialFinder {
         List<StepVisits> all = run.schedule().steps().visits().stream()
                 .filter(visits -> visits.window() < windows.size())
                 .toList();
+        all.forEach(recoveries::addOrdinary);
         Map<String, Integer> firstMachines = new LinkedHashMap<>();
         for (StepVisits visits : all) {
             if (firstMachines.computeIfAbsent(visits.step().id(), any -> visits.machine()) != visits.machine()) {
@@ -156,6 +159,7 @@ final class TrialFinder {
                             .filter(line -> line.offset() < first)
                             .toList();
                     learn(new Sighting(phase, visits, from, new Exact(seed, earlier), cause));
+                    recoveries.learn(visits, new Exact(seed, script.lines()), from, cause.trial);
                 }
             }
         }
@@ -261,7 +265,7 @@ final class TrialFinder {
         }
     }
 
-    private static List<Line> plus(List<Line> lines, Line last) {
+    static List<Line> plus(List<Line> lines, Line last) {
         return Stream.concat(lines.stream(), Stream.of(last)).toList();
     }
 

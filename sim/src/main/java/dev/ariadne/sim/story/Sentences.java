@@ -99,7 +99,7 @@ public final class Sentences {
 
     /** Formats a duration with three significant digits, such as "1.25 s" or "40 ms". */
     public static String duration(long nanos) {
-        return nanos >= 1_000_000_000 ? decimal(nanos / 1e9) + " s" : decimal(nanos / 1e6) + " ms";
+        return Math.round(nanos / 1e6) >= 1_000 ? decimal(nanos / 1e9) + " s" : decimal(nanos / 1e6) + " ms";
     }
 
     /** Returns a number followed by a noun in the singular or the regular plural. */

@@ -33,13 +33,15 @@ class TrialFinderTest {
         return trials.stream().filter(trial -> trial.goal() != null).toList();
     }
 
-    /** Returns the new trials after a run in which the trial has taken effect at 5 s. */
+    /** Returns the new trials after a run in which the trial has taken effect at 5 s, except the crashes after a recovery. */
     private List<Trial> after(Trial trial, RecordedRun run) {
         trials.clear();
         Script script = new Script(0, Optional.of(run.space), trial.lines());
         List<TrialFinder.Applied> applied = List.of(new TrialFinder.Applied(trial, 5 * SECOND, 5 * SECOND));
         finder.learnFromFaults(trial.group().phase(), 2, script, applied, run.survey());
-        return List.copyOf(trials);
+        return trials.stream()
+                .filter(each -> each.rule() != Rule.AFTER_RECOVERY)
+                .toList();
     }
 
     private static String text(Trial trial) {
@@ -120,5 +122,30 @@ class TrialFinderTest {
                 .map(Trial::lines)
                 .containsExactly(
                         List.of(new Script.Line(0, "PAUSE", ofHolder), new Script.Line(OUTAGE / 2, "PAUSE", ofHolder)));
+    }
+
+    @Test
+    void last_change_of_a_recovery_is_followed_by_a_crash() throws IOException {
+        Trial first = atSteps(new RecordedRun(KILL).writesAndSyncs(1, 1, 5)).get(0);
+
+        after(
+                first,
+                new RecordedRun(KILL)
+                        .writesAndSyncs(1, 2, 6)
+                        .writesAndSyncs(1, 3, 7)
+                        .writesAndSyncs(1, 1, 8));
+        assertThat(crashesAfterRecovery())
+                .containsExactly("7999999999 at-site node=1 site=App.java:1@00000001 nth=1 inject=" + KILL_1);
+
+        after(first, new RecordedRun(KILL).writesAndSyncs(1, 4, 6));
+        assertThat(crashesAfterRecovery()).containsExactly("6100000000 " + KILL_1);
+    }
+
+    private List<String> crashesAfterRecovery() {
+        return trials.stream()
+                .filter(trial -> trial.rule() == Rule.AFTER_RECOVERY)
+                .map(trial -> trial.repeatedRun().lines().get(1))
+                .map(line -> line.offset() + " " + PlanText.write(line.fault()))
+                .toList();
     }
 }

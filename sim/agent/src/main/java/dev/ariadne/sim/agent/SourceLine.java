@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class SourceLine {
 
     private static final Map<String, SourceLine> KNOWN = new HashMap<>();
+    private static final Map<String, Integer> CLAUSES = new HashMap<>();
+    private static final Map<Integer, String> CAUGHT_TYPES = new HashMap<>();
+    private static int size;
     private static volatile SourceLine[] all = new SourceLine[1024];
 
     private final int index;
@@ -35,13 +38,35 @@ public final class SourceLine {
         String key = frame + " " + (first == null ? frame : first.frame).getLineNumber();
         SourceLine line = KNOWN.get(key);
         if (line == null) {
-            line = new SourceLine(KNOWN.size(), frame, first);
+            line = new SourceLine(size, frame, first);
             KNOWN.put(key, line);
-            SourceLine[] lines = line.index < all.length ? all : Arrays.copyOf(all, 2 * all.length);
-            lines[line.index] = line;
-            all = lines;
+            register(line);
         }
         return line;
+    }
+
+    private static int register(SourceLine line) {
+        SourceLine[] lines = size < all.length ? all : Arrays.copyOf(all, 2 * all.length);
+        lines[size] = line;
+        all = lines;
+        return size++;
+    }
+
+    /** Returns a further index of a line, which identifies its catch clause for the given type. */
+    public static synchronized int indexOfClause(SourceLine line, String type) {
+        String key = line.index + " " + type;
+        Integer clause = CLAUSES.get(key);
+        if (clause == null) {
+            clause = register(line);
+            CLAUSES.put(key, clause);
+            CAUGHT_TYPES.put(clause, type);
+        }
+        return clause;
+    }
+
+    /** Returns the type for a result of {@link #indexOfClause}, and null for any other index. */
+    public static synchronized @Nullable String caughtTypeAt(int index) {
+        return CAUGHT_TYPES.get(index);
     }
 
     public static SourceLine at(int index) {

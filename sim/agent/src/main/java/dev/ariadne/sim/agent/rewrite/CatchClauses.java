@@ -16,16 +16,19 @@ import org.objectweb.asm.Opcodes;
 /** Finds the catch clauses that a programmer has written, at the lines under which {@link LineReports} reports them. */
 public final class CatchClauses extends ClassVisitor {
     private final String className;
-    private final List<StackTraceElement> found = new ArrayList<>();
+    private final List<Clause> found = new ArrayList<>();
     private @Nullable String source;
+
+    /** The first line of a clause, and the last of the types that it catches. */
+    public record Clause(StackTraceElement line, String type) {}
 
     private CatchClauses(String className) {
         super(Opcodes.ASM9);
         this.className = className;
     }
 
-    /** Returns the first line of each clause in a class file. */
-    public static List<StackTraceElement> of(byte[] file) {
+    /** Returns the clauses in a class file. */
+    public static List<Clause> of(byte[] file) {
         ClassReader reader = new ClassReader(file);
         CatchClauses clauses = new CatchClauses(reader.getClassName().replace('/', '.'));
         // The compiler generates a class with catch clauses for a switch over an enum.
@@ -102,7 +105,7 @@ public final class CatchClauses extends ClassVisitor {
                 int first = lines.getOrDefault(handler, 0);
                 if (first > 0
                         && (!type.equals("java/lang/Throwable") || !hasGeneratedClauses || named.contains(handler))) {
-                    found.add(new StackTraceElement(className, method, source, first));
+                    found.add(new Clause(new StackTraceElement(className, method, source, first), type));
                 }
             });
         }

@@ -2,7 +2,9 @@ package dev.ariadne.sim.agent.rewrite;
 
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.agent.rules.Rules;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
@@ -23,7 +25,7 @@ final class LineReports extends MethodVisitor {
     private final String name;
     private final @Nullable String source;
 
-    private final Set<Label> catchClauses = new HashSet<>();
+    private final Map<Label, String> catchClauses = new HashMap<>();
 
     private final Set<Label> writtenClauses = new HashSet<>();
     private final Set<Label> generalClauses = new HashSet<>();
@@ -32,7 +34,9 @@ final class LineReports extends MethodVisitor {
     private @Nullable SourceLine first;
     private @Nullable SourceLine line;
     private boolean isLineDue;
-    private boolean isCatchDue;
+
+    /** The type of the catch clause whose report is due. */
+    private @Nullable String dueCatch;
 
     LineReports(ProgramMethod method, String className, String name, @Nullable String source) {
         super(Opcodes.ASM9, new LauncherCalls(method));
@@ -48,7 +52,7 @@ final class LineReports extends MethodVisitor {
         if (!name.equals("<init>")) {
             method.onException(() -> {
                 if (first != null) {
-                    reportException("escapes", first);
+                    reportException("escapes", first.index());
                 }
             });
         }
@@ -59,7 +63,7 @@ final class LineReports extends MethodVisitor {
     public void visitTryCatchBlock(Label start, Label end, Label handler, @Nullable String type) {
         // A finally clause can cover its own first instructions, and HotSpot's client compiler rejects a call there.
         if (type != null) {
-            catchClauses.add(handler);
+            catchClauses.put(handler, type);
         }
         if (type != null && GENERAL_TYPES.contains(type)) {
             generalClauses.add(handler);
@@ -75,7 +79,9 @@ final class LineReports extends MethodVisitor {
     public void visitLabel(Label label) {
         super.visitLabel(label);
         labelsOfLine.add(label);
-        isCatchDue |= catchClauses.contains(label);
+        if (catchClauses.containsKey(label)) {
+            dueCatch = catchClauses.get(label);
+        }
     }
 
     @Override
@@ -96,10 +102,10 @@ final class LineReports extends MethodVisitor {
 
     /** Emits the reports that are due. This happens only now, because the stack map frame of a label follows its line number. */
     private void beforeInstruction(int opcode) {
-        if (line != null && isCatchDue) {
-            reportException("catches", line);
+        if (line != null && dueCatch != null) {
+            reportException("catches", SourceLine.indexOfClause(line, dueCatch));
         }
-        isCatchDue = false;
+        dueCatch = null;
         if (line != null && isLineDue && !method.isInOwnHandler()) {
             isLineDue = false;
             report("line", line);
@@ -114,9 +120,9 @@ final class LineReports extends MethodVisitor {
         Rules.hook("TraceHooks." + hook).emitCall(method.output(), "(I)V");
     }
 
-    private void reportException(String hook, SourceLine at) {
+    private void reportException(String hook, int index) {
         method.output().visitInsn(Opcodes.DUP);
-        SwitchPoints.push(method.output(), at.index());
+        SwitchPoints.push(method.output(), index);
         Rules.hook("TraceHooks." + hook).emitCall(method.output(), "(Ljava/lang/Throwable;I)V");
     }
 
@@ -156,7 +162,7 @@ final class LineReports extends MethodVisitor {
     @Override
     public void visitTypeInsn(int opcode, String type) {
         if (opcode == Opcodes.NEW) { // frames refer to this instruction by its label, so nothing may precede it
-            isCatchDue = false;
+            dueCatch = null;
         } else {
             beforeInstruction(opcode);
         }

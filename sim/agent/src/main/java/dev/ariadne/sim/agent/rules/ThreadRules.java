@@ -186,5 +186,12 @@ final class ThreadRules {
         rules.read("java/util/concurrent/CompletableFuture.USE_COMMON_POOL", "CommonPoolHooks.isUsedForAsync");
         rules.read("java/util/concurrent/CompletableFuture.ASYNC_POOL", "CommonPoolHooks.asyncExecutor");
         rules.read("java/util/concurrent/CompletableFuture$Delayer.delayer", "MachineHooks.delayer");
+
+        String future = "java/util/concurrent/CompletableFuture";
+        String timeout = "JLjava/util/concurrent/TimeUnit;)L" + future + ";";
+        rules.enter(future + ".orTimeout(" + timeout, "FutureTimeoutHooks.orTimeout");
+        rules.enter(future + ".completeOnTimeout(Ljava/lang/Object;" + timeout, "FutureTimeoutHooks.completeOnTimeout");
+        rules.enter(future + "$Timeout.run()V", "FutureTimeoutHooks.expires");
+        rules.enter(future + "$DelayedCompleter.run()V", "FutureTimeoutHooks.expires");
     }
 }
