@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import searching.Launches;
 
-/** Checks that the summary of a passing test names what the search has left out. */
+/** Checks that the summary of a passing test names the gaps of the search. */
 class CoverageGapsTest {
     private final Launches samples = new Launches(CoverageGapSamples.class);
 

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
-/** The machines of a run, with their programs and steps. The coverage report compares them with what the search has tried. */
+/** The machines of a run, with their programs and steps. The coverage report compares them with the tried faults. */
 @Internal
 public final class Inventory {
     private final List<Integer> machines = new ArrayList<>();

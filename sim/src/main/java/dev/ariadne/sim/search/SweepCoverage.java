@@ -14,7 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Adds up what a batch with a {@link Sweep} has tried and what it has not, together with the earlier jobs that have run the same code. */
+/** Adds up the tried and untried faults of a batch with a {@link Sweep}, together with the earlier jobs that have run the same code. */
 public final class SweepCoverage {
     private final SweepProgress progress;
     private final Map<String, StepReport> steps = new LinkedHashMap<>();
