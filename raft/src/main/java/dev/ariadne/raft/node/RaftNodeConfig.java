@@ -24,6 +24,8 @@ import java.time.Duration;
  *     lagging follower does not need the snapshot. Their size is limited to half of {@code snapshotEveryBytes}.
  * @param chunkBytes the number of bytes of a snapshot file per message; the node sends at most 32 MiB
  * @param diskTimeout the time after which the node declares its disk hung if a single call has not returned
+ * @param slowLeaderHandover whether a leader that is much slower than the other voters transfers its leadership. A
+ *     leader with a full or hung disk resigns regardless of this setting.
  */
 public record RaftNodeConfig(
         long tickNanos,
@@ -40,7 +42,8 @@ public record RaftNodeConfig(
         long catchUpEntries,
         int chunkBytes,
         WalOptions wal,
-        Duration diskTimeout) {
+        Duration diskTimeout,
+        boolean slowLeaderHandover) {
     /**
      * The defaults: 100 ms ticks, an election timeout of 1 to 2 s, PreVote, CheckQuorum, lease reads on request with
      * 10% clock drift, 64 MiB in flight per follower, 64 MiB uncommitted, and a snapshot every 10,000 entries or 64
@@ -106,6 +109,63 @@ public record RaftNodeConfig(
                 Duration.ofSeconds(5));
     }
 
+    /** Creates a configuration in which a slow leader transfers its leadership. */
+    public RaftNodeConfig(
+            long tickNanos,
+            int electionTicks,
+            int heartbeatTicks,
+            boolean preVote,
+            boolean checkQuorum,
+            ReadOption readOption,
+            int leaseDriftTicks,
+            boolean forwardProposals,
+            Limits limits,
+            long snapshotEveryEntries,
+            long snapshotEveryBytes,
+            long catchUpEntries,
+            int chunkBytes,
+            WalOptions wal,
+            Duration diskTimeout) {
+        this(
+                tickNanos,
+                electionTicks,
+                heartbeatTicks,
+                preVote,
+                checkQuorum,
+                readOption,
+                leaseDriftTicks,
+                forwardProposals,
+                limits,
+                snapshotEveryEntries,
+                snapshotEveryBytes,
+                catchUpEntries,
+                chunkBytes,
+                wal,
+                diskTimeout,
+                true);
+    }
+
+    /** Returns a copy with the given {@code slowLeaderHandover}. */
+    public RaftNodeConfig withSlowLeaderHandover(boolean enabled) {
+        return new RaftNodeConfig(
+                tickNanos,
+                electionTicks,
+                heartbeatTicks,
+                preVote,
+                checkQuorum,
+                readOption,
+                leaseDriftTicks,
+                forwardProposals,
+                limits,
+                snapshotEveryEntries,
+                snapshotEveryBytes,
+                catchUpEntries,
+                chunkBytes,
+                wal,
+                diskTimeout,
+                enabled);
+    }
+
     /** Returns a copy with the given {@code diskTimeout}. */
     public RaftNodeConfig withDiskTimeout(Duration timeout) {
         return new RaftNodeConfig(
@@ -123,7 +183,8 @@ public record RaftNodeConfig(
                 catchUpEntries,
                 chunkBytes,
                 wal,
-                timeout);
+                timeout,
+                slowLeaderHandover);
     }
 
     public RaftNodeConfig withTickNanos(long nanos) {
@@ -142,7 +203,8 @@ public record RaftNodeConfig(
                 catchUpEntries,
                 chunkBytes,
                 wal,
-                diskTimeout);
+                diskTimeout,
+                slowLeaderHandover);
     }
 
     /**
@@ -165,7 +227,8 @@ public record RaftNodeConfig(
                 catchUp,
                 chunkBytes,
                 wal,
-                diskTimeout);
+                diskTimeout,
+                slowLeaderHandover);
     }
 
     long diskTimeoutNanos() {

@@ -90,7 +90,7 @@ final class SlowLeaderTransfer {
             return;
         }
         delays.flushed(node);
-        if (nextTick != firstTick) {
+        if (nextTick != firstTick && config.raft().slowLeaderHandover()) {
             tick(loop.now(), firstTick);
         }
     }
