@@ -2,12 +2,12 @@ package dev.ariadne.scenarios.run;
 
 import dev.ariadne.scenarios.corpus.SeedCorpus;
 import dev.ariadne.scenarios.oracle.FeatureCounts;
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.ProgressLine;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Statistics;
-import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
@@ -10,7 +11,6 @@ import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.schedule.DenseSchedule;
 import dev.ariadne.sim.schedule.DenseStyle;
 import dev.ariadne.sim.schedule.Schedule;
-import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.strategy.SweepingStrategy;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.story.Section;

@@ -119,7 +119,7 @@ final class Neighbours {
     /** Counts the properties that a step shares with the one at which a fault was aimed: the machine, the peer, and the files of the callers. */
     private static int similarity(Fault fault, StepVisits step) {
         if (!(fault instanceof Fault.AtSite aimed)
-                || !FaultVariants.isAtStep(fault)
+                || !FaultVariants.waitsForStep(fault)
                 || aimed.node() != step.machine()) {
             return 0;
         }

@@ -62,7 +62,7 @@ final class SimilarFailures {
                     || (fault instanceof Fault.Crash crash && crash.kind() == Crash.POWER_FAILURE)) {
                 return "power loss";
             }
-            String step = line instanceof Fault.AtSite aimed && FaultVariants.isAtStep(aimed)
+            String step = line instanceof Fault.AtSite aimed && FaultVariants.waitsForStep(aimed)
                     ? Step.Name.parse(aimed.site()).lines().toString()
                     : "";
             return FaultVariants.groupOf(fault) + step;

@@ -86,7 +86,7 @@ final class FaultEffects {
 
     private static boolean namesItsLine(Fault fault) {
         return fault instanceof Fault.AtSite aimed
-                && FaultVariants.isAtStep(aimed)
+                && FaultVariants.waitsForStep(aimed)
                 && !Step.Name.parse(aimed.site()).lines().isEmpty();
     }
 

@@ -43,7 +43,7 @@ final class Observations {
         List<String> lines = new ArrayList<>(interruptedThreads());
         experiment.window().ifPresent(window -> lines.add("the run fails if the fault begins " + window.description()));
         TimedFault planned = experiment.listed.planned();
-        if (lines.isEmpty() && (planned == null || !FaultVariants.isAtStep(planned.fault()))) {
+        if (lines.isEmpty() && (planned == null || !FaultVariants.waitsForStep(planned.fault()))) {
             precedingCall(run, fault).ifPresent(lines::add);
         }
         experiment.threshold().ifPresent(lines::add);

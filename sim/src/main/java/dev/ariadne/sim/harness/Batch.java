@@ -3,13 +3,13 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Search;
 import dev.ariadne.sim.run.Strategy;
-import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.ariadne.sim.harness;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
-import dev.ariadne.sim.search.Costs;
+import dev.ariadne.sim.nemesis.Costs;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

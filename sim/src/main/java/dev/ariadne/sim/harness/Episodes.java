@@ -3,9 +3,9 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.EpisodePlan.Episode;
-import dev.ariadne.sim.search.Branch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

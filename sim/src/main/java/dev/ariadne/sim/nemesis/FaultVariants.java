@@ -58,7 +58,7 @@ public final class FaultVariants {
      * Returns whether a line waits for a {@link Step}, and therefore hits the same code whenever it begins. A {@link Fault.AtStep} line does not: it
      * waits for a startup event.
      */
-    public static boolean isAtStep(Fault fault) {
+    public static boolean waitsForStep(Fault fault) {
         return fault instanceof Fault.AtSite aimed && Step.Name.matches(aimed.site());
     }
 

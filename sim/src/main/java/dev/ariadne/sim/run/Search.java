@@ -2,7 +2,7 @@ package dev.ariadne.sim.run;
 
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.harness.ParallelRuns;
-import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;

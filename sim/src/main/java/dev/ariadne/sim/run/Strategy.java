@@ -2,7 +2,7 @@ package dev.ariadne.sim.run;
 
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.harness.Fingerprint;
-import dev.ariadne.sim.search.Branch;
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.search;
 
 import dev.ariadne.sim.nemesis.FaultSpace;
+import dev.ariadne.sim.nemesis.Rule;
 import dev.ariadne.sim.schedule.Timeouts.Timeout;
 import dev.ariadne.sim.search.StepFaults.Choice;
 import java.util.ArrayList;

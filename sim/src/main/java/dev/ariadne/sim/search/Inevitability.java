@@ -2,6 +2,7 @@ package dev.ariadne.sim.search;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Reseed;
 import java.util.List;

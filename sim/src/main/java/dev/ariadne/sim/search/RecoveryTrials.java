@@ -1,8 +1,9 @@
 package dev.ariadne.sim.search;
 
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.Rule;
+import dev.ariadne.sim.nemesis.Script.Line;
 import dev.ariadne.sim.schedule.StepVisits;
-import dev.ariadne.sim.search.Script.Line;
 import dev.ariadne.sim.search.StepFaults.Choice;
 import dev.ariadne.sim.search.Trial.Exact;
 import dev.ariadne.sim.search.Trial.Goal;

@@ -1,20 +1,15 @@
 package dev.ariadne.sim.search;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
-import com.google.common.base.Joiner;
-import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
-import com.google.common.primitives.Ints;
+import dev.ariadne.sim.nemesis.Costs;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultHistory.Begun;
 import dev.ariadne.sim.nemesis.FaultHistory.Window;
 import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.FaultVariants;
-import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.search.Script.Line;
+import dev.ariadne.sim.nemesis.Rule;
+import dev.ariadne.sim.nemesis.Script;
+import dev.ariadne.sim.nemesis.Script.Line;
 import dev.ariadne.sim.search.TrialFinder.Applied;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,13 +60,13 @@ final class Series {
         boolean hasTime = isExtensible(phase)
                 ? start < timing.outageLimit()
                 : start + (timing.mayOverrun() ? 0 : trial.span()) < timing.window();
-        boolean isAffordable = cost + costs.of(trial) <= BOOTS_MAX * costs.boot() && trials.size() < TRIALS_MAX;
+        boolean isAffordable = cost + trial.cost(costs) <= BOOTS_MAX * costs.boot() && trials.size() < TRIALS_MAX;
         if (!trials.isEmpty() && !(hasTime && isAffordable)) {
             return false;
         }
         long wait = Math.min(phase.gap(), phase.usableLength() / trial.times().size());
         used.put(phase, start + (phase.space().isStartup() ? 0 : wait + trial.span()));
-        cost += costs.of(trial);
+        cost += trial.cost(costs);
         return trials.add(trial);
     }
 
@@ -158,33 +153,5 @@ final class Series {
         return run.schedule().steps().visits().stream()
                 .anyMatch(visits -> visits.window() == trial.group().phase().window()
                         && visits.step().id().equals(step));
-    }
-
-    /** Adds the series of a script to a plan, for a run that has hung and therefore has no plan of its own. */
-    static Plan write(Script script, Plan plan) {
-        List<Map.Entry<Integer, Line>> all = script.series().stream()
-                .flatMap(series -> series.lines().stream().map(line -> Map.entry(series.window() + 1, line)))
-                .sorted(Comparator.comparingLong(each -> each.getValue().offset()))
-                .toList();
-        return plan.withKnob(Branch.SERIES_KNOB, Joiner.on(',').join(Lists.transform(all, Map.Entry::getKey)))
-                .withFaults(Lists.transform(
-                        all,
-                        each -> new TimedFault(
-                                each.getValue().offset(), each.getValue().fault())));
-    }
-
-    /** Reverses {@link #write}. */
-    static Script read(Plan plan) {
-        List<String> windows = Splitter.on(',').splitToList(plan.knobs().getOrDefault(Branch.SERIES_KNOB, ""));
-        List<Script> series = new ArrayList<>();
-        for (TimedFault line : plan.faults()) {
-            Integer window = windows.size() == plan.faults().size() ? Ints.tryParse(windows.get(series.size())) : null;
-            checkArgument(
-                    window != null && FaultVariants.isAtStep(line.fault()),
-                    "knob %s must list one window for each fault, and each fault must name a step",
-                    Branch.SERIES_KNOB);
-            series.add(new Script(window - 1, Optional.empty(), List.of(new Line(line.at(), "planned", line.fault()))));
-        }
-        return Script.ofSeries(series);
     }
 }

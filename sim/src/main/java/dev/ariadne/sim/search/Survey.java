@@ -1,6 +1,7 @@
 package dev.ariadne.sim.search;
 
 import dev.ariadne.sim.machine.Inventory;
+import dev.ariadne.sim.nemesis.Costs;
 import dev.ariadne.sim.nemesis.DiskCallLog;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.schedule.Schedule;

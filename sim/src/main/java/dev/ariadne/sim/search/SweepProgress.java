@@ -4,6 +4,8 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.Rule;
+import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.schedule.Step;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,10 @@
 package dev.ariadne.sim.search;
 
+import dev.ariadne.sim.nemesis.Costs;
 import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.Rule;
+import dev.ariadne.sim.nemesis.Script.Line;
 import dev.ariadne.sim.schedule.Step;
-import dev.ariadne.sim.search.Script.Line;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -102,5 +104,10 @@ record Trial(
         return times.isEmpty()
                 ? offset
                 : times.stream().filter(time -> time > offset).findFirst().orElse(-1L);
+    }
+
+    /** Estimates how much this trial adds to the cost of a series. */
+    long cost(Costs costs) {
+        return costs.ofFault(group().machine(), needsRestart(), span());
     }
 }

@@ -2,14 +2,17 @@ package dev.ariadne.sim.search;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import dev.ariadne.sim.nemesis.Costs;
 import dev.ariadne.sim.nemesis.DiskCallLog;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultHistory.Window;
 import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.Rule;
+import dev.ariadne.sim.nemesis.Script;
+import dev.ariadne.sim.nemesis.Script.Line;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.schedule.StepVisits;
-import dev.ariadne.sim.search.Script.Line;
 import dev.ariadne.sim.search.StepFaults.Choice;
 import dev.ariadne.sim.search.Trial.Exact;
 import dev.ariadne.sim.search.Trial.Goal;

@@ -14,7 +14,7 @@
  *   <li>A <em>trial</em> is one fault that the sweep wants to try, together with the earlier faults that lead to its step.
  *   <li>A {@code Point} stands for the steps that differ only in their machines and in the frames of libraries. A {@code Stage} is a set of trials of
  *       equal importance.
- *   <li>A <em>run</em> is one execution of the test. A {@link dev.ariadne.sim.search.Branch} says where its faults come from.
+ *   <li>A <em>run</em> is one execution of the test. A {@link dev.ariadne.sim.nemesis.Branch} says where its faults come from.
  *   <li>A <em>generation</em> is a set of runs that may execute in parallel, because they depend only on earlier generations.
  * </ul>
  *
@@ -48,7 +48,7 @@
  *
  * <h2>Costly tests</h2>
  *
- * The warm-up run measures the {@link dev.ariadne.sim.search.Costs} of the boot. If the boot is costly, that run ends at its first fault window, and the
+ * The warm-up run measures the {@link dev.ariadne.sim.nemesis.Costs} of the boot. If the boot is costly, that run ends at its first fault window, and the
  * sweep's run without faults completes the warm-up. Most trials then go into a {@code Series} instead of a pack. The run itself starts each fault of a
  * series once the system has recovered, and the trials whose steps it has not reached return to the queue.
  *

@@ -86,7 +86,7 @@ public final class AnchoredShrinker {
     private static boolean hitsSameCode(TimedFault fault, Variants.Run one, Variants.Run other) {
         Optional<Activity> first = FaultAnchors.anchorOf(fault, one.chronicle());
         Optional<Activity> second = FaultAnchors.anchorOf(fault, other.chronicle());
-        return FaultVariants.isAtStep(fault.fault())
+        return FaultVariants.waitsForStep(fault.fault())
                 || first.isEmpty()
                 || second.isEmpty()
                 || FaultAnchors.isSameCode(first.get(), second.get());

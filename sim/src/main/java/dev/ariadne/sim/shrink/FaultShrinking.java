@@ -26,7 +26,7 @@ public final class FaultShrinking {
     /** Continues with a costly run that is partly shrunk. Faults at steps need no anchors, so their long original run is not repeated. */
     public static Shrunk resume(Variants variants, RunResult whole, Shrunk first) {
         Shrunk shrunk = first.isMinimal() ? first : PlanShrinker.shrink(variants, first.run(), 1);
-        return whole.plan().faults().stream().anyMatch(line -> FaultVariants.isAtStep(line.fault()))
+        return whole.plan().faults().stream().anyMatch(line -> FaultVariants.waitsForStep(line.fault()))
                 ? shrunk
                 : AnchoredShrinker.improve(variants.share(40), whole, shrunk);
     }

@@ -68,7 +68,7 @@ public final class ScheduleShrinker {
     private static boolean mayBeRace(Sim sim, boolean isExplained) {
         List<TimedFault> faults = sim.plan().faults();
         boolean areAtSteps =
-                !faults.isEmpty() && faults.stream().allMatch(line -> FaultVariants.isAtStep(line.fault()));
+                !faults.isEmpty() && faults.stream().allMatch(line -> FaultVariants.waitsForStep(line.fault()));
         return Simulator.of(sim).schedule().scheduling() == Scheduling.RANDOM && (areAtSteps || !isExplained);
     }
 

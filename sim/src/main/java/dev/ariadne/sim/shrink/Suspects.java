@@ -66,7 +66,7 @@ public final class Suspects {
                 : Simulator.of(sim).symptoms(id -> disputed.inData(id).isPresent());
         hasClue = isAmidFaults || !symptoms.isEmpty();
         boolean isOfSweep = failed.given() != null
-                && whole.faults().stream().anyMatch(line -> FaultVariants.isAtStep(line.fault()));
+                && whole.faults().stream().anyMatch(line -> FaultVariants.waitsForStep(line.fault()));
         ranked = isOfSweep ? rank(symptoms, end) : List.of();
     }
 

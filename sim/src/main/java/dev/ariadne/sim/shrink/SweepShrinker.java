@@ -1,9 +1,9 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Search;
 import dev.ariadne.sim.run.Strategy;
-import dev.ariadne.sim.search.Branch;
 import dev.ariadne.sim.search.Sweep;
 import dev.ariadne.sim.search.strategy.SweepingStrategy;
 import dev.ariadne.sim.world.Trace;

@@ -68,7 +68,7 @@ public final class FaultDescription {
     }
 
     private @Nullable String ofSite(Fault fault) {
-        if (fault instanceof Fault.AtSite f && FaultVariants.isAtStep(f)) {
+        if (fault instanceof Fault.AtSite f && FaultVariants.waitsForStep(f)) {
             return "when " + name(f.node()) + step(Step.Name.parse(f.site())) + ": " + of(f.fault(), names);
         } else if (fault instanceof Fault.AtSite f) {
             return "when " + name(f.node()) + " reaches " + site(f.site(), f.nth()) + ": " + of(f.fault(), names);

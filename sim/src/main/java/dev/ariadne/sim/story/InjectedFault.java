@@ -28,12 +28,12 @@ public record InjectedFault(FaultVariants.Group group, long time, List<Integer> 
         List<Integer> named = FaultVariants.nodeOf(fault).stream().boxed().toList();
         List<Event> later =
                 run.events().stream().filter(event -> event.time() >= line.at()).toList();
-        boolean isAtStep = FaultVariants.isAtStep(line.fault());
-        Fault traced = isAtStep ? line.fault() : fault;
+        boolean waitsForStep = FaultVariants.waitsForStep(line.fault());
+        Fault traced = waitsForStep ? line.fault() : fault;
         long time = fault.equals(line.fault())
                 ? line.at()
                 : later.stream()
-                        .filter(event -> (group == FaultVariants.Group.CRASH && !isAtStep)
+                        .filter(event -> (group == FaultVariants.Group.CRASH && !waitsForStep)
                                 ? event.kind().equals("crash") && named.contains((int) event.subject())
                                 : traced.equals(event.value()))
                         .mapToLong(Event::time)

@@ -46,7 +46,7 @@ public record ListedFault(
     }
 
     public static ListedFault of(TimedFault fault, Chronicle run) {
-        long time = FaultVariants.isAtStep(fault.fault())
+        long time = FaultVariants.waitsForStep(fault.fault())
                 ? InjectedFault.of(fault, run).time()
                 : fault.at();
         return new ListedFault(time, FaultDescription.of(fault, run), fault);

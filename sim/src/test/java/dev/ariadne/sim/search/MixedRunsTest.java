@@ -4,9 +4,11 @@ import static dev.ariadne.sim.search.RecordedRun.OUTAGE;
 import static dev.ariadne.sim.search.RecordedRun.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.world.Draws;
 import java.io.IOException;
 import java.util.List;

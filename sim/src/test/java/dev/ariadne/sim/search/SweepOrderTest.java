@@ -5,9 +5,11 @@ import static dev.ariadne.sim.nemesis.FaultKind.CUT_LINK;
 import static dev.ariadne.sim.nemesis.FaultKind.RESET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.FaultVariants;
+import dev.ariadne.sim.nemesis.Script;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

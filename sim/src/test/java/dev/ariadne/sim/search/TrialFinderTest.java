@@ -12,6 +12,8 @@ import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.KindInfo;
 import dev.ariadne.sim.nemesis.KindInfo.Place;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.Rule;
+import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.world.Draws;
 import java.io.IOException;
 import java.util.ArrayList;

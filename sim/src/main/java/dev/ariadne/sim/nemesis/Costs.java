@@ -1,10 +1,10 @@
-package dev.ariadne.sim.search;
+package dev.ariadne.sim.nemesis;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import dev.ariadne.sim.nemesis.FaultSpace;
 import java.util.Map;
 import java.util.Set;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * The costs of the parts of a run. The unit is a thread's pass through a switch point, so the search decides in the same way on every computer.
@@ -16,6 +16,7 @@ import java.util.Set;
  * @param hasLightLoad whether a workload has reduced its default load
  * @param infrastructure the databases and brokers that Ariadne supplies, whose own steps are least worth their cost
  */
+@Internal
 public record Costs(
         Map<Integer, Long> boots, long operation, long second, boolean hasLightLoad, Set<Integer> infrastructure) {
     public static final Costs UNKNOWN = new Costs(ImmutableMap.of(), 0, 0, false, ImmutableSet.of());
@@ -46,7 +47,7 @@ public record Costs(
         return ownBoot() >= COSTLY_BOOT;
     }
 
-    /** Returns whether the search should begin with the sweep's {@link Series}, given one of the test's fault windows. */
+    /** Returns whether the search should begin with the sweep's series, given one of the test's fault windows. */
     public boolean favoursSeries(FaultSpace.Timing window) {
         return ownBoot() >= (window.isUnlimited() ? COSTLY_BOOT : VERY_COSTLY_BOOT);
     }
@@ -59,14 +60,14 @@ public record Costs(
     }
 
     /** Returns whether the default load would cost less than the boot. */
-    boolean affordsDefaultLoad() {
+    public boolean affordsDefaultLoad() {
         return DEFAULT_OPERATIONS * operation < boot();
     }
 
-    /** Estimates how much a trial adds to the cost of a series. */
-    long of(Trial trial) {
-        long restart = trial.needsRestart() ? boots.getOrDefault(trial.group().machine(), boot()) : 0;
-        long outage = hasLightLoad ? 0 : (long) (second * (trial.span() / NANOS_PER_SECOND));
+    /** Estimates how much a fault adds to the cost of a series. */
+    public long ofFault(int machine, boolean needsRestart, long spanNanos) {
+        long restart = needsRestart ? boots.getOrDefault(machine, boot()) : 0;
+        long outage = hasLightLoad ? 0 : (long) (second * (spanNanos / NANOS_PER_SECOND));
         return restart + outage + OPERATIONS_PER_FAULT * operation;
     }
 }

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.search;
+package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
@@ -8,9 +8,6 @@ import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import dev.ariadne.sim.check.Alarms;
-import dev.ariadne.sim.nemesis.Fault;
-import dev.ariadne.sim.nemesis.FaultWindow;
-import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.schedule.DenseStyle;
 import dev.ariadne.sim.schedule.Schedule;
@@ -20,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * A run that is about to start. Its type says where its faults come from. The plan of the finished run lists all its faults, and replays it.
  */
+@Internal
 public sealed interface Branch {
     /** A plan with this knob generates faults from the given time on. */
     String FROM_KNOB = "generate-faults-from";
@@ -78,9 +77,9 @@ public sealed interface Branch {
         }
     }
 
-    /** A run whose seed chooses the settings, and whose faults the {@link Sweep} has chosen. */
+    /** A run whose seed chooses the settings, and whose faults the sweep has chosen. */
     record Swept(Plan given, Script script) implements Branch {
-        Swept(long seed, Script script) {
+        public Swept(long seed, Script script) {
             this(emptyPlan(seed), script);
         }
 
@@ -92,7 +91,7 @@ public sealed interface Branch {
         @Override
         public Plan asPlan() {
             if (!script.series().isEmpty()) {
-                return Series.write(script, given);
+                return script.writeSeries(given);
             }
             return given.withKnob(WINDOW_KNOB, Integer.toString(script.window() + 1))
                     .withSortedFaults(
@@ -166,7 +165,7 @@ public sealed interface Branch {
         checkArgument(time != null && time >= 0, "knob %s must be a time in nanoseconds, but is '%s'", FROM_KNOB, from);
         String window = plan.knobs().get(WINDOW_KNOB);
         if (plan.knobs().containsKey(SERIES_KNOB)) {
-            return swept(plan, Series.read(plan));
+            return swept(plan, Script.readSeries(plan));
         } else if (window != null) {
             return swept(plan, scriptOf(plan, window));
         } else if (time == Long.MAX_VALUE) {
