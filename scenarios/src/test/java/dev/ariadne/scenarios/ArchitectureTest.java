@@ -159,11 +159,12 @@ class ArchitectureTest {
                     "scenarios.run",
                     "scenarios.cli.support",
                     "scenarios.cli.check",
-                    "scenarios.determinism",
-                    "scenarios.corpus",
-                    "scenarios.planted",
                     "scenarios.cli.fuzz",
-                    "scenarios.bench",
+                    "scenarios.lab.determinism",
+                    "scenarios.lab.corpus",
+                    "scenarios.lab.planted",
+                    "scenarios.lab.campaign",
+                    "scenarios.lab.bench",
                     "scenarios.cli"));
 
     /**
@@ -214,10 +215,7 @@ class ArchitectureTest {
         "dev.ariadne.scenarios.live..",
         "dev.ariadne.scenarios.run..",
         "dev.ariadne.scenarios.cli..",
-        "dev.ariadne.scenarios.determinism..",
-        "dev.ariadne.scenarios.corpus..",
-        "dev.ariadne.scenarios.planted..",
-        "dev.ariadne.scenarios.bench.."
+        "dev.ariadne.scenarios.lab.."
     };
 
     @ArchTest
@@ -303,6 +301,26 @@ class ArchitectureTest {
             noClasses().that(not(FORWARDER)).should().dependOnClassesThat(FORWARDER);
 
     @ArchTest
+    static final ArchRule only_the_main_class_uses_the_lab = noClasses()
+            .that(not(FORWARDER))
+            .and()
+            .resideOutsideOfPackage("dev.ariadne.scenarios.lab..")
+            .and()
+            .doNotHaveFullyQualifiedName("dev.ariadne.scenarios.cli.Main")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.ariadne.scenarios.lab..");
+
+    @ArchTest
+    static final ArchRule the_harness_does_not_depend_on_the_search = noClasses()
+            .that(not(FORWARDER))
+            .and()
+            .resideInAPackage("dev.ariadne.sim.harness..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.ariadne.sim.search..");
+
+    @ArchTest
     static final ArchRule disk_does_not_depend_on_network = noClasses()
             .that()
             .resideInAPackage("dev.ariadne.sim.disk..")
@@ -325,7 +343,7 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages("dev.ariadne.kvstore.host..", "dev.ariadne.kvstore.internal.http..")
             .and()
-            .haveNameNotMatching("dev\\.ariadne\\.scenarios\\.bench\\.LoadGenerator.*")
+            .haveNameNotMatching("dev\\.ariadne\\.scenarios\\.lab\\.bench\\.LoadGenerator.*")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..");

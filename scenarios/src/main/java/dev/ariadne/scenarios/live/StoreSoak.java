@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The former name of {@link dev.ariadne.scenarios.bench.StoreSoak}.
+ * The former name of {@link dev.ariadne.scenarios.lab.bench.StoreSoak}.
  *
- * @deprecated use the class in {@code dev.ariadne.scenarios.bench}
+ * @deprecated use the class in {@code dev.ariadne.scenarios.lab.bench}
  */
 @Deprecated
-public final class StoreSoak extends dev.ariadne.scenarios.bench.StoreSoak {
+public final class StoreSoak extends dev.ariadne.scenarios.lab.bench.StoreSoak {
     /** The soak test's settings. */
     public record Options(Path directory, long puts, boolean oneDown, List<String> jvm) {
         public Options {
@@ -20,7 +20,7 @@ public final class StoreSoak extends dev.ariadne.scenarios.bench.StoreSoak {
 
     public StoreSoak(Options options, String nodeMain, PrintWriter out) {
         super(
-                new dev.ariadne.scenarios.bench.StoreSoak.Options(
+                new dev.ariadne.scenarios.lab.bench.StoreSoak.Options(
                         options.directory, options.puts, options.oneDown, options.jvm),
                 nodeMain,
                 out);

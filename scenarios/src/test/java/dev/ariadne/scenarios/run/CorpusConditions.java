@@ -1,6 +1,6 @@
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.scenarios.corpus.SeedCorpus;
+import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.oracle.FeatureCounts;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;

@@ -6,7 +6,6 @@ import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.cli.support.ScenarioChoice;
 import dev.ariadne.scenarios.oracle.Count;
-import dev.ariadne.scenarios.planted.Checkout;
 import dev.ariadne.scenarios.run.Launcher;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.ScenarioRunner;
@@ -161,16 +160,17 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
     private Batches batches = new Batches();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         PrintWriter out = out();
         Arguments.require(
                 inevitableRuns == null || inevitableRuns >= Inevitability.RUNS_MIN,
                 "--inevitable needs at least " + Inevitability.RUNS_MIN + " runs, not " + inevitableRuns);
         if (stopAt != null && !DebuggedJvm.isThisOne()) {
             List<String> arguments = spec.commandLine().getParseResult().originalArgs();
-            return Checkout.exitOf(DebuggedJvm.of(Launcher.MAIN_CLASS, arguments, stopAt, debugPort)
+            return DebuggedJvm.of(Launcher.MAIN_CLASS, arguments, stopAt, debugPort)
                     .inheritIO()
-                    .start());
+                    .start()
+                    .waitFor();
         }
         Plan whole = choose();
         Options options = batches.options();

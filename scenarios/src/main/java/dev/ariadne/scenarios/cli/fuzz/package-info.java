@@ -1,4 +1,4 @@
-/** The commands that search for failures and explain them: {@code fuzz}, {@code replay}, {@code merge}, {@code campaign} and {@code power-loss}. */
+/** The commands that search for failures and explain them: {@code fuzz}, {@code replay}, {@code merge} and {@code power-loss}. */
 @Internal
 @NullMarked
 package dev.ariadne.scenarios.cli.fuzz;

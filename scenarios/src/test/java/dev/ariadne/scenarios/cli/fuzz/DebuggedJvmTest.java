@@ -3,7 +3,7 @@ package dev.ariadne.scenarios.cli.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.scenarios.cli.Main;
-import dev.ariadne.scenarios.planted.Checkout;
+import dev.ariadne.scenarios.lab.planted.Checkout;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.InetAddress;

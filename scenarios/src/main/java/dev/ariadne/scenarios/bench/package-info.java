@@ -1,7 +1,0 @@
-/** The command {@code bench}, which measures the simulator, the checker and the key-value store. */
-@Internal
-@NullMarked
-package dev.ariadne.scenarios.bench;
-
-import org.jetbrains.annotations.ApiStatus.Internal;
-import org.jspecify.annotations.NullMarked;

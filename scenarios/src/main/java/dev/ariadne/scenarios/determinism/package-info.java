@@ -1,7 +1,0 @@
-/** The command {@code prove}, which runs the same seeds in different environments and compares their traces. */
-@Internal
-@NullMarked
-package dev.ariadne.scenarios.determinism;
-
-import org.jetbrains.annotations.ApiStatus.Internal;
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,99 @@
+package dev.ariadne.scenarios.lab.corpus;
+
+import dev.ariadne.kvstore.cli.BaseCommand;
+import dev.ariadne.scenarios.cli.support.Arguments;
+import dev.ariadne.scenarios.lab.corpus.FeatureTable.Kind;
+import dev.ariadne.sim.run.ProgressLine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Selects the seeds that {@code mvn test} runs, and writes the corpus file. */
+@Command(
+        name = "corpus",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Selects the seeds of the event-driven scenarios that 'mvn test' runs.",
+            "",
+            "The command runs many seeds, and keeps those that reach the most code, states and rare conditions for"
+                    + " their cost. A seed that fails is reported with its replay command, and is not selected.",
+            "",
+            "Exit codes: 0 all seeds passed, 1 some failed, 2 usage error.",
+            ""
+        })
+public final class CorpusCommand extends BaseCommand implements Callable<Integer> {
+    private static final String ROW = "%-18s %10s %10s %12s%n";
+
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "Number of seeds to select from (default: ${DEFAULT-VALUE}).")
+    private int seeds = 2_000;
+
+    @Option(
+            names = "--budget",
+            paramLabel = "EVENTS",
+            description =
+                    "Total cost of the selected seeds, in simulated events, where a disk call counts as several events (default: ${DEFAULT-VALUE}).")
+    private long budget = 4_200_000;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description = "File to write (default: scenarios/src/test/resources/corpus.tsv).")
+    private @Nullable Path out;
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description =
+                    "Number of seeds to run in parallel (default: 1). Each further job compiles its own copy of the code.")
+    private int jobs = 1;
+
+    @Override
+    public Integer call() throws IOException {
+        Arguments.require(
+                seeds >= Survey.SEEDS_MIN,
+                "--seeds must be at least " + Survey.SEEDS_MIN + ", so that every scenario runs, not " + seeds);
+        Arguments.require(budget > 0, "--budget must be at least 1, not " + budget);
+        Arguments.require(jobs > 0, "--jobs must be at least 1, not " + jobs);
+        Path file = out == null ? SeedCorpus.fileOfCheckout() : out;
+        Path folder = file.toAbsolutePath().getParent();
+        Arguments.require(
+                folder != null && Files.isDirectory(folder) && !Files.isDirectory(file),
+                "--out must name a file in an existing folder, not " + file);
+        Survey survey = new Survey(budget, jobs);
+        ProgressLine progress = new ProgressLine(seeds, err());
+        List<String> failures = new ArrayList<>();
+        survey.run(seeds, run -> {
+            if (run.failure() != null) {
+                failures.add(run.failure());
+                progress.clear();
+                out().println(run.failure());
+                out().flush();
+            }
+            progress.done(failures.size());
+        });
+        progress.clear();
+        SeedCorpus corpus = survey.corpus();
+        corpus.write(file);
+        out().printf(Locale.ROOT, ROW, "reached by", "all seeds", "corpus", "first seeds");
+        printReach("goals", survey.reach(Kind.GOAL));
+        printReach("protocol features", survey.reach(Kind.PROTOCOL));
+        printReach("code outcomes", survey.reach(Kind.CODE));
+        out().println("Wrote " + corpus.entries().size() + " of " + seeds + " seeds to " + file + "."
+                + (failures.isEmpty() ? "" : " Failed seeds: " + failures.size() + "."));
+        return failures.isEmpty() ? 0 : 1;
+    }
+
+    private void printReach(String name, Survey.Reach reach) {
+        out().printf(Locale.ROOT, ROW, name, reach.all(), reach.corpus(), reach.unselected());
+    }
+}

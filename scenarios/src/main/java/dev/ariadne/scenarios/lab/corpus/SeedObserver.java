@@ -1,0 +1,95 @@
+package dev.ariadne.scenarios.lab.corpus;
+
+import com.google.common.primitives.Ints;
+import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.cluster.Knob;
+import dev.ariadne.scenarios.cluster.Knobs;
+import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.oracle.Counts;
+import dev.ariadne.scenarios.oracle.Feature;
+import dev.ariadne.scenarios.oracle.FeatureCounts;
+import dev.ariadne.scenarios.run.Reproduction;
+import dev.ariadne.scenarios.run.Run;
+import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.world.Trace;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/** Runs a seed of the named scenario, and collects its features. It works only inside a {@link ProbingLoader}. */
+public final class SeedObserver implements BiFunction<String, Long, Observation> {
+    /** A disk call takes the CPU time of this many events, mostly because the oracles then decode the disk again. */
+    private static final int EVENTS_PER_DISK_CALL = 8;
+
+    private final List<Feature> counters;
+
+    /** @param counters the feature of each counter of {@link Probes}; the list grows as classes are loaded */
+    public SeedObserver(List<Feature> counters) {
+        this.counters = counters;
+    }
+
+    @Override
+    public Observation apply(String name, Long seed) {
+        Scenario scenario = Scenario.named(name);
+        Plan plan = scenario.plan(seed);
+        Arrays.fill(Probes.hits(), 0, counters.size(), 0);
+        FeatureCounts protocol = new FeatureCounts();
+        RunReport run;
+        try {
+            run = protocol.record(() -> Run.of(plan, new Trace()));
+        } catch (RuntimeException | AssertionError e) {
+            String failure = "FAILED " + e + System.lineSeparator() + "again: " + Reproduction.line(plan);
+            return new Observation(0, failure, false, false, Map.of(), Map.of(), Map.of());
+        }
+        String failure = run.violation() == null ? null : Reproduction.of(run);
+        return new Observation(
+                cost(run.counts()),
+                failure,
+                isUsable(scenario, run),
+                checksLiveness(run),
+                goals(run),
+                protocol.hits(),
+                code());
+    }
+
+    private static long cost(Counts counts) {
+        return counts.get(Count.EVENTS) + EVENTS_PER_DISK_CALL * counts.get(Count.DISK_COMPLETIONS);
+    }
+
+    private static boolean isUsable(Scenario scenario, RunReport run) {
+        boolean hasEffect = run.effects().values().stream().anyMatch(effect -> effect.felt() > 0);
+        return run.violation() == null
+                && run.counts().get(Count.UNDECIDED) == 0
+                && run.counts().get(Count.DONE_UNDER_FAULTS) > 0
+                && (hasEffect || !scenario.hasFaults());
+    }
+
+    private static boolean checksLiveness(RunReport run) {
+        return Knobs.fromText(run.plan().knobs()).get(Knob.SAFETY_ONLY) == 0
+                && run.counts().get(Count.QUORUMS_DAMAGED) == 0;
+    }
+
+    private static Map<Feature, Integer> goals(RunReport run) {
+        Map<Feature, Integer> goals = new LinkedHashMap<>();
+        run.situations().forEach((name, times) -> goals.put(new Feature(name, ""), Ints.saturatedCast(times)));
+        run.effects()
+                .forEach((kind, effect) ->
+                        goals.put(new Feature(SeedCorpus.FAULT + kind, ""), Ints.saturatedCast(effect.felt())));
+        goals.values().removeIf(times -> times == 0);
+        return goals;
+    }
+
+    private Map<Feature, Integer> code() {
+        Map<Feature, Integer> code = new LinkedHashMap<>();
+        int[] hits = Probes.hits();
+        for (int i = 0; i < counters.size(); i++) {
+            if (hits[i] != 0) {
+                code.put(counters.get(i), hits[i] < 0 ? Integer.MAX_VALUE : hits[i]);
+            }
+        }
+        return code;
+    }
+}
