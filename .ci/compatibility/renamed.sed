@@ -4,3 +4,4 @@ s/\bCauses\.of\((.*), true\)/Patterns.of(\1)/
 s/\bCauses\.of\(/Patterns.of(/
 s/\b((\w+(\(\))?\.)*\w+(\(\))?)\.lowLevel\(\)/dev.ariadne.sim.harness.Simulator.of(\1)/g
 s/\.withCauses\(List\.of\((\w+)\)\)/.withFindings(List.of(), java.util.Optional.of(\1))/
+s/\bsim\.story\.(Cause|Section|SourceFile)\b/sim.cause.\1/

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.cause.Investigation;
+import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -12,7 +13,7 @@ import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.shrink.RunBudget;
 import dev.ariadne.sim.shrink.Variants;
-import dev.ariadne.sim.story.Section;
+import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.world.Activity;
 import java.io.IOException;
 import java.time.Duration;

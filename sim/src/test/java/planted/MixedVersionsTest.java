@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Patterns;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Cluster;
@@ -13,7 +14,6 @@ import dev.ariadne.sim.machine.JavaProgram;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.net.DatagramPacket;

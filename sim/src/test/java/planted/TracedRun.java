@@ -3,6 +3,7 @@ package planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.cause.Investigation;
 import dev.ariadne.sim.cause.Patterns;
@@ -10,7 +11,6 @@ import dev.ariadne.sim.cause.Reruns;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.run.Frames;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;

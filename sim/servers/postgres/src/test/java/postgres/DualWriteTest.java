@@ -2,11 +2,11 @@ package postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
-import dev.ariadne.sim.story.Cause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

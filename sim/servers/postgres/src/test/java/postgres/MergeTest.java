@@ -3,10 +3,10 @@ package postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static postgres.Jdbc.sql;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
-import dev.ariadne.sim.story.Cause;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

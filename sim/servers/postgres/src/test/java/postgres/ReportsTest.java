@@ -6,6 +6,7 @@ import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
 import static dev.ariadne.sim.nemesis.FaultKind.RESET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Patterns;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
@@ -14,7 +15,6 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Shrinker;
 import dev.ariadne.sim.postgres.Postgres;
 import dev.ariadne.sim.postgres.Schema;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;

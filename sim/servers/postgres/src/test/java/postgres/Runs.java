@@ -2,6 +2,7 @@ package postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Patterns;
 import dev.ariadne.sim.harness.Batch;
 import dev.ariadne.sim.harness.Budget;
@@ -9,7 +10,6 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.TestClasses;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.lang.reflect.InvocationTargetException;

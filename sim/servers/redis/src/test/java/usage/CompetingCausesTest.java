@@ -5,12 +5,12 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static redis.clients.jedis.params.SetParams.setParams;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Patterns;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.redis.Redis;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.List;
 import org.junit.jupiter.api.Test;

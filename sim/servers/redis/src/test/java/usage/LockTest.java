@@ -4,12 +4,12 @@ import static dev.ariadne.sim.nemesis.FaultKind.PAUSE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static redis.clients.jedis.params.SetParams.setParams;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.redis.Redis;
-import dev.ariadne.sim.story.Cause;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package usage;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Patterns;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.TestClasses;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
 import java.lang.reflect.Constructor;

@@ -6,7 +6,7 @@ import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.scenarios.workload.StoreClient;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
 import java.util.List;

@@ -19,7 +19,7 @@ import dev.ariadne.sim.search.FailureRate;
 import dev.ariadne.sim.search.SweepCoverage;
 import dev.ariadne.sim.search.strategy.SweepingStrategy;
 import dev.ariadne.sim.settings.Options;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -403,10 +403,10 @@ public final class BatchResults {
         lines.addAll(progressLines());
         if (denseRuns > 0) {
             lines.add("Dense runs: " + (denseRuns - failedDenseRuns) + " of "
-                    + Sentences.count(denseRuns, "further run") + " passed, with " + Sentences.count(stalls, "stall"));
+                    + Quantities.count(denseRuns, "further run") + " passed, with " + Quantities.count(stalls, "stall"));
         }
         if (dataRaceRuns > 0 && statistics.failures() == 0) {
-            lines.add("Data races: " + Sentences.count(dataRaceRuns, "further run") + " passed");
+            lines.add("Data races: " + Quantities.count(dataRaceRuns, "further run") + " passed");
         }
         omissions.forEach(omission -> lines.add("Not run: " + omission));
         lines.addAll(tolerated.summary());
@@ -433,8 +433,8 @@ public final class BatchResults {
                 : failed(failed, report.failures().size() - failed.size());
         lines.add(
                 0,
-                test + ": " + result + " (" + Sentences.count(report.events(), "event") + ", "
-                        + Sentences.count(report.nanos() / 1_000_000_000, "simulated second") + ", "
+                test + ": " + result + " (" + Quantities.count(report.events(), "event") + ", "
+                        + Quantities.count(report.nanos() / 1_000_000_000, "simulated second") + ", "
                         + coverage.fileSystems() + "hash " + report.hash() + ")");
         return lines;
     }
@@ -445,7 +445,7 @@ public final class BatchResults {
             return count(statistics.runs() - 1) + " passed, but run " + dataRaceRuns
                     + " of the search for data races failed";
         } else if (isStrict && failedDenseRuns == statistics.failures()) {
-            return count(seedsRun()) + " passed, but " + derived + " of " + Sentences.count(denseRuns, "dense run")
+            return count(seedsRun()) + " passed, but " + derived + " of " + Quantities.count(denseRuns, "dense run")
                     + " failed";
         } else if (strategy != null) {
             return (failed.size() + derived) + " of " + count(statistics.runs()) + " failed, "
@@ -456,13 +456,13 @@ public final class BatchResults {
                 ? ""
                 : (failed.isEmpty() ? "" : " and ")
                         + (hasContinuedSeeds || hasDataRace || seedsRun() < statistics.runs()
-                                ? Sentences.count(derived, "later run")
-                                : Sentences.count(derived, "run") + " of the sweep");
+                                ? Quantities.count(derived, "later run")
+                                : Quantities.count(derived, "run") + " of the sweep");
         return (failed.size() + derived) + " of " + statistics.runs() + " failed: " + names
                 + (failed.size() > SEEDS_NAMED ? ", ..." : "") + ofSweep;
     }
 
     private String count(long number) {
-        return Sentences.count(number, strategy == null ? "seed" : "run");
+        return Quantities.count(number, strategy == null ? "seed" : "run");
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
@@ -13,8 +14,7 @@ import dev.ariadne.sim.schedule.DenseStyle;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.search.strategy.SweepingStrategy;
 import dev.ariadne.sim.settings.Options;
-import dev.ariadne.sim.story.Section;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,7 +152,7 @@ final class DenseRuns implements Strategy {
                     List.of(
                             "This is a dense run: its operations run in rounds without pauses, and a round ends only when all of them have."));
             if (stallsOf(sim) > 0) {
-                lines.add("It has " + Sentences.count(stallsOf(sim), "stall")
+                lines.add("It has " + Quantities.count(stallsOf(sim), "stall")
                         + ". A stall is a fault that holds one thread until a timer has fired.");
             }
             int earlier = Integer.parseInt(sim.plan().knobs().getOrDefault(DenseSchedule.RANDOM_ROUNDS_KNOB, "0"));

@@ -1,8 +1,11 @@
 package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.agent.Jdwp;
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Conclusion;
+import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.FaultHistory;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -26,12 +29,9 @@ import dev.ariadne.sim.shrink.RunBudget;
 import dev.ariadne.sim.shrink.ScheduleShrinker;
 import dev.ariadne.sim.shrink.Shrunk;
 import dev.ariadne.sim.shrink.Variants;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Explanation;
-import dev.ariadne.sim.story.FaultDescription;
 import dev.ariadne.sim.story.InevitabilityPlot;
-import dev.ariadne.sim.story.Section;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Lines;
+import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -340,7 +340,7 @@ public final class Diagnoser {
         String invariant = runner.invariant(shown.violation().check());
         if (!invariant.isEmpty()) {
             evidence.add(new Section(
-                    Section.Kind.INVARIANT, "", Sentences.wrap("Invariant: " + invariant, Explanation.WIDTH)));
+                    Section.Kind.INVARIANT, "", Lines.wrap("Invariant: " + invariant, Lines.WIDTH)));
         }
         evidence.addAll(new PlanSections(whole, shrunk, shown, shrinkingLimit())
                 .list(runner, traced.chronicle(), conclusion.faultNotes()));
@@ -386,7 +386,7 @@ public final class Diagnoser {
                 .max()
                 .orElse(Long.MAX_VALUE);
         return !runner.hasCompletePlans() && history.longestOutage(sim.world().now()) > usual
-                ? Optional.of(Section.remark("This run has an outage of more than " + Sentences.duration(usual)
+                ? Optional.of(Section.remark("This run has an outage of more than " + Quantities.duration(usual)
                         + ". If your system may assume a limit, declare it with Faults.lasting."))
                 : Optional.empty();
     }

@@ -1,8 +1,10 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.cause.Investigation;
 import dev.ariadne.sim.cause.Races;
+import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.report.ProjectSources;
@@ -14,9 +16,7 @@ import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.shrink.RaceReversal;
 import dev.ariadne.sim.shrink.Shrunk;
 import dev.ariadne.sim.shrink.Variants;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.story.Explanation;
-import dev.ariadne.sim.story.Section;
 import java.util.Objects;
 import java.util.Optional;
 

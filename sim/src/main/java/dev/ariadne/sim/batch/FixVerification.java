@@ -23,7 +23,7 @@ import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.settings.Seeds;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
@@ -107,7 +107,7 @@ final class FixVerification {
         passed.add(
                 missed.isEmpty()
                         ? "the plan"
-                        : "the plan, of which " + Sentences.count(missed.size(), "line") + " did not happen");
+                        : "the plan, of which " + Quantities.count(missed.size(), "line") + " did not happen");
         tryNeighbours(sim, missed);
         RunResult renewed = missed.isEmpty() ? replay : runner.run(plan.seed(), plan);
         Sim ofRenewed = requirePass(renewed, "the renewed plan fails");
@@ -171,7 +171,7 @@ final class FixVerification {
             }
         }
         if (runs > 0) {
-            passed.add(Sentences.count(runs, "run") + " with a fault or thread switch at a neighbouring step");
+            passed.add(Quantities.count(runs, "run") + " with a fault or thread switch at a neighbouring step");
         }
     }
 
@@ -240,7 +240,7 @@ final class FixVerification {
         }
         if (!runs.isEmpty()) {
             runAll(runs, "the plan passes, but fails if its faults are repeated", run -> {});
-            passed.add(Sentences.count(runs.size(), "run") + " with repeated faults");
+            passed.add(Quantities.count(runs.size(), "run") + " with repeated faults");
         }
     }
 
@@ -251,7 +251,7 @@ final class FixVerification {
                     Lists.transform(Seeds.range(FIRST_NEW_SEED, count), Branch::ofSeed),
                     "the plan passes, but a new seed fails",
                     run -> {});
-            passed.add(Sentences.count(count, "new random seed"));
+            passed.add(Quantities.count(count, "new random seed"));
         }
     }
 

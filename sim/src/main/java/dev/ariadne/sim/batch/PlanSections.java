@@ -1,5 +1,7 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.cause.ListedFault;
+import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -10,9 +12,7 @@ import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.shrink.Shrunk;
 import dev.ariadne.sim.shrink.Variants;
 import dev.ariadne.sim.story.Explanation;
-import dev.ariadne.sim.story.ListedFault;
-import dev.ariadne.sim.story.Section;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ record PlanSections(
                 explanation.otherwise(
                         fault,
                         FailureKind.headline(other) + ", at "
-                                + Sentences.seconds(other.violation().at()));
+                                + Quantities.seconds(other.violation().at()));
             }
         }
         int all = Switches.otherFaults(whole.plan()).size();
@@ -73,7 +73,7 @@ record PlanSections(
     private String heading(String noun, int left, int all) {
         String title = Character.toUpperCase(noun.charAt(0)) + noun.substring(1) + "s";
         if (left == 0) {
-            return "The failure does not need any of the " + Sentences.count(all, "generated " + noun) + ".";
+            return "The failure does not need any of the " + Quantities.count(all, "generated " + noun) + ".";
         } else if (limit == null) {
             return title + ":";
         }

@@ -2,6 +2,7 @@ package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.run.RunResult;
@@ -9,8 +10,7 @@ import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.shrink.PlanShrinker;
 import dev.ariadne.sim.shrink.Variants;
-import dev.ariadne.sim.story.Abbreviation;
-import dev.ariadne.sim.story.FaultDescription;
+import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
 import java.util.Comparator;

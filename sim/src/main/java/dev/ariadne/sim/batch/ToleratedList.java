@@ -11,7 +11,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.schedule.Thresholds;
-import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.text.Abbreviation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;

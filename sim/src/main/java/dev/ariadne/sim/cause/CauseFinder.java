@@ -1,6 +1,5 @@
 package dev.ariadne.sim.cause;
 
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.List;
 

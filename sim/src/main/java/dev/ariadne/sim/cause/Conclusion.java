@@ -1,9 +1,6 @@
 package dev.ariadne.sim.cause;
 
 import com.google.common.collect.ImmutableMap;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.ListedFault;
-import dev.ariadne.sim.story.Section;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.List;
 import java.util.Map;

@@ -5,10 +5,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.cause.FactFinder.FactKey;
 import dev.ariadne.sim.cause.FactFinder.Occurrence;
-import dev.ariadne.sim.story.Explanation;
-import dev.ariadne.sim.story.Section;
-import dev.ariadne.sim.story.Sentences;
-import dev.ariadne.sim.story.SourceFile;
+import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
@@ -97,7 +94,7 @@ final class Differences {
         return new Section(
                 Section.Kind.DIFFERENCES,
                 "Methods that only the failing run went through:",
-                passing == 0 || names.isEmpty() ? List.of() : Sentences.wrap(names, 2 * Explanation.WIDTH));
+                passing == 0 || names.isEmpty() ? List.of() : Lines.wrap(names, 2 * Lines.WIDTH));
     }
 
     boolean hasPassingRun() {
@@ -126,7 +123,7 @@ final class Differences {
                 Section.Kind.DIFFERENCES,
                 passing == 0 ? "Last log lines and exceptions:" : "Only in the failing run:",
                 shown.stream()
-                        .flatMap(fact -> Explanation.timedLines(fact.time(), fact.text()))
+                        .flatMap(fact -> Lines.timedLines(fact.time(), fact.text()))
                         .toList(),
                 shown.stream().flatMap(fact -> fact.activities().stream()).toList());
     }

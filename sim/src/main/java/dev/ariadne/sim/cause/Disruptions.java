@@ -1,7 +1,7 @@
 package dev.ariadne.sim.cause;
 
 import com.google.common.collect.ImmutableMap;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
@@ -102,15 +102,15 @@ final class Disruptions {
         if (latest != null && !latest.kind().equals("start")) {
             String what =
                     latest.isPowerLoss() ? " lost power" : latest.kind().equals("halt") ? " exited" : " was killed";
-            return Optional.of(chronicle.nameOf(server) + what + " at " + Sentences.seconds(latest.time()));
+            return Optional.of(chronicle.nameOf(server) + what + " at " + Quantities.seconds(latest.time()));
         }
         for (Pause pause : pauses) {
             if ((pause.machine() == server || pause.machine() == client)
                     && pause.start() <= to
                     && pause.end() >= from) {
-                String until = pause.end() == Long.MAX_VALUE ? " on" : " to " + Sentences.seconds(pause.end());
+                String until = pause.end() == Long.MAX_VALUE ? " on" : " to " + Quantities.seconds(pause.end());
                 return Optional.of(chronicle.nameOf(pause.machine()) + " was paused from "
-                        + Sentences.seconds(pause.start()) + until);
+                        + Quantities.seconds(pause.start()) + until);
             }
         }
         for (Map.Entry<String, String> kind : NETWORK.entrySet()) {

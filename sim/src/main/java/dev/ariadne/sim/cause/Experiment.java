@@ -3,9 +3,7 @@ package dev.ariadne.sim.cause;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.story.InjectedFault;
-import dev.ariadne.sim.story.ListedFault;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +50,7 @@ final class Experiment {
         this.undisturbed = undisturbed;
         this.reruns = reruns;
         this.listener = listener;
-        nearest = new Conclusion.PassingRun("Without the fault at " + Sentences.seconds(fault.time()), undisturbed);
+        nearest = new Conclusion.PassingRun("Without the fault at " + Quantities.seconds(fault.time()), undisturbed);
         failingNanos = plannedNanos();
     }
 
@@ -72,7 +70,7 @@ final class Experiment {
             } else if (run.passes()) {
                 passingNanos = next;
                 nearest = new Conclusion.PassingRun(
-                        "With the fault shortened to " + Sentences.duration(next), run.chronicle());
+                        "With the fault shortened to " + Quantities.duration(next), run.chronicle());
             } else {
                 return;
             }
@@ -93,7 +91,7 @@ final class Experiment {
             // A slightly shorter fault changes less than a moved one.
             if (run.passes() && isNear && passingNanos == 0) {
                 nearest =
-                        new Conclusion.PassingRun("With the fault at " + Sentences.time(time) + " ms", run.chronicle());
+                        new Conclusion.PassingRun("With the fault at " + Quantities.millis(time) + " ms", run.chronicle());
             }
             return run.result();
         });
@@ -121,12 +119,12 @@ final class Experiment {
     Optional<String> threshold() {
         return passingNanos == 0
                 ? Optional.empty()
-                : Optional.of("the run passes if the fault lasts " + Sentences.duration(passingNanos)
-                        + ", and fails if it lasts " + Sentences.duration(failingNanos));
+                : Optional.of("the run passes if the fault lasts " + Quantities.duration(passingNanos)
+                        + ", and fails if it lasts " + Quantities.duration(failingNanos));
     }
 
     String summary() {
-        return fault.subject() + " at " + Sentences.seconds(fault.time()) + " was varied in "
-                + Sentences.count(passed + failed, "run") + ", of which " + passed + " passed.";
+        return fault.subject() + " at " + Quantities.seconds(fault.time()) + " was varied in "
+                + Quantities.count(passed + failed, "run") + ", of which " + passed + " passed.";
     }
 }

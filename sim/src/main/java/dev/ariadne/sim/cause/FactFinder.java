@@ -3,9 +3,8 @@ package dev.ariadne.sim.cause;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.observe.CodePath;
 import dev.ariadne.sim.observe.Thrown;
-import dev.ariadne.sim.story.Abbreviation;
-import dev.ariadne.sim.story.Sentences;
-import dev.ariadne.sim.story.SourceFile;
+import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Origin;
@@ -109,13 +108,13 @@ final class FactFinder {
                         direction,
                         activity,
                         () -> "found the " + activity.target() + " moved " + direction + " by "
-                                + Sentences.duration(Math.abs(activity.position())));
+                                + Quantities.duration(Math.abs(activity.position())));
             }
             case DISK_WAIT ->
                 addCall(
                         "wait",
                         activity,
-                        () -> "had waited " + Sentences.duration(activity.position()) + " for its disk");
+                        () -> "had waited " + Quantities.duration(activity.position()) + " for its disk");
             case EXIT -> addCall(activity.target(), activity, () -> "exited with status " + activity.target());
             case DISCONNECT -> addSilentEnd(activity);
             case LOG -> addLogLine(activity);

@@ -8,10 +8,7 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.CodePath;
 import dev.ariadne.sim.observe.Thrown;
 import dev.ariadne.sim.schedule.Step;
-import dev.ariadne.sim.story.Explanation;
-import dev.ariadne.sim.story.InjectedFault;
-import dev.ariadne.sim.story.ListedFault;
-import dev.ariadne.sim.story.Section;
+import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -157,7 +154,7 @@ final class FaultEffects {
                 "Exceptions after the "
                         + (all.size() == 1 ? "fault:" : all.size() == last.size() ? "faults:" : "last faults:"),
                 facts.stream()
-                        .flatMap(fact -> Explanation.timedLines(fact.time(), fact.text()))
+                        .flatMap(fact -> Lines.timedLines(fact.time(), fact.text()))
                         .toList(),
                 facts.stream().flatMap(fact -> fact.activities().stream()).toList());
     }

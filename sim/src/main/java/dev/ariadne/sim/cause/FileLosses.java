@@ -1,7 +1,6 @@
 package dev.ariadne.sim.cause;
 
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Category;
 import dev.ariadne.sim.world.Activity.Kind;
@@ -161,7 +160,7 @@ final class FileLosses {
     }
 
     private String powerLoss() {
-        return "Power loss on " + run.name(loss.machine()) + " at " + Sentences.seconds(loss.time());
+        return "Power loss on " + run.name(loss.machine()) + " at " + Quantities.seconds(loss.time());
     }
 
     private Optional<Cause> data(@Nullable Activity look) {
@@ -175,7 +174,7 @@ final class FileLosses {
         Activity sync = history.lastSync;
         String synced = sync == null
                 ? "the file was never synced"
-                : "the file was last synced at " + Sentences.seconds(sync.time()) + ", at "
+                : "the file was last synced at " + Quantities.seconds(sync.time()) + ", at "
                         + sync.origin().line()
                         + (last.time() <= sync.time() && last.number() > sync.number()
                                 ? ", but that sync began before this write"
@@ -198,7 +197,7 @@ final class FileLosses {
         addConsequences(rename.orElse(first), isSyncDue && rename.isEmpty(), look);
 
         boolean isEmpty = simultaneous().anyMatch(other -> other.kind() == Kind.LEFT_EMPTY && other.id() == loss.id());
-        String bytes = Sentences.count(loss.bytes(), "byte");
+        String bytes = Quantities.count(loss.bytes(), "byte");
         String summary = rename.isPresent()
                 ? " left " + path + (isEmpty ? " empty" : " without " + bytes)
                         + ": the file was renamed before its data was synced."
@@ -253,7 +252,7 @@ final class FileLosses {
         finding.detail("the buffer was created at " + Finding.where(loss) + "; "
                 + (flush == null
                         ? "it was never flushed"
-                        : "it was last flushed at " + Sentences.seconds(flush.time()) + ", at "
+                        : "it was last flushed at " + Quantities.seconds(flush.time()) + ", at "
                                 + flush.origin().line()));
         addExcerpt(loss.text(), List.of());
         Activity since = flush != null
@@ -266,8 +265,8 @@ final class FileLosses {
         return Optional.of(finding.cause(
                 Cause.Kind.UNFLUSHED_BUFFER,
                 loss,
-                "The process on " + run.name(loss.machine()) + how + " at " + Sentences.seconds(loss.time()) + " with "
-                        + Sentences.count(loss.bytes(), "byte") + " for " + path + " still in an unflushed buffer."));
+                "The process on " + run.name(loss.machine()) + how + " at " + Quantities.seconds(loss.time()) + " with "
+                        + Quantities.count(loss.bytes(), "byte") + " for " + path + " still in an unflushed buffer."));
     }
 
     // The following methods collect evidence that the loss caused the failure.
@@ -301,7 +300,7 @@ final class FileLosses {
             Activity response = bySameThread.orElse(responses.get(0));
             finding.detail(
                     run.name(loss.machine()) + " had already responded to " + run.name(response.peer()) + " at "
-                            + Sentences.seconds(response.time())
+                            + Quantities.seconds(response.time())
                             + (response.origin().frames().isEmpty()
                                     ? ""
                                     : ", at " + response.origin().line()),

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.cause;
 
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;

@@ -6,9 +6,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.Sets;
-import dev.ariadne.sim.story.Explanation;
-import dev.ariadne.sim.story.InjectedFault;
-import dev.ariadne.sim.story.Section;
+import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -157,7 +155,7 @@ final class FirstDifference {
         return new Section(
                 Section.Kind.DIFFERENCES,
                 "First difference from the nearest passing run:",
-                Explanation.timedLines(first.time(), text).toList(),
+                Lines.timedLines(first.time(), text).toList(),
                 activities);
     }
 

@@ -1,8 +1,7 @@
 package dev.ariadne.sim.cause;
 
 import dev.ariadne.sim.nemesis.RolloutRestart;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import java.util.ArrayList;
@@ -107,7 +106,7 @@ final class MixedVersions {
     private Cause explain(String value, RolloutRestart upgrade, Activity written, Activity read) {
         Finding finding = new Finding();
         finding.detail(
-                "the upgrade of " + run.name(written.machine()) + " began at " + Sentences.seconds(upgrade.time()));
+                "the upgrade of " + run.name(written.machine()) + " began at " + Quantities.seconds(upgrade.time()));
         finding.detail(describe(written, "sent", "to"), written);
         finding.detail(describe(read, "received", "from"), read);
         finding.detail(
@@ -120,7 +119,7 @@ final class MixedVersions {
     }
 
     private String describe(Activity activity, String verb, String preposition) {
-        return "at " + Sentences.seconds(activity.time()) + ", " + run.name(activity.machine()) + " " + verb + " "
+        return "at " + Quantities.seconds(activity.time()) + ", " + run.name(activity.machine()) + " " + verb + " "
                 + Excerpts.quote(activity.text()) + " " + preposition + " " + activity.target() + " at "
                 + activity.origin().line();
     }

@@ -5,8 +5,7 @@ import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.CodePath;
 import dev.ariadne.sim.observe.ThreadState;
-import dev.ariadne.sim.story.InjectedFault;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -48,7 +47,7 @@ final class Observations {
         }
         experiment.threshold().ifPresent(lines::add);
         lines.addAll(openTransactions());
-        lines.addAll(Recovery.find(run, fault));
+        lines.addAll(RestartSteps.find(run, fault));
         return lines;
     }
 
@@ -59,7 +58,7 @@ final class Observations {
                         && call.kind() != Kind.CLOSE
                         && call.kind() != Kind.DISCONNECT)
                 .findFirst()
-                .map(call -> "it began " + Sentences.duration(fault.time() - call.time()) + " after "
+                .map(call -> "it began " + Quantities.duration(fault.time() - call.time()) + " after "
                         + run.nameOf(call.machine()) + " " + new Places(run).describe(call));
     }
 

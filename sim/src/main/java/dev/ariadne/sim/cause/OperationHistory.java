@@ -2,13 +2,12 @@ package dev.ariadne.sim.cause;
 
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.OperationSpan;
 import dev.ariadne.sim.observe.ThreadState;
-import dev.ariadne.sim.story.Explanation;
-import dev.ariadne.sim.story.FaultDescription;
-import dev.ariadne.sim.story.Section;
+import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -109,7 +108,7 @@ final class OperationHistory {
                 lines.size() == 1
                         ? List.of()
                         : lines.stream()
-                                .map(line -> Explanation.timed(line.time, line.text))
+                                .map(line -> Lines.timed(line.time, line.text))
                                 .toList(),
                 lines.stream().flatMap(line -> Stream.ofNullable(line.activity)).toList());
     }

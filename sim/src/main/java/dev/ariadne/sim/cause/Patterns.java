@@ -1,7 +1,6 @@
 package dev.ariadne.sim.cause;
 
 import dev.ariadne.sim.nemesis.RolloutRestart;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;

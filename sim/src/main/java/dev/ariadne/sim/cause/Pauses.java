@@ -2,8 +2,7 @@ package dev.ariadne.sim.cause;
 
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.cause.Disruptions.Pause;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import java.util.ArrayList;
@@ -125,16 +124,16 @@ final class Pauses {
         Activity takeover = run.places.handlerOf(effect).isPresent() ? null : takeover(pause, effect, effects);
         Finding finding = new Finding();
         finding.concernsFailureIf(run.failureQuotes(effect.text()));
-        finding.detail("at " + Sentences.seconds(effect.time()) + " it " + run.places.action(effect) + " at "
+        finding.detail("at " + Quantities.seconds(effect.time()) + " it " + run.places.action(effect) + " at "
                 + Finding.where(effect));
         finding.detail(
                 "that thread had last read the clock at " + clock.origin().line() + ", at "
-                        + Sentences.seconds(clock.position()) + ", before the pause",
+                        + Quantities.seconds(clock.position()) + ", before the pause",
                 clock);
         if (takeover != null) {
             finding.detail(
                     "during the pause, " + run.name(takeover.machine()) + " took over: at "
-                            + Sentences.seconds(takeover.time()) + " it " + run.places.action(takeover)
+                            + Quantities.seconds(takeover.time()) + " it " + run.places.action(takeover)
                             + " from the same line",
                     takeover);
         }
@@ -143,7 +142,7 @@ final class Pauses {
                 Cause.Kind.PAUSE,
                 effect,
                 "The process on " + run.name(pause.machine()) + " was paused for "
-                        + Sentences.duration(pause.end() - pause.start()) + " at " + Sentences.seconds(pause.start())
+                        + Quantities.duration(pause.end() - pause.start()) + " at " + Quantities.seconds(pause.start())
                         + ", and then acted on a time check from before the pause.");
     }
 }

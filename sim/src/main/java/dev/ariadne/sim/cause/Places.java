@@ -5,7 +5,7 @@ import com.google.common.collect.Lists;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.observe.CodePath;
 import dev.ariadne.sim.schedule.Step;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Origin;
@@ -63,7 +63,7 @@ final class Places {
     String action(Activity activity, int skipped) {
         String payload = Excerpts.payload(activity.text());
         String data = Excerpts.isBinary(activity.text())
-                ? Sentences.count(activity.bytes(), "byte")
+                ? Quantities.count(activity.bytes(), "byte")
                 : Excerpts.quote(skipped > 0 ? "..." + payload.substring(skipped) : payload);
         String peer = run.nameOf(activity.peer());
         return switch (activity.kind()) {
@@ -79,7 +79,7 @@ final class Places {
             case CREATE -> "created " + activity.target();
             case SYNC -> "synced " + activity.target();
             case READ -> "read " + activity.target();
-            case TRUNCATE -> "truncated " + activity.target() + " to " + Sentences.count(activity.position(), "byte");
+            case TRUNCATE -> "truncated " + activity.target() + " to " + Quantities.count(activity.position(), "byte");
             case DELETE -> "deleted " + activity.target();
             case TIMEOUT -> "timed out" + (activity.peer() == 0 ? "" : " waiting for " + peer);
             case DISCONNECT -> "lost its connection to " + peer + " (" + activity.text() + ")";

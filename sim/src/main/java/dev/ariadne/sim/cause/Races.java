@@ -2,9 +2,7 @@ package dev.ariadne.sim.cause;
 
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.observe.HeldPass;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Sentences;
-import dev.ariadne.sim.story.SideBySide;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -162,7 +160,7 @@ public final class Races {
         } else if (!isNeededDelay(main, switches, reversal)) {
             summary = "The failure depends on the order of the threads in " + run.name(main.machine()) + ".";
         } else if (reversal.isStall(main.position())) {
-            summary = "The failure needs a stall of " + Sentences.duration(main.position()) + " in "
+            summary = "The failure needs a stall of " + Quantities.duration(main.position()) + " in "
                     + run.name(main.machine()) + " before " + step(main) + ".";
 
         } else {
@@ -298,7 +296,7 @@ public final class Races {
         if (step.kind() != Kind.HOLD) {
             return step.description();
         }
-        String stop = step.position() == 0 ? "is preempted" : "is held for " + Sentences.duration(step.position());
+        String stop = step.position() == 0 ? "is preempted" : "is held for " + Quantities.duration(step.position());
         return stop + " before it " + step.text();
     }
 

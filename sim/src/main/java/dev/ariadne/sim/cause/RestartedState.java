@@ -3,9 +3,8 @@ package dev.ariadne.sim.cause;
 import com.google.common.collect.ImmutableSet;
 import dev.ariadne.sim.debug.StateLoss;
 import dev.ariadne.sim.debug.StateWatch;
-import dev.ariadne.sim.story.Abbreviation;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
@@ -88,7 +87,7 @@ public final class RestartedState {
     }
 
     private static String describe(StateLoss.Use use, String action, String value) {
-        return "at " + Sentences.seconds(use.time()) + ", " + use.place() + " " + action + " "
+        return "at " + Quantities.seconds(use.time()) + ", " + use.place() + " " + action + " "
                 + Abbreviation.middle(value, VALUE_WIDTH);
     }
 }

@@ -5,8 +5,7 @@ import com.google.common.collect.Streams;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.observe.CodePath;
 import dev.ariadne.sim.observe.ThreadState;
-import dev.ariadne.sim.story.Section;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
@@ -191,13 +190,13 @@ final class ThreadStacks {
                     + (lock.hasHolderEnded() ? ", and did not release it before it ended" : ""));
         } else if (usesSocket(thread)) {
             lastNetworkCall(thread).ifPresent(call -> {
-                lines.add("its last use of a connection was at " + Sentences.seconds(call.time()) + ", when it "
+                lines.add("its last use of a connection was at " + Quantities.seconds(call.time()) + ", when it "
                         + new Places(run).describe(call));
                 activities.add(call);
             });
         }
         String since =
-                thread.waitedNanos() == 0 ? "" : ", without a timeout since " + Sentences.seconds(thread.waitStart());
+                thread.waitedNanos() == 0 ? "" : ", without a timeout since " + Quantities.seconds(thread.waitStart());
         return new Section(
                 Section.Kind.STACK,
                 "Thread \"" + thread.name() + "\" on " + run.nameOf(thread.machine()) + " waits" + awaited + since

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.cause;
 
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import java.util.ArrayList;
@@ -80,7 +79,7 @@ final class UnansweredRequests {
         finding.detail(sent(old), old.request);
         finding.detail(stoppedWaiting(old, end));
         finding.detail(sent(latest) + ", and received the response", latest.request);
-        finding.detail("at " + Sentences.seconds(delivery.time()) + ", " + server + " read the old request");
+        finding.detail("at " + Quantities.seconds(delivery.time()) + ", " + server + " read the old request");
         if (write != null) {
             finding.detail(server + " wrote to " + write.target() + " at " + Finding.where(write), write);
         }
@@ -91,8 +90,8 @@ final class UnansweredRequests {
                 Cause.Kind.LATE_REQUEST,
                 delivery,
                 "A request that " + run.name(old.client()) + " had abandoned reached " + server + " "
-                        + Sentences.duration(delivery.time() - old.request.time()) + " late, after "
-                        + Sentences.count(newer.size(), "newer request") + ", and " + server + " still processed it."));
+                        + Quantities.duration(delivery.time() - old.request.time()) + " late, after "
+                        + Quantities.count(newer.size(), "newer request") + ", and " + server + " still processed it."));
     }
 
     // A lost response.
@@ -184,7 +183,7 @@ final class UnansweredRequests {
             addRetry(exchange, retry, write, finding);
         }
         String summary =
-                "A response from " + server + " to " + client + " was lost at " + Sentences.seconds(action.time())
+                "A response from " + server + " to " + client + " was lost at " + Quantities.seconds(action.time())
                         + " after " + server + " had acted on the request"
                         + (isRepeated ? ", and the retry was processed as well." : ".");
         return Optional.of(finding.cause(Cause.Kind.LOST_RESPONSE, action, summary));
@@ -198,7 +197,7 @@ final class UnansweredRequests {
                 && secondWrite.target().equals(firstWrite.target())
                 && secondWrite.position() > firstWrite.position();
         finding.detail(
-                "at " + Sentences.seconds(retry.request.time()) + ", " + run.name(first.client())
+                "at " + Quantities.seconds(retry.request.time()) + ", " + run.name(first.client())
                         + (isSame ? " retried the same request" : " sent a similar request, possibly a retry,") + " at "
                         + retry.request.origin().line()
                         + (isSame && hasWrittenTwice ? "; " + run.name(retry.server()) + " wrote again" : "")
@@ -213,12 +212,12 @@ final class UnansweredRequests {
         Activity request = exchange.request;
         String what =
                 exchange.requestBytes == 0 ? " began to connect" : " sent " + Excerpts.quote(exchange.requestText);
-        return "at " + Sentences.seconds(request.time()) + ", " + run.name(exchange.client()) + what + " to "
+        return "at " + Quantities.seconds(request.time()) + ", " + run.name(exchange.client()) + what + " to "
                 + request.target() + " at " + Finding.where(request);
     }
 
     private String stoppedWaiting(Exchange exchange, Activity end) {
-        String after = " after " + Sentences.duration(end.time() - exchange.request.time());
+        String after = " after " + Quantities.duration(end.time() - exchange.request.time());
         String what = end.kind() == Kind.TIMEOUT
                 ? " timed out" + after
                 : end.kind() == Kind.CLOSE ? " closed the connection" + after : " got \"" + end.text() + "\"" + after;

@@ -2,9 +2,7 @@ package dev.ariadne.sim.cause;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Multimaps;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Explanation;
-import dev.ariadne.sim.story.Section;
+import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -79,7 +77,7 @@ final class ValueTrail {
         Exchange.allOf(run.activities()).forEach(exchange -> exchanges.put(exchange.request, exchange));
         List<String> lines = new ArrayList<>();
         for (Activity step : steps) {
-            lines.add(Explanation.timed(
+            lines.add(Lines.timed(
                     step.time(),
                     run.nameOf(step.machine()) + " " + places.describe(step) + outcome(exchanges.get(step), places)));
         }

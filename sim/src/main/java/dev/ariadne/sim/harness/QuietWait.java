@@ -3,7 +3,7 @@ package dev.ariadne.sim.harness;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -46,7 +46,7 @@ final class QuietWait {
             } else if (now >= deadline) {
                 throw new AssertionError("The system did not become quiet within " + Waits.seconds(timeout)
                         + ". Its backlog must be 0 for " + Waits.seconds(period) + ", but has been " + sample.backlog()
-                        + " for " + Sentences.duration(now - changedAt) + " since it last changed or a server started."
+                        + " for " + Quantities.duration(now - changedAt) + " since it last changed or a server started."
                         + Waits.states(sim.simulator.participants.servers()) + Participants.TIMEOUT_REMEDY);
             }
             sim.runFor(period.dividedBy(SAMPLES_PER_PERIOD));

@@ -1,11 +1,11 @@
 package dev.ariadne.sim.report;
 
 import com.google.common.html.HtmlEscapers;
+import dev.ariadne.sim.cause.SourceFile;
 import dev.ariadne.sim.search.OmittedSteps.Omitted;
 import dev.ariadne.sim.search.SweepCoverage.Report;
 import dev.ariadne.sim.search.SweepCoverage.StepReport;
-import dev.ariadne.sim.story.Sentences;
-import dev.ariadne.sim.story.SourceFile;
+import dev.ariadne.sim.text.Quantities;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +91,7 @@ public final class CoveragePage {
         report.unexpiredTimeouts()
                 .forEach(timeout -> lineOf(timeout.line())
                         .gaps
-                        .add("the timeout of " + Sentences.duration(timeout.nanos()) + " never expired"));
+                        .add("the timeout of " + Quantities.duration(timeout.nanos()) + " never expired"));
         report.unusedHandlers().forEach(handler -> lineOf(handler).gaps.add("this error handler never ran"));
     }
 

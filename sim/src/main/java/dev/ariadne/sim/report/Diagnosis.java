@@ -1,13 +1,13 @@
 package dev.ariadne.sim.report;
 
 import com.google.common.collect.ImmutableMap;
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Conclusion;
+import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.settings.ReplayLine;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Section;
 import dev.ariadne.sim.world.Activity;
 import java.util.LinkedHashMap;
 import java.util.List;

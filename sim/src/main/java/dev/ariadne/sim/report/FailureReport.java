@@ -2,6 +2,7 @@ package dev.ariadne.sim.report;
 
 import com.google.common.base.Throwables;
 import dev.ariadne.sim.cause.Conclusion;
+import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -10,10 +11,9 @@ import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.settings.ReplayLine;
-import dev.ariadne.sim.story.Abbreviation;
-import dev.ariadne.sim.story.Section;
-import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.story.Warnings;
+import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -144,7 +144,7 @@ public final class FailureReport {
     public String headline() {
         String time = failure.hash().isEmpty()
                 ? ""
-                : ", at " + Sentences.seconds(failure.violation().at());
+                : ", at " + Quantities.seconds(failure.violation().at());
         return FailureKind.headline(failure) + " (seed " + failure.seed() + (episode == 0 ? "" : ", episode " + episode)
                 + time + ")";
     }

@@ -9,7 +9,7 @@ import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.Frames;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
-import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;

@@ -2,8 +2,8 @@ package dev.ariadne.sim.report;
 
 import com.google.common.base.Suppliers;
 import com.google.common.io.MoreFiles;
+import dev.ariadne.sim.cause.SourceFile;
 import dev.ariadne.sim.settings.BuildTool;
-import dev.ariadne.sim.story.SourceFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

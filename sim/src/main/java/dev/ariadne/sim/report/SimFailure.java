@@ -2,7 +2,7 @@ package dev.ariadne.sim.report;
 
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.Frames;
-import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.text.Abbreviation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -8,7 +8,7 @@ import dev.ariadne.sim.search.OmittedSteps.Reason;
 import dev.ariadne.sim.search.StageCounts.StageReport;
 import dev.ariadne.sim.search.SweepCoverage.Report;
 import dev.ariadne.sim.search.SweepCoverage.StepReport;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class SweepSummary {
                         + share(triedFaults, faults, "fault") + " at those steps";
         String earlier = report.earlierRuns() == 0 ? "" : ", including " + report.earlierRuns() + " in earlier jobs,";
         List<String> lines = new ArrayList<>();
-        lines.add("Sweep: " + Sentences.count(report.runs() + report.earlierRuns(), "run") + earlier + " " + steps
+        lines.add("Sweep: " + Quantities.count(report.runs() + report.earlierRuns(), "run") + earlier + " " + steps
                 + state());
         if (!shard.equals(Shard.ALL)) {
             lines.add("All figures cover only shard " + shard + "; the other shards try the other faults");
@@ -65,7 +65,7 @@ public final class SweepSummary {
                 .mapToLong(step -> step.onEarlierCode().size())
                 .sum();
         if (outdated > 0) {
-            lines.add("Only tried on earlier code: " + Sentences.count(outdated, "fault")
+            lines.add("Only tried on earlier code: " + Quantities.count(outdated, "fault")
                     + ", because the program, the test or a setting has changed");
         }
         report.stages().stream()
@@ -77,7 +77,7 @@ public final class SweepSummary {
                     "The stages count a fault again for each machine and duration, and include the faults that need no step");
         }
         lines.add("Longest outage: "
-                + (report.longestOutage() == 0 ? "none" : Sentences.duration(report.longestOutage())));
+                + (report.longestOutage() == 0 ? "none" : Quantities.duration(report.longestOutage())));
         return lines;
     }
 
@@ -86,17 +86,17 @@ public final class SweepSummary {
         if (!report.isComplete()) {
             return report.runsLeft() == 0
                     ? ""
-                    : "; about " + Sentences.count(report.runsLeft(), "more seed") + " would complete " + subject
+                    : "; about " + Quantities.count(report.runsLeft(), "more seed") + " would complete " + subject
                             + ((faults > 0 && triedFaults == faults)
                                     ? ", which also tries other machines, times and durations"
                                     : "");
         } else if (triedFaults < faults) {
             return "; " + subject + " has ended its first round, but has not reached "
-                    + Sentences.count(faults - triedFaults, "fault");
+                    + Quantities.count(faults - triedFaults, "fault");
         }
         int omitted = report.omittedSteps().size();
         return "; " + subject + " is complete"
-                + (omitted == 0 ? "" : ", but omits " + Sentences.count(omitted, "other step"));
+                + (omitted == 0 ? "" : ", but omits " + Quantities.count(omitted, "other step"));
     }
 
     static String describe(Reason reason) {
@@ -134,7 +134,7 @@ public final class SweepSummary {
                 lines,
                 "Timeouts that never expired",
                 report.unexpiredTimeouts(),
-                timeout -> Sentences.duration(timeout.nanos()) + " at " + Step.line(timeout.line()));
+                timeout -> Quantities.duration(timeout.nanos()) + " at " + Step.line(timeout.line()));
         addList(lines, "Error handlers that never ran", report.unusedHandlers(), Step::line);
         addList(lines, "Injected only at random times", randomKinds, kind -> kind);
         return lines;
@@ -152,7 +152,7 @@ public final class SweepSummary {
 
     /** Rounds down, so that only a complete search shows 100%. */
     private static String share(long part, long all, String noun) {
-        return part + " of " + Sentences.count(all, noun) + " (" + 100 * part / all + "%)";
+        return part + " of " + Quantities.count(all, noun) + " (" + 100 * part / all + "%)";
     }
 
     private static <T> void addList(List<String> lines, String label, List<T> items, Function<T, String> text) {

@@ -4,7 +4,7 @@ import com.google.common.primitives.Ints;
 import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +23,7 @@ public final class EpisodeSelection {
                         SimOption.EPISODES + ": '" + item + "' is not the number of an episode; write 7, or 3,7");
             } else if (!all.contains(number)) {
                 throw new BadSettingException(SimOption.EPISODES + " selects episode " + number + ", but seed "
-                        + whole.seed() + " runs " + Sentences.count(all.size(), "episode")
+                        + whole.seed() + " runs " + Quantities.count(all.size(), "episode")
                         + ". The code may have changed; remove " + SimOption.EPISODES + " to run the whole seed.");
             }
             kept.add(number);

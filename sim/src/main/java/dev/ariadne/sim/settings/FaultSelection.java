@@ -2,7 +2,7 @@ package dev.ariadne.sim.settings;
 
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -60,7 +60,7 @@ public final class FaultSelection {
     private static TimedFault get(String option, Plan whole, String number) {
         if (Integer.parseInt(number) > whole.faults().size()) {
             throw new BadSettingException(option + " selects fault " + number + ", but seed " + whole.seed() + " has "
-                    + Sentences.count(whole.faults().size(), "fault")
+                    + Quantities.count(whole.faults().size(), "fault")
                     + ". The code may have changed; remove " + option + " to run the whole seed.");
         }
         return whole.faults().get(Integer.parseInt(number) - 1);

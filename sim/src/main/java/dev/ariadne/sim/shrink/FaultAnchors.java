@@ -1,9 +1,9 @@
 package dev.ariadne.sim.shrink;
 
 import com.google.common.collect.Lists;
+import dev.ariadne.sim.cause.InjectedFault;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.story.InjectedFault;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Races;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault;
@@ -8,7 +9,6 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.HoldProbe;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;

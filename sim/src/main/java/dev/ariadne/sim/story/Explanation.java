@@ -1,8 +1,12 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
+import dev.ariadne.sim.cause.ListedFault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Lines;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import java.util.ArrayList;
@@ -15,17 +19,13 @@ import java.util.stream.Stream;
 
 /** Writes the parts of a failure report that list the run's faults and operations, and the events that led to its violation. */
 public final class Explanation {
-    public static final int WIDTH = 80;
+    public static final int WIDTH = Lines.WIDTH;
 
     /** The maximum number of events in the text. The HTML page shows more. */
     private static final int EVENTS_MAX = 20;
 
     private static final int PLAN_LINES_MAX = 8;
     private static final int WHO_MAX = 20;
-    private static final int TEXT_MAX = 200;
-
-    /** Aligns a line with the text that follows a time. */
-    private static final String INDENT = " ".repeat(10);
 
     private final Chronicle chronicle;
     private final Sentences sentences;
@@ -69,10 +69,10 @@ public final class Explanation {
      * @param whole the plan before shrinking, or the same plan
      */
     public List<String> lines(String promise, Plan plan, Plan whole) {
-        List<String> lines = new ArrayList<>(Sentences.wrap(promise, WIDTH));
-        chronicle.violation().ifPresent(end -> lines.addAll(Abbreviation.of(timed(end.time(), end.text()))));
+        List<String> lines = new ArrayList<>(Lines.wrap(promise, WIDTH));
+        chronicle.violation().ifPresent(end -> lines.addAll(Abbreviation.of(Lines.timed(end.time(), end.text()))));
         lines.add("The run had " + plan.faults().size() + " of "
-                + Sentences.count(whole.faults().size(), "fault") + ":");
+                + Quantities.count(whole.faults().size(), "fault") + ":");
         Stream.of(faultLines(plan.faults()), operationLines(plan), eventLines()).forEach(lines::addAll);
         return lines;
     }
@@ -86,32 +86,21 @@ public final class Explanation {
         Stream<String> without =
                 Stream.ofNullable(otherwise.get(fault.planned())).map(other -> "without it: " + other);
         return Stream.concat(
-                Stream.of(timed(fault.time(), fault.description() + (fault.planned() == null ? " (scripted)" : ""))),
+                Stream.of(Lines.timed(fault.time(), fault.description() + (fault.planned() == null ? " (scripted)" : ""))),
                 Stream.concat(notes.getOrDefault(fault, List.of()).stream(), without)
-                        .map(INDENT::concat));
+                        .map(Lines.INDENT::concat));
     }
 
     public List<String> operationLines(Plan plan) {
-        return last(plan.operations(), "operation", line -> Stream.of(timed(line.at(), line.operation())));
+        return last(plan.operations(), "operation", line -> Stream.of(Lines.timed(line.at(), line.operation())));
     }
 
     private static <T> List<String> last(List<T> items, String noun, Function<T, Stream<String>> describe) {
         int omitted = Math.max(0, items.size() - PLAN_LINES_MAX);
         Stream<String> earlier =
-                omitted == 0 ? Stream.empty() : Stream.of("... " + Sentences.count(omitted, "earlier " + noun));
+                omitted == 0 ? Stream.empty() : Stream.of("... " + Quantities.count(omitted, "earlier " + noun));
         return Stream.concat(earlier, items.stream().skip(omitted).flatMap(describe))
                 .toList();
-    }
-
-    public static String timed(long nanos, String text) {
-        return String.format(Locale.ROOT, "%8s  %s", Sentences.seconds(nanos), Abbreviation.middle(text, TEXT_MAX));
-    }
-
-    /** Like {@link #timed}, for a text with several lines. */
-    public static Stream<String> timedLines(long nanos, String text) {
-        return Stream.concat(
-                text.lines().limit(1).map(first -> timed(nanos, first)),
-                text.lines().skip(1).map(INDENT::concat));
     }
 
     /** Returns one line for each event of the {@link #slice}, or nothing if the slice has only the violation. */
@@ -129,7 +118,7 @@ public final class Explanation {
     private String line(Event event, int width) {
         String format = "%11s  %-" + width + "s  %s";
         String text = String.format(
-                Locale.ROOT, format, Sentences.time(event.time()), sentences.who(event), sentences.what(event));
+                Locale.ROOT, format, Quantities.millis(event.time()), sentences.who(event), sentences.what(event));
         return text.length() <= WIDTH - 2 ? text : text.substring(0, WIDTH - 3) + "…";
     }
 }

@@ -3,6 +3,7 @@ package dev.ariadne.sim.story;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.search.Inevitability;
 import dev.ariadne.sim.search.Inevitability.Moment;
+import dev.ariadne.sim.text.Abbreviation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

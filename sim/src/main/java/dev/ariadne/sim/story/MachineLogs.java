@@ -35,15 +35,10 @@ public final class MachineLogs {
         }
         Map<String, String> byName = new LinkedHashMap<>();
         logs.forEach((id, log) -> {
-            if (isMachine(chronicle, id)) {
+            if (chronicle.isMachine(id)) {
                 byName.put(chronicle.nameOf(id), log.toString());
             }
         });
         return byName;
-    }
-
-    /** Returns whether a process is a machine. Other processes have no name of their own. */
-    static boolean isMachine(Chronicle chronicle, long id) {
-        return !chronicle.nameOf(id).equals("node " + id);
     }
 }

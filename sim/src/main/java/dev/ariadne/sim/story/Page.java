@@ -1,6 +1,12 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
+import dev.ariadne.sim.cause.Cause;
+import dev.ariadne.sim.cause.Section;
+import dev.ariadne.sim.cause.SideBySide;
+import dev.ariadne.sim.cause.SourceFile;
+import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
@@ -170,7 +176,7 @@ public final class Page {
 
     private String violation(Event end) {
         String detail = end.text().substring(end.text().indexOf(": ") + 1).strip();
-        String text = hasPrograms() ? detail : Sentences.time(end.time()) + " ms  " + end.text();
+        String text = hasPrograms() ? detail : Quantities.millis(end.time()) + " ms  " + end.text();
         return String.join("\n", Abbreviation.of(text));
     }
 
@@ -237,7 +243,7 @@ public final class Page {
 
     /** Returns the script elements with the data. The other run has its own element, which the page parses only when it shows that run. */
     private String data(String header) {
-        Divergence divergence = comparison == null ? Divergence.NONE : Divergence.of(run, comparison.other);
+        DifferingEntries divergence = comparison == null ? DifferingEntries.NONE : DifferingEntries.of(run, comparison.other);
         Timeline timeline = Timeline.of(run, Section.keyActivities(evidence, cause), title, divergence.first());
         RunData columns = new RunData(run, timeline);
         List<Timeline> timelines = new ArrayList<>(List.of(timeline));

@@ -2,6 +2,7 @@ package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.story.Timeline.Entry;
+import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import java.math.BigDecimal;

@@ -1,9 +1,11 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableSet;
+import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.story.Timeline.Entry;
+import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
@@ -122,7 +124,7 @@ final class ProgramTimeline {
     private boolean isShown(Event event) {
         return SHOWN.contains(event.kind())
                 || event.subject() == 0
-                || (!MachineLogs.isMachine(chronicle, event.subject())
+                || (!chronicle.isMachine(event.subject())
                         && (event.isOfMessage() || Chronicle.isChange(event)));
     }
 

@@ -1,16 +1,16 @@
 package dev.ariadne.sim.story;
 
+import dev.ariadne.sim.nemesis.FaultDescription;
+import dev.ariadne.sim.text.Lines;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Event;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Describes events, times and counts for readers who do not know the simulator. */
+/** Describes events for readers who do not know the simulator. */
 public final class Sentences {
     private static final Pattern RECORD = Pattern.compile("(\\w+)\\[(.*)]");
 
@@ -87,33 +87,13 @@ public final class Sentences {
                 .replaceAll(match -> compact(Long.parseLong(match.group())));
     }
 
-    /** Formats a simulated time in milliseconds, without the unit. */
+    /**
+     * Formats a simulated time in milliseconds, without the unit.
+     *
+     * <p>An early release offered this method. Ariadne itself calls {@link Quantities#millis}.
+     */
     public static String time(long nanos) {
-        return String.format(Locale.ROOT, "%,d.%03d", nanos / 1_000_000, nanos / 1_000 % 1_000);
-    }
-
-    /** Formats a simulated time, such as "3.865 s". */
-    public static String seconds(long nanos) {
-        return String.format(Locale.ROOT, "%d.%03d s", nanos / 1_000_000_000, nanos / 1_000_000 % 1_000);
-    }
-
-    /** Formats a duration with three significant digits, such as "1.25 s" or "40 ms". */
-    public static String duration(long nanos) {
-        return Math.round(nanos / 1e6) >= 1_000 ? decimal(nanos / 1e9) + " s" : decimal(nanos / 1e6) + " ms";
-    }
-
-    /** Returns a number followed by a noun in the singular or the regular plural. */
-    public static String count(long count, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
-    }
-
-    static String decimal(double value) {
-        return value >= 100
-                ? Long.toString(Math.round(value))
-                : BigDecimal.valueOf(value)
-                        .round(new MathContext(3))
-                        .stripTrailingZeros()
-                        .toPlainString();
+        return Quantities.millis(nanos);
     }
 
     private static String compact(long nanos) {
@@ -139,22 +119,12 @@ public final class Sentences {
         return (record.group(1) + " " + fields.replace(", ", " ")).strip();
     }
 
-    /** Wraps text to the given width, between words if possible. */
+    /**
+     * Wraps text to the given width, between words if possible.
+     *
+     * <p>An early release offered this method. Ariadne itself calls {@link Lines#wrap(String, int)}.
+     */
     public static List<String> wrap(String text, int width) {
-        return wrap(text, width, width / 3);
-    }
-
-    /** Wraps at the last space that fits and is beyond {@code shortest}. Without such a space, splits the word. */
-    static List<String> wrap(String text, int width, int shortest) {
-        List<String> lines = new ArrayList<>();
-        String rest = text;
-        while (rest.length() > width) {
-            int space = rest.lastIndexOf(' ', width);
-            int at = space > shortest ? space : width;
-            lines.add(rest.substring(0, at));
-            rest = rest.substring(at).stripLeading();
-        }
-        lines.add(rest);
-        return lines;
+        return Lines.wrap(text, width);
     }
 }

@@ -6,7 +6,7 @@ import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.machine.WayOutError;
 import dev.ariadne.sim.run.FailureKind;
-import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.text.Abbreviation;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,7 @@ package dev.ariadne.sim.suite;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.batch.Diagnoser;
 import dev.ariadne.sim.batch.KeptPlans;
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Switches;
@@ -15,9 +16,8 @@ import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.search.FailureRate;
 import dev.ariadne.sim.settings.Intensity;
 import dev.ariadne.sim.settings.ReplayLine;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.summary.Outcome;
+import dev.ariadne.sim.text.Quantities;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ final class FailureAnalysis {
     private final Attempt first;
     private final SelectedTest test;
     private final SuiteSettings settings;
-    private final Reruns reruns;
+    private final FailureExperiments reruns;
 
     /** The tests that have polluted other tests so far. One polluter often has many victims. */
     private final Set<SelectedTest> polluters;
@@ -53,7 +53,7 @@ final class FailureAnalysis {
         this.settings = settings;
         first = withUsualConditions(Objects.requireNonNull(evidence.failed), settings);
         test = evidence.test;
-        reruns = new Reruns(first, settings);
+        reruns = new FailureExperiments(first, settings);
     }
 
     /** Returns the same failure with the conditions of the settings, if the variation in which it occurred does not matter. */
@@ -61,7 +61,7 @@ final class FailureAnalysis {
         if (failed.setup().conditions.equals(settings.conditions) || failed.doesNotEnd()) {
             return failed;
         }
-        Attempt usual = new Reruns(failed, settings).once(failed.setup().with(settings.conditions));
+        Attempt usual = new FailureExperiments(failed, settings).once(failed.setup().with(settings.conditions));
         return usual != null && usual.failsLike(failed) ? usual : failed;
     }
 
@@ -73,9 +73,9 @@ final class FailureAnalysis {
                     first.type() == FailureType.BUDGET && first.setup().tests.size() > 1 && reruns.fails(alone);
             return Optional.of(new Finding(withoutExperiments(isolates ? alone : first.setup()), List.of()));
         }
-        Reruns.Sample alone = null;
+        FailureExperiments.Sample alone = null;
         for (Setup context : contexts()) {
-            Reruns.Sample sample = sample(context);
+            FailureExperiments.Sample sample = sample(context);
             alone = alone == null ? sample : alone;
             if (sample.dependsOnSeed() && needsChangeOfDate(context)) {
                 String cause = "The test fails " + context.conditions.describeAgainst(settings.conditions)
@@ -124,20 +124,20 @@ final class FailureAnalysis {
     }
 
     /** A race may be rare, so this method tries many more seeds of the test alone. */
-    private Reruns.Sample isolated(Reruns.Sample sample) {
+    private FailureExperiments.Sample isolated(FailureExperiments.Sample sample) {
         if (sample.setup.tests.size() == 1 || !(evidence.isConcurrent || first.endedRun())) {
             return sample;
         }
-        Reruns.Sample alone = reruns.sample(sample.setup.with(List.of(test)), SEEDS_FOR_RARE_RACE);
+        FailureExperiments.Sample alone = reruns.sample(sample.setup.with(List.of(test)), SEEDS_FOR_RARE_RACE);
         return alone.dependsOnSeed() ? alone : sample;
     }
 
-    private Reruns.Sample sample(Setup context) {
+    private FailureExperiments.Sample sample(Setup context) {
         Evidence.Tally tally = evidence.tallyOf(context);
         if (tally.failures == 0 || tally.passingSeed == null) {
-            return reruns.sample(context, Reruns.SEEDS);
+            return reruns.sample(context, FailureExperiments.SEEDS);
         }
-        Reruns.Sample known = new Reruns.Sample(context);
+        FailureExperiments.Sample known = new FailureExperiments.Sample(context);
         known.runs = tally.runs;
         known.failures = tally.failures;
         known.passed = new Attempt(context, tally.passingSeed, first.execution(), null, false, false);
@@ -166,7 +166,7 @@ final class FailureAnalysis {
                 new Verdict.Failure(report, first.message(), replay, null));
     }
 
-    private Optional<Finding> ofSeed(Reruns.Sample sample) {
+    private Optional<Finding> ofSeed(FailureExperiments.Sample sample) {
         Attempt failed = Objects.requireNonNull(sample.failed);
         SimulatedTests simulation = new SimulatedTests(sample.setup, test, settings);
         FailureRate rate = new FailureRate(sample.failures, sample.runs);
@@ -228,7 +228,7 @@ final class FailureAnalysis {
      * depends on the JIT compiler. Such a result says nothing about the test.
      */
     private boolean passesAgain(Attempt passed) {
-        return new Reruns(passed, settings).passes(passed.setup());
+        return new FailureExperiments(passed, settings).passes(passed.setup());
     }
 
     /** Returns a verdict if the test passes with the reference conditions. */
@@ -259,7 +259,7 @@ final class FailureAnalysis {
     /** Explains a test that fails alone on every seed, although it has passed with other tests. */
     private Optional<Finding> ofMissingSetUp(Setup alone) {
         Attempt passed = Objects.requireNonNull(evidence.passed);
-        Reruns.Sample usual = reruns.sample(passed.setup(), Reruns.SEEDS);
+        FailureExperiments.Sample usual = reruns.sample(passed.setup(), FailureExperiments.SEEDS);
         if (usual.failed != null || evidence.failedFirst) {
             return usual.dependsOnSeed()
                     ? ofSeed(usual)
@@ -280,7 +280,7 @@ final class FailureAnalysis {
                 .map(SelectedTest::name)
                 .toList();
         return names.size() > NAMED_MAX
-                ? Sentences.count(names.size(), "other test") + ", which the replay lists"
+                ? Quantities.count(names.size(), "other test") + ", which the replay lists"
                 : String.join(" and ", names);
     }
 

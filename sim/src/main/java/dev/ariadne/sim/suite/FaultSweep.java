@@ -7,11 +7,11 @@ import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.search.Sweep;
-import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.suite.FaultedTest.Result;
 import dev.ariadne.sim.summary.Advice;
 import dev.ariadne.sim.summary.Advice.Finding;
 import dev.ariadne.sim.summary.Advice.State;
+import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -176,6 +176,6 @@ final class FaultSweep {
 
     private boolean isSpent() {
         long tried = targets.stream().mapToLong(each -> each.tried.size()).sum();
-        return budget.isSpent(Sentences.count(tried, "fault") + ", " + Sentences.count(findings.size(), "finding"));
+        return budget.isSpent(Quantities.count(tried, "fault") + ", " + Quantities.count(findings.size(), "finding"));
     }
 }

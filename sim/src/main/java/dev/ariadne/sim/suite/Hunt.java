@@ -5,7 +5,7 @@ import com.google.common.collect.Table;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.settings.Intensity;
 import dev.ariadne.sim.settings.Seeds;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Mixer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -242,8 +242,8 @@ final class Hunt {
     }
 
     private boolean isSpent() {
-        return budget.isSpent(Sentences.count(examination.runs(), "run") + ", "
+        return budget.isSpent(Quantities.count(examination.runs(), "run") + ", "
                 + examination.all().stream().filter(each -> each.failed != null).count() + " of "
-                + Sentences.count(examination.all().size(), "test") + " failed");
+                + Quantities.count(examination.all().size(), "test") + " failed");
     }
 }

@@ -7,7 +7,7 @@ import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.run.ChildJvm;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.BuildTool;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
@@ -117,7 +117,7 @@ final class PlainJvm {
         if (left.isEmpty()) {
             return results;
         }
-        Progress.print("Ariadne runs " + Sentences.count(left.size(), "test") + " on a plain JVM.");
+        Progress.print("Ariadne runs " + Quantities.count(left.size(), "test") + " on a plain JVM.");
         try (FileRestorer restorer = new FileRestorer()) {
             while (!left.isEmpty()) {
                 List<SelectedTest> next = List.copyOf(settings.firstProcessOf(left));

@@ -6,8 +6,8 @@ import dev.ariadne.sim.junit.launch.Execution;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.SimFailure;
-import dev.ariadne.sim.story.Abbreviation;
 import dev.ariadne.sim.summary.Outcome;
+import dev.ariadne.sim.text.Abbreviation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,7 @@ final class RedVerdicts {
         }
         FairClock clock = new FairClock();
         try {
-            Reruns reruns = new Reruns(failed, settings);
+            FailureExperiments reruns = new FailureExperiments(failed, settings);
             Setup alone = failed.setup().with(List.of(failed.test()));
             Attempt attempt = failed.setup().tests.size() == 1 ? failed : reruns.once(alone);
             if (attempt != null && attempt.failsLike(failed)) {

@@ -25,7 +25,7 @@ import dev.ariadne.sim.run.SeedRunner;
 import dev.ariadne.sim.run.SeededTest;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.settings.ReplayLine;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -315,7 +315,7 @@ final class SimulatedTests implements SeededTest {
                 boolean hasTooManyEvents = sim.world().steps() >= stepsMax;
                 if (hasTooManyEvents || age.compareTo(LONGEST_TEST) >= 0) {
                     String limit = hasTooManyEvents
-                            ? Sentences.count(stepsMax - startSteps, "event")
+                            ? Quantities.count(stepsMax - startSteps, "event")
                             : YEARS_MAX + " simulated years";
                     throw host.stop(
                             FailureType.BUDGET,

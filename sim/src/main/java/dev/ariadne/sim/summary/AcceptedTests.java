@@ -3,7 +3,7 @@ package dev.ariadne.sim.summary;
 import com.google.common.base.Splitter;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.text.Abbreviation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.summary;
 
-import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.summary.Advice.Coverage;
 import dev.ariadne.sim.summary.Advice.Finding;
 import dev.ariadne.sim.summary.Advice.State;
+import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +48,7 @@ final class AdviceSummary {
                 default -> "that the budget did not reach";
             };
             if (!names.isEmpty()) {
-                sentences.add("No fault was tried in " + Sentences.count(names.size(), "test") + " " + reason + ": "
+                sentences.add("No fault was tried in " + Quantities.count(names.size(), "test") + " " + reason + ": "
                         + names.stream().limit(namedMax).collect(Collectors.joining(", "))
                         + (names.size() > namedMax ? " and " + Summary.number(names.size() - namedMax) + " more" : "")
                         + ".");
@@ -70,8 +70,8 @@ final class AdviceSummary {
         }
         long tried = counts.values().stream().mapToLong(count -> count).sum();
         return "Tried " + Summary.number(tried) + " of "
-                + Sentences.count(tests.stream().mapToLong(Coverage::faults).sum(), "fault") + " at the steps of "
-                + Sentences.count(in(State.HAS_STEPS).size(), "test") + " ("
+                + Quantities.count(tests.stream().mapToLong(Coverage::faults).sum(), "fault") + " at the steps of "
+                + Quantities.count(in(State.HAS_STEPS).size(), "test") + " ("
                 + counts.entrySet().stream()
                         .map(entry -> entry.getKey() + ": " + Summary.number(entry.getValue()))
                         .collect(Collectors.joining(", "))
@@ -79,7 +79,7 @@ final class AdviceSummary {
     }
 
     static String example(Finding finding) {
-        return (finding.runs() == 1 ? "In " : "In " + Sentences.count(finding.runs(), "run") + ", first in ")
+        return (finding.runs() == 1 ? "In " : "In " + Quantities.count(finding.runs(), "run") + ", first in ")
                 + finding.test() + " after a " + finding.fault() + ":";
     }
 

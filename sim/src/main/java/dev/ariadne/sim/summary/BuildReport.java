@@ -5,7 +5,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.Options;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class BuildReport {
         AcceptedTests accepted = new AcceptedTests(top);
         if (accepts) {
             acceptance =
-                    "Added " + Sentences.count(accepted.update(results), "test") + " to " + AcceptedTests.FILE + ".\n";
+                    "Added " + Quantities.count(accepted.update(results), "test") + " to " + AcceptedTests.FILE + ".\n";
         } else if (results.stream()
                 .anyMatch(result -> result.failsBuild() && result.outcome().canBeAccepted())) {
             acceptance =

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.summary;
 
 import dev.ariadne.sim.story.JsonText;
-import dev.ariadne.sim.story.Sentences;
 import dev.ariadne.sim.summary.AcceptedTests.Stale;
+import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ final class Summary {
 
         String frequency() {
             return result.outcome().isFlaky()
-                    ? " (" + number(result.failedRuns()) + " of " + Sentences.count(result.runs(), "run") + ")"
+                    ? " (" + number(result.failedRuns()) + " of " + Quantities.count(result.runs(), "run") + ")"
                     : "";
         }
     }
@@ -74,7 +74,7 @@ final class Summary {
     String counts() {
         long simulated = count(TestResult::isSimulated);
         long passed = count(result -> result.outcome() == Outcome.PASSED);
-        return "Ariadne simulated " + number(simulated) + " of " + Sentences.count(entries.size(), "test") + ": "
+        return "Ariadne simulated " + number(simulated) + " of " + Quantities.count(entries.size(), "test") + ": "
                 + number(passed) + " passed, and " + number(simulated - passed) + " failed."
                 + optional("Passed on a plain JVM", count(result -> result.outcome() == Outcome.NOT_SIMULATED))
                 + optional(
@@ -98,7 +98,7 @@ final class Summary {
         for (PlainRun kind : PlainRun.values()) {
             long tests = count(result -> result.plainRun() == kind);
             if (tests > 0 && !kind.description.isEmpty()) {
-                parts.add(Sentences.count(tests, "test") + " " + kind.description);
+                parts.add(Quantities.count(tests, "test") + " " + kind.description);
             }
         }
         return parts.isEmpty()

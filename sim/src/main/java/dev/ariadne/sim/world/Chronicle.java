@@ -158,6 +158,11 @@ public final class Chronicle {
         return names.getOrDefault(number, "node " + number);
     }
 
+    /** Returns whether a process is a machine. Other processes have no name of their own. */
+    public boolean isMachine(long number) {
+        return !nameOf(number).equals("node " + number);
+    }
+
     void name(long number, String name) {
         names.put(number, name);
     }

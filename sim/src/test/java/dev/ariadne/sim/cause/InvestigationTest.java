@@ -6,8 +6,6 @@ import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.Section;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.observe.HeldPass;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Origin;

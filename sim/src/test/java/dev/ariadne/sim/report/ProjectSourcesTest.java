@@ -3,7 +3,7 @@ package dev.ariadne.sim.report;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ariadne.sim.story.SourceFile;
+import dev.ariadne.sim.cause.SourceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -19,7 +19,7 @@ import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.search.strategy.Corpus;
 import dev.ariadne.sim.settings.Options;
-import dev.ariadne.sim.story.Abbreviation;
+import dev.ariadne.sim.text.Abbreviation;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

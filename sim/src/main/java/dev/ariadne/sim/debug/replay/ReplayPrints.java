@@ -9,8 +9,8 @@ import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.TraceFile;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.settings.Options;
-import dev.ariadne.sim.story.Abbreviation;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Quantities;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -74,7 +74,7 @@ final class ReplayPrints {
                 }
             });
             RunResult result = run.perform(traces -> runner.repeat(replay, traces));
-            System.out.println(runner.folder.test() + ": printed " + Sentences.count(lines, "line")
+            System.out.println(runner.folder.test() + ": printed " + Quantities.count(lines, "line")
                     + (lines > CONSOLE_LINES_MAX ? ", of which only " + CONSOLE_LINES_MAX + " are shown," : "")
                     + " to " + runner.folder.pathOf(name));
             warnOfGaps(run);
@@ -97,7 +97,7 @@ final class ReplayPrints {
         }
         List<String> skipped = run.skippedGuards();
         if (!skipped.isEmpty()) {
-            warn("-Dsim.log: the statements behind " + Sentences.count(skipped.size(), "level test")
+            warn("-Dsim.log: the statements behind " + Quantities.count(skipped.size(), "level test")
                     + " are missing, because running their code could change the run: "
                     + String.join(", ", skipped.subList(0, Math.min(PLACES_SHOWN, skipped.size())))
                     + (skipped.size() > PLACES_SHOWN ? ", …" : ""));

@@ -8,8 +8,8 @@ import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.TraceFile;
 import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.story.Abbreviation;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Quantities;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -86,7 +86,7 @@ final class ReplayWrites {
         last.stream()
                 .flatMap(write -> lines(write, CONSOLE_FRAMES))
                 .forEach(line -> System.out.println(Abbreviation.middle(line, CONSOLE_WIDTH)));
-        System.out.println(runner.folder.test() + ": listed " + Sentences.count(writes, "write") + " of " + request
+        System.out.println(runner.folder.test() + ": listed " + Quantities.count(writes, "write") + " of " + request
                 + (writes > last.size() ? ", of which only the last " + last.size() + " are shown," : "") + " in "
                 + path);
         if (writes == 0 && request.key() != null) {

@@ -6,7 +6,7 @@ import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.search.DiskCallTrials;
 import dev.ariadne.sim.settings.BadSettingException;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import java.util.Iterator;
 import java.util.List;
 
@@ -55,6 +55,6 @@ public final class CrashTestStrategy implements Strategy {
 
     @Override
     public String finish() {
-        return "Crashed at every disk call: " + Sentences.count(calls, "call");
+        return "Crashed at every disk call: " + Quantities.count(calls, "call");
     }
 }

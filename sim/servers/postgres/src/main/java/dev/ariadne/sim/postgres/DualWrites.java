@@ -1,8 +1,8 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.CauseFinder;
 import dev.ariadne.sim.cause.DisputedValues;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;

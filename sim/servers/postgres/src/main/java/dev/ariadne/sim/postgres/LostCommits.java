@@ -1,11 +1,11 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.CauseFinder;
 import dev.ariadne.sim.cause.DisputedValues;
+import dev.ariadne.sim.cause.SideBySide;
 import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.postgres.Transaction.Step;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.SideBySide;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;

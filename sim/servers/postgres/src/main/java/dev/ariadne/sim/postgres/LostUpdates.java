@@ -1,9 +1,9 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.CauseFinder;
+import dev.ariadne.sim.cause.SideBySide;
 import dev.ariadne.sim.postgres.Transaction.Step;
-import dev.ariadne.sim.story.Cause;
-import dev.ariadne.sim.story.SideBySide;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
 import java.util.Collections;

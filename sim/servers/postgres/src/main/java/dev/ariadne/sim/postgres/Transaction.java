@@ -1,9 +1,9 @@
 package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.cause.DisputedValues;
+import dev.ariadne.sim.cause.SideBySide;
 import dev.ariadne.sim.linux.server.Texts;
 import dev.ariadne.sim.lockstep.ClientConnection;
-import dev.ariadne.sim.story.SideBySide;
 import dev.ariadne.sim.world.Activity;
 import java.util.ArrayList;
 import java.util.Comparator;

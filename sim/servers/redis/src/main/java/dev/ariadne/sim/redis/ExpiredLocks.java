@@ -1,13 +1,13 @@
 package dev.ariadne.sim.redis;
 
-import static dev.ariadne.sim.story.Sentences.duration;
-import static dev.ariadne.sim.story.Sentences.seconds;
+import static dev.ariadne.sim.text.Quantities.duration;
+import static dev.ariadne.sim.text.Quantities.seconds;
 
+import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.CauseFinder;
 import dev.ariadne.sim.cause.DisputedValues;
 import dev.ariadne.sim.redis.Leases.Lease;
 import dev.ariadne.sim.redis.Leases.Request;
-import dev.ariadne.sim.story.Cause;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;

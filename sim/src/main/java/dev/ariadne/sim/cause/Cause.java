@@ -1,4 +1,4 @@
-package dev.ariadne.sim.story;
+package dev.ariadne.sim.cause;
 
 import dev.ariadne.sim.world.Activity;
 import java.util.ArrayList;

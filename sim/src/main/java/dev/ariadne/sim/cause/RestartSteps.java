@@ -1,8 +1,7 @@
 package dev.ariadne.sim.cause;
 
 import dev.ariadne.sim.observe.CodePath;
-import dev.ariadne.sim.story.InjectedFault;
-import dev.ariadne.sim.story.Sentences;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
@@ -12,13 +11,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Lists the reads, file changes and requests with which a process starts after a crash, before it accepts new work. */
-final class Recovery {
+final class RestartSteps {
     private static final int STEPS_MAX = 4;
 
     /** A process that accepts no connection is assumed to have recovered after this time. */
     private static final long RECOVERY_NANOS = 1_000_000_000;
 
-    private Recovery() {}
+    private RestartSteps() {}
 
     /** Returns a line for each victim whose user code has done more than read one file. */
     static List<String> find(Chronicle run, InjectedFault fault) {
@@ -50,7 +49,7 @@ final class Recovery {
         // The end of a long recovery is more likely to depend on the crash than its beginning.
         int omitted = Math.max(0, texts.size() - STEPS_MAX);
         String text = "after its restart, " + run.nameOf(process.machine()) + " "
-                + (omitted == 0 ? "" : "made " + Sentences.count(omitted, "other call") + "; ")
+                + (omitted == 0 ? "" : "made " + Quantities.count(omitted, "other call") + "; ")
                 + String.join("; ", texts.subList(omitted, texts.size()));
         return Optional.of(text);
     }

@@ -1,12 +1,9 @@
-package dev.ariadne.sim.story;
+package dev.ariadne.sim.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskCall;
-import dev.ariadne.sim.nemesis.Fault;
-import dev.ariadne.sim.nemesis.FaultLimits;
-import dev.ariadne.sim.nemesis.FaultMix;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;

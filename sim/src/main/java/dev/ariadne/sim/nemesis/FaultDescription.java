@@ -1,15 +1,13 @@
-package dev.ariadne.sim.story;
+package dev.ariadne.sim.nemesis;
 
-import static dev.ariadne.sim.story.Sentences.duration;
+import static dev.ariadne.sim.text.Quantities.duration;
 
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.disk.DiskCall;
-import dev.ariadne.sim.nemesis.Fault;
-import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
-import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.network.LinkQuality;
 import dev.ariadne.sim.schedule.Step;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import java.util.ArrayList;
@@ -18,9 +16,11 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a fault in plain English, with the names of its machines. */
+@Internal
 public final class FaultDescription {
     private final LongFunction<String> names;
 
@@ -49,7 +49,7 @@ public final class FaultDescription {
     public static String of(TimedFault timed, Chronicle chronicle) {
         if (timed.fault() instanceof Fault.PowerLoss loss) {
             List<String> hit = chronicle.events().stream()
-                    .filter(event -> event.time() == timed.at() && MachineLogs.isMachine(chronicle, event.subject()))
+                    .filter(event -> event.time() == timed.at() && chronicle.isMachine(event.subject()))
                     .filter(event ->
                             event.kind().equals("crash") || event.kind().equals("power-loss"))
                     .map(event -> chronicle.nameOf(event.subject()))
@@ -63,7 +63,7 @@ public final class FaultDescription {
     }
 
     /** Describes the fault of a {@code nemesis} event. A test can record such an event itself, which then has only its text. */
-    static String of(Event event, Function<Fault, String> describe) {
+    public static String of(Event event, Function<Fault, String> describe) {
         return event.value() instanceof Fault fault ? describe.apply(fault) : event.text();
     }
 
@@ -187,10 +187,10 @@ public final class FaultDescription {
         } else if (fault instanceof Fault.StallDisk f) {
             return disk(f.node()) + " stalls" + lasting(f.nanos());
         } else if (fault instanceof Fault.FillDisk f) {
-            return disk(f.node()) + " has only " + Sentences.count(f.roomBytes(), "byte") + " free"
+            return disk(f.node()) + " has only " + Quantities.count(f.roomBytes(), "byte") + " free"
                     + lasting(f.nanos());
         } else if (fault instanceof Fault.BitRot f) {
-            return "bit rot in " + Sentences.count(f.sectors(), "sector") + " on " + name(f.node());
+            return "bit rot in " + Quantities.count(f.sectors(), "sector") + " on " + name(f.node());
         } else if (fault instanceof Fault.MisdirectedWrite f) {
             return disk(f.node()) + " overwrites one sector with another";
         } else if (fault instanceof Fault.MisdirectedReads f) {
@@ -243,7 +243,7 @@ public final class FaultDescription {
             parts.add(percent(quality.corrupt()) + " corrupted");
         }
         if (quality.bytesPerSecond() > 0) {
-            parts.add(Sentences.count(quality.bytesPerSecond(), "byte") + " per second");
+            parts.add(Quantities.count(quality.bytesPerSecond(), "byte") + " per second");
         }
         return ": " + String.join(", ", parts);
     }
@@ -253,11 +253,11 @@ public final class FaultDescription {
     }
 
     private static String calls(int times, DiskCall call) {
-        return times == 1 ? "the next " + call(call) : "the next " + Sentences.count(times, call(call));
+        return times == 1 ? "the next " + call(call) : "the next " + Quantities.count(times, call(call));
     }
 
     private static String percent(double share) {
-        return Sentences.decimal(share * 100) + "%";
+        return Quantities.decimal(share * 100) + "%";
     }
 
     private static String restart(long nanos) {

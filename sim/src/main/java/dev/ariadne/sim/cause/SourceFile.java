@@ -1,4 +1,4 @@
-package dev.ariadne.sim.story;
+package dev.ariadne.sim.cause;
 
 import java.util.List;
 import java.util.Optional;

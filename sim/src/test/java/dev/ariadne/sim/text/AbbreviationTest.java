@@ -1,4 +1,4 @@
-package dev.ariadne.sim.story;
+package dev.ariadne.sim.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,7 @@
-package dev.ariadne.sim.story;
+package dev.ariadne.sim.cause;
 
 import com.google.common.collect.Iterables;
+import dev.ariadne.sim.text.Lines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +22,7 @@ public record SideBySide(String left, String right, List<Step> steps) {
      * @param source the source line, or an empty string
      */
     public record Step(long time, boolean isLeft, String text, String source) {
-        String timeText() {
+        public String timeText() {
             return String.format(Locale.ROOT, "%d.%06d s", time / 1_000_000_000, time / 1_000 % 1_000_000);
         }
     }
@@ -59,6 +60,6 @@ public record SideBySide(String left, String right, List<Step> steps) {
 
     /** Wraps at spaces, and splits a word that is wider than the column, such as a generated list of column names. */
     private static List<String> wrap(String text, int width) {
-        return Sentences.wrap(text, width, 0);
+        return Lines.wrap(text, width, 0);
     }
 }

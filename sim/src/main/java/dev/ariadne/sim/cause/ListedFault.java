@@ -1,6 +1,7 @@
-package dev.ariadne.sim.story;
+package dev.ariadne.sim.cause;
 
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.ScriptedFault;

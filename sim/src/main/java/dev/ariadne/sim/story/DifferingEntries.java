@@ -11,13 +11,13 @@ import java.util.List;
  * <p>Runs with machines are compared by their programs' activities, regardless of time, because the simulator's events differ as soon as a
  * packet is delayed.
  */
-record Divergence(int first, int second) {
-    static final Divergence NONE = new Divergence(0, 0);
+record DifferingEntries(int first, int second) {
+    static final DifferingEntries NONE = new DifferingEntries(0, 0);
 
-    static Divergence of(Chronicle one, Chronicle other) {
+    static DifferingEntries of(Chronicle one, Chronicle other) {
         if (one.activities().isEmpty() || other.activities().isEmpty()) {
             int number = Arrays.mismatch(one.events().toArray(), other.events().toArray()) + 1;
-            return new Divergence(number, number);
+            return new DifferingEntries(number, number);
         }
         List<Activity> left = comparable(one);
         List<Activity> right = comparable(other);
@@ -25,7 +25,7 @@ record Divergence(int first, int second) {
         while (index < left.size() && index < right.size() && isSame(left.get(index), right.get(index))) {
             index++;
         }
-        return new Divergence(keyAt(left, index), keyAt(right, index));
+        return new DifferingEntries(keyAt(left, index), keyAt(right, index));
     }
 
     /** Omits the steps of threads, which are recorded only near a hold, even before it. */

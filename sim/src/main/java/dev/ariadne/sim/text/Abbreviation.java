@@ -1,4 +1,4 @@
-package dev.ariadne.sim.story;
+package dev.ariadne.sim.text;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class Abbreviation {
         if (lines.size() > LINES_MAX) {
             int omitted = lines.size() - LINES_MAX + 1;
             lines.subList(LINES_MAX - 5, lines.size() - 4).clear();
-            lines.add(LINES_MAX - 5, "... " + Sentences.count(omitted, "line") + " omitted ...");
+            lines.add(LINES_MAX - 5, "... " + Quantities.count(omitted, "line") + " omitted ...");
         }
         return lines;
     }

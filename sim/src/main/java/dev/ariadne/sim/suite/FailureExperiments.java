@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs experiments with one failure of one test: it repeats the test with other tests before it, other conditions and other seeds. */
-final class Reruns {
+final class FailureExperiments {
     /** The number of seeds that usually shows whether a failure depends on the seed. */
     static final int SEEDS = 10;
 
@@ -47,7 +47,7 @@ final class Reruns {
     private final SuiteSettings settings;
     private RunBudget budget;
 
-    Reruns(Attempt original, SuiteSettings settings) {
+    FailureExperiments(Attempt original, SuiteSettings settings) {
         this.original = original;
         this.settings = settings;
         test = original.test();
