@@ -174,13 +174,13 @@ public final class KvNode implements Closeable {
 
     /** Called on the node loop. */
     private void happened(RaftEvent event) {
-        metrics.happened(event);
+        metrics.raft().happened(event);
         log.happened(event);
     }
 
     /** Called on the storage worker's thread. */
     private void synced(long nanos) {
-        metrics.synced(nanos);
+        metrics.raft().synced(nanos);
         log.synced(nanos);
     }
 
@@ -222,7 +222,7 @@ public final class KvNode implements Closeable {
             outbox.flush(host.loop().now());
             backend.deliver();
             if (log.flushed(server.node())) {
-                metrics.snapshotTaken();
+                metrics.raft().snapshotTaken();
             }
         }
 

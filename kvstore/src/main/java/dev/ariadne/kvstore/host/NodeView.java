@@ -11,8 +11,7 @@ import dev.ariadne.raft.host.NodeLoop;
 import dev.ariadne.raft.host.TcpTransport;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import dev.ariadne.raft.wiring.RaftSample;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,15 +47,9 @@ final class NodeView {
     }
 
     NodeSample sample() {
-        RaftNode node = server.node();
         KvServer.Inspection inspection = server.inspect();
         return new NodeSample(
-                inspection.status(),
-                server.failure(),
-                node.isDiskFull(),
-                node.isDiskHung(),
-                node.snapshotIndex(),
-                dropped(),
+                raftSample(),
                 inspection.state().map().size(),
                 inspection.state().sessions().size(),
                 inspection.waiting(),
@@ -68,17 +61,8 @@ final class NodeView {
                 server.rejectedWrites());
     }
 
-    /** Returns the number of dropped messages between nodes, by kind. */
-    private Map<String, Long> dropped() {
-        RaftNode node = server.node();
-        Map<String, Long> dropped = new LinkedHashMap<>();
-        dropped.put("damaged", transport.damagedFrames());
-        dropped.put("stale", node.staleMessages());
-        dropped.put("foreign", node.foreignMessages());
-        dropped.put("strangers", strangersMessages + transport.strangersMessages());
-        dropped.put("unwritable", node.unwritableMessages());
-        dropped.put("overflow", transport.droppedMessages());
-        return dropped;
+    private RaftSample raftSample() {
+        return RaftSample.of(server.node(), server.failure(), transport, strangersMessages);
     }
 
     JsonObject status() {
@@ -86,7 +70,7 @@ final class NodeView {
         Status status = node.status();
         NodeId leader = status.leader();
         JsonObject dropped = new JsonObject();
-        dropped().forEach(dropped::addProperty);
+        raftSample().dropped().forEach(dropped::addProperty);
         JsonObject json = new JsonObject();
         json.addProperty("id", status.id().value());
         json.addProperty("role", status.role().toString());

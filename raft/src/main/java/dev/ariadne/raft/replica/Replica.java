@@ -227,6 +227,20 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         return service.status();
     }
 
+    /** Returns this node's metrics in the Prometheus text format. This method needs no leader, and never blocks. */
+    public String metrics() {
+        return service.metrics();
+    }
+
+    /**
+     * Returns a future that completes when this node has applied every command that completed before this call. It
+     * fails if the disk is full or hung, or if the node does not catch up within the timeout. In a rolling restart,
+     * repeat this call until it succeeds before you stop the next node.
+     */
+    public CompletableFuture<@Nullable Void> ready() {
+        return service.ready();
+    }
+
     /**
      * Transfers the leadership to the most up-to-date voter. Call this on the leader, which rejects commands during the
      * transfer. The future returns the ID of the new leader, or fails with {@link Reason#TRANSFER_FAILED}.
@@ -420,6 +434,15 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
          */
         public Builder<S, R> snapshotEvery(long entries) {
             raft = raft.withSnapshots(entries, raft.snapshotEveryBytes(), entries / 2);
+            return this;
+        }
+
+        /**
+         * Sets whether a leader that is much slower than the other voters transfers its leadership, which is the default.
+         * This is a shorthand for {@link RaftNodeConfig#withSlowLeaderHandover}, so call it after {@link #config}.
+         */
+        public Builder<S, R> slowLeaderHandover(boolean enabled) {
+            raft = raft.withSlowLeaderHandover(enabled);
             return this;
         }
 

@@ -2,6 +2,7 @@ package dev.ariadne.raft.replica;
 
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.ProposeResult;
+import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.NodeLoop;
 import dev.ariadne.raft.host.Roster;
@@ -22,6 +23,7 @@ import dev.ariadne.raft.wiring.HostedService;
 import dev.ariadne.raft.wiring.NodeHost;
 import dev.ariadne.raft.wiring.NodeLog;
 import dev.ariadne.raft.wiring.OutageDetector;
+import dev.ariadne.raft.wiring.RaftMetrics;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -45,6 +47,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     private final NodeLoop loop;
     private final Wire wire;
     private final NodeLog log;
+    private final RaftMetrics metrics = new RaftMetrics();
     private final Runnable onRemoval;
     private final Proposals<R> commands = new Proposals<>();
     private final Reads reads = new Reads();
@@ -86,7 +89,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         log = listeners.log();
         onRemoval = listeners.onRemoval();
         loop = host.loop();
-        node = host.recover(new Applier(), host.transport(), log::happened, log::synced);
+        node = host.recover(new Applier(), host.transport(), this::happened, this::synced);
         log.recovered(node);
         if (node.snapshotIndex() > 0) {
             log.info().with("entry", node.snapshotIndex()).log("snapshot restored");
@@ -97,7 +100,22 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         transfers = new Transfers(host, node);
         snapshots = new SnapshotRequests(node);
         outages = new OutageDetector(log, config.raft(), host.transport()::trouble);
-        publisher = new StatusPublisher(node, listeners.onLeaderChange(), listeners.callbacks());
+        publisher =
+                new StatusPublisher(node, host.transport(), state, listeners.onLeaderChange(), listeners.callbacks());
+    }
+
+    private void happened(RaftEvent event) {
+        metrics.happened(event);
+        log.happened(event);
+    }
+
+    private void synced(long nanos) {
+        metrics.synced(nanos);
+        log.synced(nanos);
+    }
+
+    String metrics() {
+        return publisher.metrics(metrics, requests.count());
     }
 
     Identity identity() {
@@ -128,6 +146,16 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
 
     <T extends @Nullable Object> CompletableFuture<T> read(Supplier<T> query) {
         return add(0, (request, now) -> reads.add(request, query));
+    }
+
+    CompletableFuture<@Nullable Void> ready() {
+        return add(0, (request, now) -> {
+            if (node.isDiskFull()) {
+                Proposals.reject(node, request, ProposeResult.Reason.DISK_FULL, node.leader());
+            } else {
+                reads.<@Nullable Void>add(request, () -> null);
+            }
+        });
     }
 
     CompletableFuture<List<Member>> members() {
@@ -212,7 +240,9 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         transfers.startIfDue(now);
         node.flush();
         if (node.failure() == null) { // otherwise the replica fails the requests with the cause
-            log.flushed(node);
+            if (log.flushed(node)) {
+                metrics.snapshotTaken();
+            }
             publisher.publish();
             snapshots.advance();
             requests.setLeader(node.leader());
@@ -245,7 +275,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     @Override
     public void stop(String reason) {
         stopped = true;
-        publisher.stop();
+        publisher.stop(reason);
     }
 
     @Override
@@ -255,6 +285,11 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
             publisher.received(message);
             node.receive(now, message);
         }
+    }
+
+    @Override
+    public void droppedMessage() {
+        publisher.droppedMessage();
     }
 
     @Override

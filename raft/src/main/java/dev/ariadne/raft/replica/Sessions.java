@@ -55,6 +55,10 @@ final class Sessions {
     private long resultBytes;
     private long horizonMillis;
 
+    int size() {
+        return byClient.size();
+    }
+
     long horizonMillis() {
         return horizonMillis;
     }

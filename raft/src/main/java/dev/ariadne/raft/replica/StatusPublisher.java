@@ -6,12 +6,17 @@ import dev.ariadne.raft.core.ProgressState;
 import dev.ariadne.raft.core.ProgressView;
 import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.core.Status;
+import dev.ariadne.raft.host.TcpTransport;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.replica.ReplicaStatus.Follower;
+import dev.ariadne.raft.wiring.MetricsText;
+import dev.ariadne.raft.wiring.RaftMetrics;
+import dev.ariadne.raft.wiring.RaftSample;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,30 +28,47 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the state of a node available to other threads, even while the node loop is blocked, and reports changes of the
- * leader. Any thread may call {@link #status}. Only the node loop may call the other methods.
+ * leader. Any thread may call {@link #status} and {@link #metrics}. Only the node loop may call the other methods.
  */
 final class StatusPublisher {
-    private record Sample(Status core, AddressBook addresses, long snapshotIndex, boolean diskFull, boolean diskHung) {}
+    private record Sample(RaftSample raft, AddressBook addresses, int sessions) {}
 
     private final RaftNode node;
+    private final TcpTransport transport;
+    private final AppliedState<?> state;
     private final Consumer<LeaderChange> listener;
     private final Executor inOrder;
     private final long startedNanos = System.nanoTime();
     private final Map<NodeId, Long> respondedNanos = new ConcurrentHashMap<>();
     private volatile Sample sample;
-    private volatile boolean stopped;
+
     private @Nullable NodeId reportedLeader;
     private long reportedTerm;
+    private long fromNonMembers;
 
-    StatusPublisher(RaftNode node, Consumer<LeaderChange> listener, Executor callbacks) {
+    StatusPublisher(
+            RaftNode node,
+            TcpTransport transport,
+            AppliedState<?> state,
+            Consumer<LeaderChange> listener,
+            Executor callbacks) {
         this.node = node;
+        this.transport = transport;
+        this.state = state;
         this.listener = listener;
         inOrder = MoreExecutors.newSequentialExecutor(callbacks);
-        sample = sample();
+        sample = sample(null);
     }
 
-    private Sample sample() {
-        return new Sample(node.status(), node.addresses(), node.snapshotIndex(), node.isDiskFull(), node.isDiskHung());
+    private Sample sample(@Nullable String failure) {
+        return new Sample(
+                RaftSample.of(node, failure, transport, fromNonMembers),
+                node.addresses(),
+                state.sessions().size());
+    }
+
+    void droppedMessage() {
+        fromNonMembers++;
     }
 
     void received(Message message) {
@@ -56,12 +78,12 @@ final class StatusPublisher {
     }
 
     void publish() {
-        sample = sample();
+        sample = sample(sample.raft().failure());
         report(node.leader());
     }
 
-    void stop() {
-        stopped = true;
+    void stop(String reason) {
+        sample = sample(reason);
         report(null);
     }
 
@@ -77,8 +99,8 @@ final class StatusPublisher {
 
     ReplicaStatus status(int pendingRequests) {
         Sample now = sample;
-        Status core = now.core();
-        boolean isRunning = !stopped;
+        Status core = now.raft().status();
+        boolean isRunning = now.raft().failure() == null;
         return new ReplicaStatus(
                 (int) core.id().value(),
                 isRunning ? core.role() : Role.FOLLOWER,
@@ -87,9 +109,9 @@ final class StatusPublisher {
                 core.hardState().commit(),
                 core.applied(),
                 core.last().index(),
-                now.snapshotIndex(),
-                now.diskFull(),
-                now.diskHung(),
+                now.raft().snapshotIndex(),
+                now.raft().diskFull(),
+                now.raft().diskHung(),
                 pendingRequests,
                 members(core.configuration(), now.addresses()),
                 core.progress().entrySet().stream()
@@ -97,6 +119,18 @@ final class StatusPublisher {
                         .map(peer -> follower(
                                 peer.getKey(), peer.getValue(), core.last().index()))
                         .toList());
+    }
+
+    String metrics(RaftMetrics counters, long pendingRequests) {
+        Sample now = sample;
+        MetricsText out = counters.text(now.raft());
+        out.gauge("ariadne_sessions", "Clients whose last request the cluster remembers.", now.sessions());
+        out.gauges(
+                "ariadne_waiting",
+                "Requests pending at the node.",
+                "kind",
+                Collections.singletonMap("requests", pendingRequests));
+        return out.toString();
     }
 
     private Follower follower(NodeId id, ProgressView progress, long lastIndex) {

@@ -142,6 +142,12 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
     private int tickMillis;
 
     @Option(
+            names = "--no-handover",
+            description = "Keep the leadership even if this node is much slower than the other voters. A leader with a"
+                    + " full or hung disk still yields.")
+    private boolean noHandover;
+
+    @Option(
             names = "--config",
             description = "Configuration file with one 'name = value' per line. Each name is the name of an option of"
                     + " this command.")
@@ -264,6 +270,7 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
         long staggered = snapshotEntries + (long) snapshotEntries * (id % 3) / 10;
         return defaults.withDiskTimeout(Duration.ofMillis(diskTimeoutMillis))
                 .withTickNanos(tickMillis * 1_000_000L)
+                .withSlowLeaderHandover(!noHandover)
                 .withSnapshots(staggered, snapshotBytes, snapshotEntries / 2);
     }
 

@@ -3,6 +3,7 @@ package dev.ariadne.kvstore.internal.http;
 import dev.ariadne.kvstore.internal.metrics.NodeMetrics;
 import dev.ariadne.kvstore.internal.metrics.NodeSample;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.wiring.RaftSample;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -44,8 +45,8 @@ final class OperationsApi {
         }
         CompletableFuture<Optional<NodeSample>> sampled = backend.sample();
         return switch (path) {
-            case HEALTH -> sampled.thenApply(OperationsApi::health);
-            case READY -> sampled.thenCompose(this::ready);
+            case HEALTH -> sampled.thenApply(sample -> health(sample.map(NodeSample::raft)));
+            case READY -> sampled.thenCompose(sample -> ready(sample.map(NodeSample::raft)));
             // Render the metrics on another thread, so that the node loop is not delayed.
             default ->
                 sampled.thenApplyAsync(
@@ -53,7 +54,7 @@ final class OperationsApi {
         };
     }
 
-    private static ApiResponse health(Optional<NodeSample> sample) {
+    private static ApiResponse health(Optional<RaftSample> sample) {
         if (sample.isEmpty()) {
             return ApiResponse.unavailable("this node is not responding");
         }
@@ -65,7 +66,7 @@ final class OperationsApi {
         return failure == null ? ApiResponse.line(200, "ok") : ApiResponse.unavailable(failure);
     }
 
-    private CompletableFuture<ApiResponse> ready(Optional<NodeSample> sample) {
+    private CompletableFuture<ApiResponse> ready(Optional<RaftSample> sample) {
         if (sample.isEmpty() || sample.get().failure() != null || sample.get().diskHung()) {
             return health(sample).atOnce();
         }

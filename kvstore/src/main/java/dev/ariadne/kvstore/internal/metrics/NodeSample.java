@@ -1,15 +1,10 @@
 package dev.ariadne.kvstore.internal.metrics;
 
-import dev.ariadne.raft.core.Status;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import dev.ariadne.raft.wiring.RaftSample;
 
 /**
  * The state of a node at one moment, for metrics and health checks.
  *
- * @param failure the reason why the node has stopped serving, or null while it is running
- * @param snapshotIndex the last index in the node's newest snapshot
- * @param dropped the number of dropped messages between nodes, by kind
  * @param keys the number of keys in the store
  * @param sessions the number of open sessions
  * @param updates the number of updates whose entries have not been applied yet
@@ -21,12 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param rejectedWrites the number of writes that this node has rejected because the store was full
  */
 public record NodeSample(
-        Status status,
-        @Nullable String failure,
-        boolean diskFull,
-        boolean diskHung,
-        long snapshotIndex,
-        Map<String, Long> dropped,
+        RaftSample raft,
         int keys,
         int sessions,
         int updates,
@@ -35,9 +25,4 @@ public record NodeSample(
         int inputs,
         long storedBytes,
         long quotaBytes,
-        long rejectedWrites) {
-    /** Returns the number of entries that are known to be committed but are not applied yet. */
-    public long behind() {
-        return status.hardState().commit() - status.applied();
-    }
-}
+        long rejectedWrites) {}

@@ -42,6 +42,7 @@ import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.wiring.RaftSample;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -358,13 +359,13 @@ class HttpApiTest implements EmptyBackend {
 
     @Test
     void hung_disk_fails_both_checks_and_full_disk_fails_readiness() {
-        Status status = sample(NodeId.of(2), null, 5_000, 5_000).status();
-        sample = new NodeSample(status, null, false, true, 0, Map.of(), 0, 0, 0, 0, 0, 0, 0, 1, 0);
+        Status status = sample(NodeId.of(2), null, 5_000, 5_000).raft().status();
+        sample = new NodeSample(new RaftSample(status, null, false, true, 0, Map.of()), 0, 0, 0, 0, 0, 0, 0, 1, 0);
         String hung =
                 "503 this node's disk is hung: an operation has exceeded --disk-timeout-millis; check the device\n";
         operations(hung, hung);
         assertThat(text(ask("GET", "/metrics"))).contains("ariadne_disk_hung 1.0\n");
-        sample = new NodeSample(status, null, true, false, 0, Map.of(), 0, 0, 0, 0, 0, 0, 0, 1, 0);
+        sample = new NodeSample(new RaftSample(status, null, true, false, 0, Map.of()), 0, 0, 0, 0, 0, 0, 0, 1, 0);
         operations("200 ok\n", "503 this node's disk is full; free some space\n");
     }
 
@@ -427,7 +428,16 @@ class HttpApiTest implements EmptyBackend {
                 null,
                 new TreeMap<>(Map.of(NodeId.of(3), lags)));
         return new NodeSample(
-                status, failure, false, false, 0, new TreeMap<>(Map.of("stale", 4L)), 5, 6, 7, 8, 9, 10, 11, 12, 13);
+                new RaftSample(status, failure, false, false, 0, new TreeMap<>(Map.of("stale", 4L))),
+                5,
+                6,
+                7,
+                8,
+                9,
+                10,
+                11,
+                12,
+                13);
     }
 
     @Test
