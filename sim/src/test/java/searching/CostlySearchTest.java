@@ -96,6 +96,14 @@ class CostlySearchTest {
                     .doesNotHaveDuplicates();
         }
 
+        @SimTest(seeds = 3, reachAll = true)
+        void reaches_too_little(Sim sim) {
+            sim.after(Duration.ofMillis(1), () -> {});
+            sim.runFor(Duration.ofSeconds(1));
+            sim.sometimes("a later seed", sim.seed() > 3);
+            sim.always("seed", sim.seed() > 0, () -> "is not positive");
+        }
+
         @SimTest(seeds = 3)
         void fails_with_seed_five(Sim sim) {
             sim.after(Duration.ofMillis(1), () -> {});
@@ -122,13 +130,15 @@ class CostlySearchTest {
     }
 
     @Test
-    void failure_of_a_series_is_reduced_to_one_fault_and_replays() {
-        String report = LAUNCHES.report("charges_twice", "failures=1", "shrink=1");
+    void failure_of_a_series_is_reduced_to_one_fault_and_replays_and_fails_the_next_job(@TempDir Path folder) {
+        String report = LAUNCHES.report("charges_twice", "failures=1", "shrink=1", "progress=" + folder);
         assertThat(report).containsPattern("Minimal faults \\(1 of \\d\\d\\)").contains("1 of 2 failed");
 
         String replayed =
                 LAUNCHES.report("charges_twice", "shrink=0", "plan=" + Launches.find("-Dsim.plan=([^\\s']+)", report));
         assertThat(replayed).contains(Launches.find("(hash \\p{XDigit}{16})", report));
+        assertThat(LAUNCHES.report("charges_twice", "cpu=1s", "progress=" + folder))
+                .contains("duplicate");
     }
 
     @Test
@@ -141,7 +151,7 @@ class CostlySearchTest {
     }
 
     @Test
-    void resumed_job_has_new_seeds_and_repeats_the_seed_that_failed(@TempDir Path folder) {
+    void resumed_job_has_new_seeds_and_repeats_the_seed_that_failed(@TempDir Path folder) throws IOException {
         assertThat(LAUNCHES.failures("fails_with_seed_five", "progress=" + folder))
                 .isEmpty();
         assertThat(LAUNCHES.report("fails_with_seed_five", "progress=" + folder))
@@ -150,5 +160,17 @@ class CostlySearchTest {
                 .contains("1 of 4 failed: 5");
         assertThat(LAUNCHES.failures("fails_with_seed_five", "progress=" + folder, "seeds=1..3"))
                 .isEmpty();
+        assertThat(LAUNCHES.summary("fails_with_seed_five"))
+                .contains("Not run: seed 5, which failed in an earlier job");
+        assertThat(LAUNCHES.report("fails_with_seed_five", "progress=" + folder))
+                .contains("1 of 4 failed: 5");
+    }
+
+    @Test
+    void resumed_job_still_checks_that_the_own_seeds_reach_everything(@TempDir Path folder) {
+        for (int job = 0; job < 2; job++) {
+            assertThat(LAUNCHES.report("reaches_too_little", "progress=" + folder))
+                    .contains("did not reach everything");
+        }
     }
 }

@@ -294,6 +294,10 @@ public final class BatchResults {
         return statistics;
     }
 
+    boolean isStrict() {
+        return isStrict;
+    }
+
     int skippedRuns() {
         return skippedRuns;
     }

@@ -50,8 +50,10 @@ final class DenseRuns implements Strategy {
     private final Map<String, String> findings = new TreeMap<>();
 
     private int runs;
+
+    /** The runs of a costly test's first stage. They earn no dense runs, which would otherwise all be due at its end. */
     private long uncounted;
-    private boolean isInCostlyStage;
+
     private boolean isAllowed = true;
     private boolean hasWorkload;
     private boolean hasFaults;
@@ -77,9 +79,6 @@ final class DenseRuns implements Strategy {
 
     @Override
     public List<Branch> nextGeneration(long finished) {
-        // The runs of a costly test's first stage earn no dense runs, which would otherwise all be due at its end.
-        uncounted = isInCostlyStage ? finished : uncounted;
-        isInCostlyStage = sweep.isCostly() && sweep.hasPrecedence();
         long counted = finished - uncounted;
         long due = Math.min(seeds.size(), hasFaults ? (counted + 1) / SEEDS_PER_RUN_WITH_FAULTS : counted);
         if (hasWorkload && isAllowed && runs < due && !sweep.hasPrecedence()) {
@@ -123,6 +122,7 @@ final class DenseRuns implements Strategy {
             isAllowed &= Simulator.of(sim).allowsDenseRuns();
             hasFaults |= SweepingStrategy.suits(sim);
         }
+        uncounted += sweep.isCostly() && sweep.hasPrecedence() ? 1 : 0;
         sweep.ended(branch, run);
     }
 

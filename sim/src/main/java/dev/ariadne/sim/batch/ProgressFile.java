@@ -31,6 +31,10 @@ record ProgressFile(Path path) {
                 test + (shard.equals(Shard.ALL) ? "" : "-" + shard.index() + "-of-" + shard.count()) + SUFFIX));
     }
 
+    static SweepProgress readOrNone(@Nullable ProgressFile file) {
+        return file == null ? SweepProgress.none() : file.read();
+    }
+
     SweepProgress read() {
         try {
             return new SweepProgress(

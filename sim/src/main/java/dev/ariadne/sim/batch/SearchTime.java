@@ -36,10 +36,15 @@ final class SearchTime {
 
     SearchTime(Options options) {
         Duration cpuTime = options.duration(SimOption.CPU, Options.UNLIMITED);
-        isLimited = !options.time().equals(Options.UNLIMITED) || !cpuTime.equals(Options.UNLIMITED);
+        isLimited = isLimited(options);
         searchEnd = Deadline.after(options.time()).or(Deadline.afterCpuTime(cpuTime));
         // The flag of the command line limits only the search.
         deadline = options.isCommandLine() ? Deadline.none() : searchEnd;
+    }
+
+    static boolean isLimited(Options options) {
+        return !options.time().equals(Options.UNLIMITED)
+                || !options.duration(SimOption.CPU, Options.UNLIMITED).equals(Options.UNLIMITED);
     }
 
     @Nullable

@@ -16,14 +16,16 @@ import java.util.Optional;
  * @param required the regression seeds, and the seeds that have failed in the previous job
  * @param from the first seed that the test or the options request
  * @param count the number of requested seeds in all shards
- * @param hasAdvanced whether later seeds replace the requested ones
+ * @param mustReachAll whether the test declares {@code reachAll} and runs all of its own seeds. Other seeds could miss a situation by chance.
  */
-record SeedSelection(List<Long> seeds, List<Long> required, long from, long count, boolean hasAdvanced) {
-    /** Unless the options name particular seeds, each resumed job takes the seeds that follow those of the previous job. */
+record SeedSelection(List<Long> seeds, List<Long> required, long from, long count, boolean mustReachAll) {
+    /** Unless the options name particular seeds or the test depends on its own, each resumed job takes the seeds that follow those of the previous job. */
     static SeedSelection of(SeedBatch.Settings settings, Options options, String test, SweepProgress progress) {
         Shard shard = options.shard();
         Optional<String> requested = options.get(SimOption.SEEDS);
-        boolean advances = !requested.orElse("").contains("..");
+        boolean mustReachAll =
+                settings.reachAll() && requested.isEmpty() && !SearchTime.isLimited(options) && shard.equals(Shard.ALL);
+        boolean advances = !mustReachAll && !requested.orElse("").contains("..");
         long first = settings.from() + (advances ? progress.usedSeeds() : 0);
         // Every shard runs the regression seeds, so that no single job can pass although a known bug is back.
         LinkedHashSet<Long> own = new LinkedHashSet<>(settings.regressions());
@@ -40,7 +42,7 @@ record SeedSelection(List<Long> seeds, List<Long> required, long from, long coun
                     required,
                     settings.from(),
                     count,
-                    first != settings.from());
+                    mustReachAll);
         }
         LinkedHashSet<Long> random = new LinkedHashSet<>(
                 requested.isPresent()
@@ -50,7 +52,6 @@ record SeedSelection(List<Long> seeds, List<Long> required, long from, long coun
         settings.regressions().forEach(random::remove);
         int begin = (int) shard.before(random.size());
         own.addAll(List.copyOf(random).subList(begin, begin + (int) shard.share(random.size())));
-        return new SeedSelection(
-                List.copyOf(own), required, from, (long) regressions + random.size(), first != settings.from());
+        return new SeedSelection(List.copyOf(own), required, from, (long) regressions + random.size(), mustReachAll);
     }
 }

@@ -20,7 +20,9 @@ import java.util.stream.Collectors;
  */
 public final class SweepProgress {
     /** The results of {@link #orderOf} for the trials that have not passed yet. */
-    static final int CHANGED = Integer.MIN_VALUE;
+    static final int FAILED = Integer.MIN_VALUE;
+
+    static final int CHANGED = FAILED + 1;
 
     static final int UNTRIED = 0;
 
@@ -125,7 +127,7 @@ public final class SweepProgress {
         return usedSeeds;
     }
 
-    /** Returns the random seeds that have failed in the previous job. New seeds must not hide their failures. */
+    /** Returns the random seeds that have failed in an earlier job, and have not passed since. New seeds must not hide their failures. */
     public List<Long> failedSeeds() {
         return failedSeeds;
     }
@@ -147,10 +149,12 @@ public final class SweepProgress {
         program = steps.stream().mapToLong(Step::code).distinct().sum();
     }
 
-    /** Orders the trials: changed steps, the open trials of the first stage, untried trials, and then the oldest ones. Lower values run first. */
+    /** Orders the trials: those that have failed, changed steps, the open trials of the first stage, untried trials, and then the oldest ones. Lower values run first. */
     int orderOf(Trial trial) {
         if (!isResumed()) {
             return UNTRIED;
+        } else if (earlier.containsKey(failureKeyOf(trial))) {
+            return FAILED;
         }
         Trial.Goal goal = trial.goal();
         boolean isChanged =
@@ -189,14 +193,17 @@ public final class SweepProgress {
     /** Records a trial whose step no run has reached. Every later job would otherwise begin with it. */
     void missed(Trial trial) {
         updated.put(missKeyOf(keyOf(trial)), job);
+        updated.remove(failureKeyOf(trial));
     }
 
-    /** Records a trial whose fault has begun. If its run has failed, the next job treats the step as changed, and therefore begins there. */
+    /** Records a trial whose fault has begun. If its run has failed, the next job begins with this trial, and treats its step as changed. */
     void tried(Trial trial, boolean hasPassed) {
         Trial.Goal goal = trial.goal();
         if (hasPassed) {
             updated.put(keyOf(trial), job);
+            updated.remove(failureKeyOf(trial));
         } else {
+            updated.put(failureKeyOf(trial), job);
             updated.remove(keyOf(trial));
             updated.remove(missKeyOf(keyOf(trial)));
             if (goal != null) {
@@ -237,6 +244,10 @@ public final class SweepProgress {
         return hash(trial.group().phase().window() + " "
                 + (goal == null ? program : goal.step().code())
                 + Lists.transform(lines, line -> PlanText.write(line.fault())));
+    }
+
+    private String failureKeyOf(Trial trial) {
+        return hash("failed " + keyOf(trial));
     }
 
     private static String missKeyOf(String key) {
