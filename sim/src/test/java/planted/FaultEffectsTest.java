@@ -13,7 +13,6 @@ import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.shrink.RunBudget;
 import dev.ariadne.sim.shrink.Variants;
-import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.world.Activity;
 import java.io.IOException;
 import java.time.Duration;
