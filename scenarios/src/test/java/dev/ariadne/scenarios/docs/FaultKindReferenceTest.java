@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class FaultKindReferenceTest {
     @Test
     void the_manual_matches_the_table_of_kinds() throws IOException {
-        String rows = KindInfo.ALL.stream().map(FaultKindReferenceTest::row).collect(Collectors.joining());
+        String rows = KindInfo.all().stream().map(FaultKindReferenceTest::row).collect(Collectors.joining());
         GeneratedPage.checkTable(
                 "faults.md",
                 getClass(),

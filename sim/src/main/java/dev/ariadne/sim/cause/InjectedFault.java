@@ -1,6 +1,7 @@
 package dev.ariadne.sim.cause;
 
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.ScriptedFault;
@@ -64,20 +65,8 @@ public record InjectedFault(FaultVariants.Group group, long time, List<Integer> 
                 time,
                 victims,
                 group == FaultVariants.Group.NETWORK
-                        ? networkSubject(fault, run)
+                        ? FaultDescription.networkSubject(fault, run::nameOf)
                         : names.isEmpty() ? "The fault" : subject + names);
-    }
-
-    private static String networkSubject(Fault fault, Chronicle run) {
-        if (fault instanceof Fault.LateDelivery late) {
-            return "The late message from " + run.nameOf(late.from()) + " to " + run.nameOf(late.to());
-        } else if (fault instanceof Fault.BlackHole || fault instanceof Fault.StallConnection) {
-            return "The silent connection";
-        } else if (fault instanceof Fault.Partition partition
-                && partition.sides().get(0).size() == 1) {
-            return "The partition of " + run.nameOf(partition.sides().get(0).get(0));
-        }
-        return "The network fault";
     }
 
     public static InjectedFault of(ScriptedFault fault) {

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.nemesis;
 
-import com.google.common.collect.Maps;
 import dev.ariadne.sim.nemesis.FaultVariants.Group;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -23,61 +22,12 @@ record FaultForm(
     static final List<String> NODE_KEYS = List.of("node", "from", "to", "one", "other", "sides", "links");
     static final List<String> DURATION_KEYS = List.of("for", "down");
 
-    static final List<FaultForm> ALL = List.of(
-            // Process, clock and custom faults.
-            new FaultForm("crash", Group.CRASH, Fault.Crash.class, "node kind down"),
-            new FaultForm("crash-in-call", Group.CRASH, Fault.CrashInCall.class, "node call count permille kind down"),
-            new FaultForm(
-                    "crash-in-recovery", Group.CRASH, Fault.CrashInRecovery.class, "node count permille kind down"),
-            new FaultForm("stop", Group.STOP, Fault.Stop.class, "node down"),
-            new FaultForm("stop-target", Group.STOP, Fault.StopTarget.class, "target down"),
-            new FaultForm("restart", Group.OTHER, Fault.Restart.class, "node"),
-            new FaultForm("power-loss", Group.CRASH, Fault.PowerLoss.class, "down"),
-            new FaultForm("rolling-restart", Group.CRASH, Fault.RollingRestart.class, "down gap"),
-            new FaultForm("pause", Group.PAUSE, Fault.Pause.class, "node for"),
-            new FaultForm("slow-cpu", Group.OTHER, Fault.SlowCpu.class, "node factor event for"),
-            new FaultForm("drift", Group.CLOCK, Fault.Drift.class, "node ppm for"),
-            new FaultForm("skip-clock", Group.CLOCK, Fault.SkipClock.class, "node by"),
-            new FaultForm("set-clock", Group.CLOCK, Fault.SetClock.class, "node by"),
-            new FaultForm("deploy", Group.STOP, Fault.Deploy.class, "rollout node program back down gap"),
-            new FaultForm("at-step", Group.OTHER, Fault.AtStep.class, "node step nth inject"),
-            new FaultForm("custom", Group.OTHER, Fault.Custom.class, "name node for"),
-            // Network faults.
-            new FaultForm("partition", Group.NETWORK, Fault.Partition.class, "sides for"),
-            new FaultForm("cut-link", Group.NETWORK, Fault.CutLink.class, "from to for"),
-            new FaultForm("cut", Group.NETWORK, Fault.Cut.class, "links for"),
-            new FaultForm("isolate", Group.NETWORK, Fault.Isolate.class, "target for"),
-            new FaultForm("hang", Group.NETWORK, Fault.Hang.class, "target heard then for"),
-            new FaultForm("clog", Group.NETWORK, Fault.Clog.class, "links for"),
-            new FaultForm("late-delivery", Group.NETWORK, Fault.LateDelivery.class, "from to for"),
-            new FaultForm("black-hole", Group.NETWORK, Fault.BlackHole.class, "from to"),
-            new FaultForm("stall-connection", Group.NETWORK, Fault.StallConnection.class, "from to for"),
-            new FaultForm("reset", Group.NETWORK, Fault.Reset.class, "one other"),
-            new FaultForm("network", Group.NETWORK, Fault.Network.class, "quality for"),
-            new FaultForm("bad-link", Group.NETWORK, Fault.BadLink.class, "from to quality for"),
-            // Disk faults.
-            new FaultForm("fail-disk", Group.DISK, Fault.FailDisk.class, "node call times for"),
-            new FaultForm("slow-disk", Group.DISK, Fault.SlowDisk.class, "node factor for"),
-            new FaultForm("stall-disk", Group.DISK, Fault.StallDisk.class, "node for"),
-            new FaultForm("fill-disk", Group.DISK, Fault.FillDisk.class, "node room for"),
-            new FaultForm("short-transfers", Group.DISK, Fault.ShortTransfers.class, "node call times thrown for"),
-            new FaultForm("bit-rot", Group.DISK, Fault.BitRot.class, "node sectors"),
-            new FaultForm("misdirected-write", Group.DISK, Fault.MisdirectedWrite.class, "node"),
-            new FaultForm("misdirected-reads", Group.DISK, Fault.MisdirectedReads.class, "node times for"),
-            new FaultForm("wipe", Group.CRASH, Fault.Wipe.class, "node down"),
-            // Lines that name a code site.
-            new FaultForm("hold", Group.OTHER, Fault.Hold.class, "node site nth for"),
-            new FaultForm("wake-up", Group.OTHER, Fault.WakeUp.class, "node site nth"),
-            new FaultForm("at-site", Group.OTHER, Fault.AtSite.class, "node site nth inject"));
-
-    private static final Map<Class<?>, FaultForm> BY_TYPE = Maps.uniqueIndex(ALL, FaultForm::type);
-
-    private FaultForm(String name, Group group, Class<? extends Fault> type, String keys) {
+    FaultForm(String name, Group group, Class<? extends Fault> type, String keys) {
         this(name, group, type, List.of(keys.split(" ")), List.of(type.getRecordComponents()));
     }
 
     static FaultForm of(Fault fault) {
-        return Objects.requireNonNull(BY_TYPE.get(fault.getClass()));
+        return FaultFamilies.formOf(fault);
     }
 
     /** Returns the components of a fault by their keys, in order. */

@@ -35,7 +35,7 @@ final class FaultText {
     static Fault read(String text) {
         FaultFields.checkNesting(text);
         String[] words = text.split(" ", -1);
-        for (FaultForm form : FaultForm.ALL) {
+        for (FaultForm form : FaultFamilies.forms()) {
             if (form.name().equals(words[0])) {
                 FaultFields fields = FaultFields.parse(List.of(words).subList(1, words.length));
                 Fault fault = form.create(fields::take);
@@ -43,7 +43,7 @@ final class FaultText {
                 return fault;
             }
         }
-        String known = FaultForm.ALL.stream().map(FaultForm::name).collect(Collectors.joining(", "));
+        String known = FaultFamilies.forms().stream().map(FaultForm::name).collect(Collectors.joining(", "));
         throw new IllegalArgumentException("there is no fault '" + words[0] + "', but " + known);
     }
 }

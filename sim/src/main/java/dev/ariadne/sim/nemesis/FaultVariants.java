@@ -27,16 +27,13 @@ public final class FaultVariants {
         return FaultForm.of(fault).group();
     }
 
-    /** Returns whether a fault makes a process, a link or a disk unavailable for its duration. */
     static boolean isOutage(Fault fault) {
-        return switch (groupOf(fault)) {
-            case CRASH -> !(fault instanceof Fault.CrashInCall);
-            case STOP, PAUSE -> true;
-            case NETWORK ->
-                !(fault instanceof Fault.Network || fault instanceof Fault.BadLink || fault instanceof Fault.Hang);
-            case DISK -> fault instanceof Fault.StallDisk;
-            case CLOCK, OTHER -> false;
-        };
+        return FaultFamilies.of(fault).isOutage(fault);
+    }
+
+    /** Returns whether a fault leaves a lost connection, corrupted data or a wrong clock, which the program may first notice much later. */
+    public static boolean isPermanent(Fault fault) {
+        return FaultFamilies.of(fault).isPermanent(fault);
     }
 
     /** Returns the fault that a line injects when the call, code site or startup event that it waits for is reached. Returns any other fault unchanged. */

@@ -9,6 +9,7 @@ import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Rule;
 import dev.ariadne.sim.nemesis.Script.Line;
+import dev.ariadne.sim.nemesis.StepFaults;
 import dev.ariadne.sim.search.Trial.Exact;
 import dev.ariadne.sim.search.Trial.Group;
 import dev.ariadne.sim.world.Draws;
@@ -80,7 +81,7 @@ public final class DiskCallTrials {
             Fault crash = crashes.get(draws.nextInt(crashes.size())).fault();
             List<Line> lines = List.of(new Line(0, kind.get().name(), crash));
             Group group = Group.of(phase, call.node(), "crash at a disk call");
-            int rank = Ranks.EARLY + trials.size() / Ranks.DISK_CALLS_PER_RANK;
+            int rank = StepFaults.EARLY + trials.size() / Ranks.DISK_CALLS_PER_RANK;
             trials.add(Trial.inExactRun(Rule.DISK_CALL, group, rank, lines, DOWN_NANOS, new Exact(seed, lines)));
         }
         return trials;

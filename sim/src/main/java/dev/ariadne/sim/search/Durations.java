@@ -2,8 +2,9 @@ package dev.ariadne.sim.search;
 
 import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.Rule;
+import dev.ariadne.sim.nemesis.StepFaults;
+import dev.ariadne.sim.nemesis.StepFaults.Choice;
 import dev.ariadne.sim.schedule.Timeouts.Timeout;
-import dev.ariadne.sim.search.StepFaults.Choice;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -6,6 +6,7 @@ import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Rule;
 import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.nemesis.Script.Line;
+import dev.ariadne.sim.nemesis.StepFaults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,25 +1,13 @@
 package dev.ariadne.sim.search;
 
 /**
- * The order in which the sweep tries its trials. A trial's rank is the rank of its fault plus the delays that apply to it, and lower ranks come first.
+ * The order in which the sweep tries its trials. A trial's rank is the rank of its fault in {@code StepFaults} plus the delays that apply to it, and lower ranks come first.
  *
  * <p>The unit is a run: each run of a {@linkplain Trial.Group group} adds one to the ranks of its remaining trials. The order therefore decides only
  * what a small budget finds, and not what a complete round tries. The values are estimates of how often a trial exposes a bug that the trials
  * before it miss. {@code .ci/measure/incidents} and {@code .ci/measure/shipped-bugs} measure the effect of a change.
  */
 final class Ranks {
-    /** The plainest faults, a kill and a pause. Every program must survive them, and they interrupt it at any step. */
-    static final int FIRST = 0;
-
-    /** The faults that attack the operation itself, such as a late message or a failed write, and so lead to its retry or its error handler. */
-    static final int EARLY = 1;
-
-    /** The variants of earlier faults, and the faults that only some programs notice, such as a change of the clock. */
-    static final int LATE = 2;
-
-    /** The faults whose effect an earlier fault usually includes, as a disk stall includes a pause at a disk call. */
-    static final int LAST = 3;
-
     static final int NO_DELAY = 0;
 
     /** The delay for a step whose source lines an earlier step shares, such as the second write of one call. */

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.schedule.HeldTime;
 import dev.ariadne.sim.thread.Stacks;
@@ -63,16 +62,7 @@ final class ErrorRule {
         return held.hasStalledSince(time)
                 || harness.hasUnlistedFaults()
                 || harness.faults().begun().stream()
-                        .anyMatch(fault -> fault.end() >= time || isPermanent(FaultVariants.immediate(fault.fault())));
-    }
-
-    /** Returns whether a fault leaves a lost connection, corrupted data or a wrong clock, which the program may first notice much later. */
-    private static boolean isPermanent(Fault fault) {
-        return fault instanceof Fault.BlackHole
-                || fault instanceof Fault.BitRot
-                || fault instanceof Fault.MisdirectedWrite
-                || fault instanceof Fault.Wipe
-                || fault instanceof Fault.SetClock;
+                        .anyMatch(fault -> fault.end() >= time || FaultVariants.isPermanent(FaultVariants.immediate(fault.fault())));
     }
 
     /** Must be called when a recovery has accepted failures because the reference run has some too. */

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class KindInfoTest {
     @Test
     void each_kind_has_one_row() {
-        assertThat(KindInfo.ALL).map(KindInfo::kind).containsExactlyInAnyOrder(FaultKind.values());
+        assertThat(KindInfo.all()).map(KindInfo::kind).containsExactlyInAnyOrder(FaultKind.values());
     }
 
     @Test
