@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class Resignation {
     private final RawNode raw;
     private final DiskHealth disk;
+    private final Succession succession;
+    private final ElectionTimerPause electionPause;
     private final RaftNodeConfig config;
 
     /** The tick of each follower's latest heartbeat response. */
@@ -47,9 +49,11 @@ final class Resignation {
 
     private long lastCommit;
 
-    Resignation(RawNode raw, DiskHealth disk, RaftNodeConfig config) {
+    Resignation(RawNode raw, DiskHealth disk, Succession succession, ElectionTimerPause electionPause, RaftNodeConfig config) {
         this.raw = raw;
         this.disk = disk;
+        this.succession = succession;
+        this.electionPause = electionPause;
         this.config = config;
     }
 
@@ -78,6 +82,20 @@ final class Resignation {
         if (config.checkQuorum() && isCommitStalled() && othersMayCommit(raw.status(), raw.commit() + 1)) {
             raw.stepDown();
         }
+    }
+
+    /** Transfers leadership if the change with which this leader leaves has been committed. */
+    void transferIfLeaving() {
+        NodeId successor = succession.readySuccessor();
+        if (successor != null && raw.status().transferee() == null) {
+            raw.transferLeadership(successor);
+        }
+    }
+
+    /** Steps down without a successor, and lets the other voters campaign first. */
+    void stepAside() {
+        raw.stepDown();
+        electionPause.pauseFor(3L * config.electionTicks());
     }
 
     private boolean isCommitStalled() {

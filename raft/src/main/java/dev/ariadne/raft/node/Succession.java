@@ -10,6 +10,7 @@ import dev.ariadne.raft.membership.ConfChange;
 import dev.ariadne.raft.membership.ConfChangeException;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,21 +55,21 @@ final class Succession {
         }
     }
 
-    /** Transfers leadership if the change with which this leader leaves has been committed. */
-    void transferIfDue() {
+    /** Returns the voter that can take over, once the change with which this leader leaves is committed, or null. */
+    @Nullable
+    NodeId readySuccessor() {
         Configuration next = raw.commit() == raw.lastIndex() ? configurationAfterLeaving() : null;
         if (next == null) {
-            return;
+            return null;
         }
         Status status = raw.status();
-        if (status.transferee() == null) {
-            status.progress().entrySet().stream()
-                    .filter(peer -> next.isVoter(peer.getKey())
-                            && status.configuration().isVoter(peer.getKey())
-                            && peer.getValue().match() == raw.commit())
-                    .findFirst()
-                    .ifPresent(successor -> raw.transferLeadership(successor.getKey()));
-        }
+        return status.progress().entrySet().stream()
+                .filter(peer -> next.isVoter(peer.getKey())
+                        && status.configuration().isVoter(peer.getKey())
+                        && peer.getValue().match() == raw.commit())
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(null);
     }
 
     /**

@@ -220,9 +220,9 @@ final class Operator {
         Contact contact = cluster.contact(node);
         if (isNew && !comes) {
             contact = contact.withIncarnation(NEVER + contact.incarnation());
-            cluster.lose(node);
+            cluster.disks().lose(node);
         } else if (isNew && cluster.isLost(node)) {
-            cluster.replace(node);
+            cluster.disks().replace(node);
             contact = cluster.contact(node);
         }
         List<Single> changes = List.of(new Single(isMember ? Kind.UPDATE : Kind.ADD_LEARNER, id));
@@ -240,13 +240,13 @@ final class Operator {
      */
     private void lose(int node) {
         if (!uncertain && !cluster.isDamaged() && canSpare.test(node)) {
-            cluster.lose(node);
+            cluster.disks().lose(node);
         }
     }
 
     private void copyDisk(int node) {
         if (node <= cluster.nodes().size()) {
-            cluster.copyDisk(node);
+            cluster.disks().copyDisk(node);
         }
     }
 
@@ -256,7 +256,7 @@ final class Operator {
             cluster.supervisor().crash(node, Crash.PROCESS_KILL);
             cluster.world().schedule(now() + PAUSE_NANOS, () -> {
                 if (!stopped && mayPutBack(node)) {
-                    cluster.putBack(node, () -> startAgainEmpty(node));
+                    cluster.disks().putBack(node, () -> startAgainEmpty(node));
                 } else if (cluster.supervisor().process(node).state() == SimProcess.State.DOWN) {
                     cluster.supervisor().start(node);
                 }
@@ -269,7 +269,7 @@ final class Operator {
      * as a result. All other nodes must be running, because only they can detect the rollback.
      */
     private boolean mayPutBack(int node) {
-        return cluster.hasCopy(node)
+        return cluster.disks().hasCopy(node)
                 && !cluster.isLost(node)
                 && cluster.nodes().stream().allMatch(other -> other == node || cluster.isUp(other))
                 && !uncertain
@@ -281,7 +281,7 @@ final class Operator {
      * Follows the documented procedure for a rolled-back disk: wipe the node, remove it, and add it as a new member.
      */
     private void startAgainEmpty(int node) {
-        cluster.lose(node);
+        cluster.disks().lose(node);
         if (target.value() == node) {
             turnTo(null);
         }
@@ -348,7 +348,7 @@ final class Operator {
     /** Gives removed members empty disks, so that they can join again. */
     private void recycle() {
         if (!uncertain && !known.isJoint() && !cluster.isDamaged()) {
-            retired.forEach(cluster::replace);
+            retired.forEach(cluster.disks()::replace);
             retired.clear();
         }
     }
@@ -361,7 +361,7 @@ final class Operator {
                 || known.voters().size() < 3) {
             return;
         }
-        cluster.replace((int) node.value());
+        cluster.disks().replace((int) node.value());
         for (Kind kind : List.of(Kind.REMOVE, Kind.ADD_LEARNER, Kind.ADD_VOTER)) {
             steps.add(change(Transition.AUTO, List.of(new Single(kind, node)), true, () -> {}));
         }
