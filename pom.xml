@@ -40,7 +40,6 @@
     <module>sim/agent</module>
     <module>sim</module>
     <module>checker</module>
-    <module>sim/servers/lockstep</module>
     <module>sim/linux</module>
   </modules>
 
@@ -496,6 +495,7 @@
         <module>bom</module>
         <module>sim/integrations/maven</module>
         <module>sim/servers/kafka</module>
+        <module>sim/servers/lockstep</module>
         <module>sim/servers/postgres</module>
         <module>sim/servers/redis</module>
         <module>sim/servers/mysql</module>

@@ -24,7 +24,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.ariadne</groupId>
-      <artifactId>ariadne-sim-lockstep</artifactId>
+      <artifactId>ariadne-sim</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -1,19 +1,10 @@
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
-
 /**
  * Builds a clone for {@code ariadne.cmd} if its sources have changed, and writes the class path to a file of arguments for {@code java}. A batch file
  * can neither compare the times of files nor hold so long a class path.
  */
 final class BuildIfStale {
     private static final List<String> MODULES = List.of(
-            "raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "sim/servers/lockstep", "sim/linux", "checker", "scenarios");
+            "raft", "kvstore", "kvstore/cli", "sim/agent", "sim", "sim/linux", "checker", "scenarios");
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path home = Path.of(arguments[0]).toAbsolutePath().normalize();

@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.ariadne</groupId>
-      <artifactId>ariadne-sim</artifactId>
+      <artifactId>ariadne-sim-linux</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -25,6 +25,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-sim-lockstep</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <!-- This module does not use Guava, so users do not inherit it. -->
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>

@@ -38,6 +38,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>dev.ariadne</groupId>
+      <artifactId>ariadne-sim-lockstep</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <!-- The parent declares Guava, but users of this module must not inherit it. -->
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>

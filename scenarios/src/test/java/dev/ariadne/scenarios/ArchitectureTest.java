@@ -117,7 +117,7 @@ class ArchitectureTest {
                     "sim.summary",
                     "sim.advice",
                     "sim.suite",
-                    "sim.lockstep",
+                    "sim.linux.host",
                     "sim.linux.tracer",
                     "sim.linux.abi",
                     "sim.linux.time",
@@ -126,7 +126,8 @@ class ArchitectureTest {
                     "sim.linux.process",
                     "sim.linux.call",
                     "sim.linux",
-                    "sim.linux.server"),
+                    "sim.linux.server",
+                    "sim.lockstep"),
             List.of(
                     "checker.edn",
                     "checker.history",

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.lockstep.Bridge;
-import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.lockstep.RealServer;
+import dev.ariadne.sim.lockstep.RelayedConnection;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -29,7 +29,7 @@ class BridgeTest {
     private static final class Echo implements RealServer {
         final Bridge<Echo> bridge;
         final List<String> calls = new ArrayList<>();
-        ClientConnection last;
+        RelayedConnection last;
         long deadline = NEVER;
 
         Echo(Bridge<Echo> bridge) {
@@ -41,7 +41,7 @@ class BridgeTest {
         }
 
         @Override
-        public Session accept(ClientConnection client) {
+        public Session accept(RelayedConnection client) {
             last = client;
             return new Session() {
                 @Override

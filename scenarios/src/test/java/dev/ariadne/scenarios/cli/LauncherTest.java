@@ -26,7 +26,6 @@ class LauncherTest {
             "kvstore/cli",
             "sim/agent",
             "sim",
-            "sim/servers/lockstep",
             "sim/linux",
             "checker",
             "scenarios",

@@ -3,7 +3,7 @@ package dev.ariadne.sim.containers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ariadne.sim.linux.Linux;
-import dev.ariadne.sim.lockstep.NativeCode;
+import dev.ariadne.sim.linux.host.NativeCode;
 import dev.ariadne.sim.lockstep.ServerFolder;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.ariadne.sim.linux.net;
 
-import dev.ariadne.sim.lockstep.ClientConnection.Addresses;
+import dev.ariadne.sim.linux.net.ClientConnection.Addresses;
 import java.util.ArrayDeque;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import dev.ariadne.sim.cache.EntryWriter;
 import dev.ariadne.sim.cache.Fingerprint;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.linux.file.FileAccess;
-import dev.ariadne.sim.lockstep.NativeCode;
+import dev.ariadne.sim.linux.host.NativeCode;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,6 +4,8 @@ import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.linux.host.ServerException;
+import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.process.SimProcess;
@@ -190,8 +192,8 @@ public final class Bridge<S extends RealServer> {
         isRunning = false;
     }
 
-    ClientConnection connection(ClientConnection.Addresses addresses) {
-        return new ClientConnection(sim.world(), protocol, machine.id(), addresses);
+    RelayedConnection connection(ClientConnection.Addresses addresses) {
+        return new RelayedConnection(sim.world(), protocol, machine.id(), addresses);
     }
 
     int port() {

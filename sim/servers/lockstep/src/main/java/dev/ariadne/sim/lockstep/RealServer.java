@@ -34,7 +34,7 @@ public interface RealServer extends Closeable {
         return false;
     }
 
-    Session accept(ClientConnection client) throws IOException;
+    Session accept(RelayedConnection client) throws IOException;
 
     /** Returns the {@link Bridge#monotonicMicros} of the next timer, or {@link #NEVER}. */
     long deadline();

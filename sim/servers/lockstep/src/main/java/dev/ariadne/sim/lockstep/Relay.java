@@ -1,6 +1,7 @@
 package dev.ariadne.sim.lockstep;
 
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.thread.SimThread;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -121,7 +122,7 @@ final class Relay {
     private final class Link {
         final SocketChannel channel;
         final SelectionKey key;
-        final ClientConnection client;
+        final RelayedConnection client;
         RealServer.@Nullable Session session;
 
         /** Whether the socket's buffer was full at the last write. */
@@ -142,7 +143,7 @@ final class Relay {
         }
 
         void applyKeepAlive() throws IOException {
-            ClientConnection.KeepAlive keepAlive = client.keepAlive;
+            RelayedConnection.KeepAlive keepAlive = client.keepAlive;
             client.keepAlive = null;
             if (keepAlive != null) {
                 channel.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, keepAlive.idleSeconds());
@@ -153,7 +154,7 @@ final class Relay {
         }
 
         boolean hasNews() {
-            return client.isReset || (!isCongested && (client.isClosed || !client.output.isEmpty()));
+            return client.isReset || (!isCongested && (!client.isOpen() || !client.output.isEmpty()));
         }
 
         void receive() {
@@ -166,7 +167,7 @@ final class Relay {
             }
             if (count < 0) {
                 hangUp();
-            } else if (count > 0 && !client.isClosed) {
+            } else if (count > 0 && client.isOpen()) {
                 byte[] data = Arrays.copyOf(input.array(), count);
                 bridge.step(() -> Objects.requireNonNull(session).receive(data));
             }
@@ -174,7 +175,7 @@ final class Relay {
 
         void hangUp() {
             hasHungUp = true;
-            if (!client.isClosed) {
+            if (client.isOpen()) {
                 client.close();
                 bridge.step(() -> Objects.requireNonNull(session).hangUp());
             }
@@ -191,7 +192,7 @@ final class Relay {
                 hangUp();
             }
             isCongested = !client.output.isEmpty();
-            if (client.isClosed && !isCongested) {
+            if (!client.isOpen() && !isCongested) {
                 if (client.isReset) {
                     channel.setOption(StandardSocketOptions.SO_LINGER, 0);
                 }

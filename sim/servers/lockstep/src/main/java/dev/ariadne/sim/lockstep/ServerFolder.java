@@ -2,6 +2,8 @@ package dev.ariadne.sim.lockstep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ariadne.sim.linux.host.NativeCode;
+import dev.ariadne.sim.linux.host.ServerException;
 import dev.ariadne.sim.option.SimOption;
 import java.io.BufferedReader;
 import java.io.Closeable;

@@ -3,12 +3,13 @@ package dev.ariadne.sim.lockstep;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.linux.host.ServerException;
+import dev.ariadne.sim.linux.host.Watchdog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -50,21 +51,10 @@ public final class ServerProcess implements Closeable {
 
     /** Waits until the program has exited. Throws unless its status is 0. */
     public void awaitSuccess() throws IOException {
-        int status = exitStatus(keeper, new Watchdog(() -> name + " did not finish"));
+        int status = new Watchdog(() -> name + " did not finish").awaitExit(keeper);
         if (status != 0) {
             throw failure("exited with status " + status);
         }
-    }
-
-    static int exitStatus(Process process, Watchdog watchdog) throws IOException {
-        while (process.isAlive()) {
-            try {
-                process.waitFor(watchdog.remainingMillis(), TimeUnit.MILLISECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // the watchdog reports it
-            }
-        }
-        return process.exitValue();
     }
 
     /** Returns what the program has written to standard output and standard error. */
@@ -95,7 +85,7 @@ public final class ServerProcess implements Closeable {
         boolean wasInterrupted = Thread.interrupted();
         try {
             keeper.getOutputStream().close();
-            exitStatus(keeper, new Watchdog(() -> name + " did not end"));
+            new Watchdog(() -> name + " did not end").awaitExit(keeper);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.lockstep;
 
+import dev.ariadne.sim.linux.host.Watchdog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;

@@ -4,6 +4,11 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.linux.server.Images;
 import dev.ariadne.sim.machine.DiskImage;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.postgres.common.Initdb;
+import dev.ariadne.sim.postgres.common.Installation;
+import dev.ariadne.sim.postgres.common.Recipe;
+import dev.ariadne.sim.postgres.common.Settings;
+import dev.ariadne.sim.postgres.common.SqlToken;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -13,16 +18,16 @@ record DataDirectories(Installation installation, Initdb initdb) {
     /** @param key identifies the inputs of this step and of all earlier steps */
     private record Step(List<Object> key, Function<Sim, DiskImage> result) {}
 
-    DiskImage of(Sim user, Schema.Recipe recipe, Settings settings) {
+    DiskImage of(Sim user, Recipe recipe, Settings settings) {
         Step step = empty();
         Settings applied = settings.forSchema();
-        if (recipe instanceof Schema.Migration migration) {
+        if (recipe instanceof Recipe.Migration migration) {
             step = after(
                     step,
                     migration,
                     applied,
                     (sim, server) -> migration.program().run(sim));
-        } else if (recipe instanceof Schema.Scripts scripts && !scripts.texts().isEmpty()) {
+        } else if (recipe instanceof Recipe.Scripts scripts && !scripts.texts().isEmpty()) {
             step = afterScripts(step, applied, Settings.DATABASE, scripts.texts());
         }
         if (!settings.database.equals(Settings.DATABASE)) {

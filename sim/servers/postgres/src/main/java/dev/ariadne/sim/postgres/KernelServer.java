@@ -4,14 +4,27 @@ import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.Linux;
+import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.linux.net.Tap;
 import dev.ariadne.sim.linux.process.Kernel;
 import dev.ariadne.sim.linux.server.Images;
 import dev.ariadne.sim.linux.server.LinuxServer;
-import dev.ariadne.sim.lockstep.ClientConnection;
 import dev.ariadne.sim.machine.DiskImage;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.postgres.common.History;
+import dev.ariadne.sim.postgres.common.Initdb;
+import dev.ariadne.sim.postgres.common.Installation;
+import dev.ariadne.sim.postgres.common.LostCommitResponse;
+import dev.ariadne.sim.postgres.common.Message;
+import dev.ariadne.sim.postgres.common.MessageStream;
+import dev.ariadne.sim.postgres.common.Recipe;
+import dev.ariadne.sim.postgres.common.Server;
+import dev.ariadne.sim.postgres.common.SessionObserver;
+import dev.ariadne.sim.postgres.common.Settings;
+import dev.ariadne.sim.postgres.common.SqlDecoder;
+import dev.ariadne.sim.postgres.common.SqlToken;
+import dev.ariadne.sim.postgres.common.Statement;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -86,7 +99,7 @@ final class KernelServer implements Server, LinuxServer.Product {
             List<String> hosts,
             Installation installation,
             Initdb initdb,
-            Schema.Recipe recipe,
+            Recipe recipe,
             Settings settings) {
         Supplier<DiskImage> data = () -> new DataDirectories(installation, initdb).of(sim, recipe, settings);
         List<KernelServer> all = new ArrayList<>();

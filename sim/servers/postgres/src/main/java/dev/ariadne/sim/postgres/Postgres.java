@@ -7,6 +7,12 @@ import dev.ariadne.sim.linux.server.Fallback;
 import dev.ariadne.sim.linux.server.Rows;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.MachineFault;
+import dev.ariadne.sim.postgres.common.Initdb;
+import dev.ariadne.sim.postgres.common.Installation;
+import dev.ariadne.sim.postgres.common.Server;
+import dev.ariadne.sim.postgres.common.Settings;
+import dev.ariadne.sim.postgres.common.Statement;
+import dev.ariadne.sim.postgres.fallback.PostgresServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * random values all follow the seed. The server must be installed; the system property {@code sim.postgres} selects an installation by its bin folder.
  */
 public final class Postgres {
-    public static final int PORT = 5432;
+    public static final int PORT = Server.PORT;
 
     private final Settings settings;
 
@@ -99,7 +105,7 @@ public final class Postgres {
         try {
             Installation installation = Installation.find();
             if (Fallback.isUsed()) {
-                Images.empty(installation, Initdb.USUAL);
+                PostgresServer.checkAvailable(installation);
             }
             return Optional.empty();
         } catch (IOException e) {

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.postgres;
 
+import dev.ariadne.sim.postgres.common.Message;
+import dev.ariadne.sim.postgres.common.Results;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -2,6 +2,7 @@ package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.linux.server.MigrationProgram;
 import dev.ariadne.sim.linux.server.Texts;
+import dev.ariadne.sim.postgres.common.Recipe;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,13 +11,6 @@ import java.util.stream.Stream;
  * preparation is deterministic, so it can use {@code now()} and {@code random()}.
  */
 public final class Schema {
-    /** The instructions for preparing a database. Equal recipes share one prepared cluster. */
-    sealed interface Recipe {}
-
-    record Scripts(List<String> texts) implements Recipe {}
-
-    record Migration(MigrationProgram program) implements Recipe {}
-
     final Recipe recipe;
 
     private Schema(Recipe recipe) {
@@ -25,7 +19,7 @@ public final class Schema {
 
     /** Returns a schema of SQL scripts. Each script can have several statements, and runs as one transaction. */
     public static Schema sql(String... scripts) {
-        return new Schema(new Scripts(List.of(scripts)));
+        return new Schema(new Recipe.Scripts(List.of(scripts)));
     }
 
     /**
@@ -42,6 +36,6 @@ public final class Schema {
      * where the database is {@code jdbc:postgresql://db/app}. It must exit with status 0.
      */
     public static Schema migration(Class<?> mainClass, String... arguments) {
-        return new Schema(new Migration(MigrationProgram.of(mainClass, arguments)));
+        return new Schema(new Recipe.Migration(MigrationProgram.of(mainClass, arguments)));
     }
 }

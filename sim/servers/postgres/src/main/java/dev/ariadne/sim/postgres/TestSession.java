@@ -2,6 +2,9 @@ package dev.ariadne.sim.postgres;
 
 import dev.ariadne.sim.linux.server.DirectConnection;
 import dev.ariadne.sim.linux.server.LinuxServer;
+import dev.ariadne.sim.postgres.common.Message;
+import dev.ariadne.sim.postgres.common.Results;
+import dev.ariadne.sim.postgres.common.Statement;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -2,14 +2,25 @@ package dev.ariadne.sim.redis;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.linux.Linux;
+import dev.ariadne.sim.linux.host.NativeCode;
+import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.linux.net.Tap;
 import dev.ariadne.sim.linux.process.Kernel;
 import dev.ariadne.sim.linux.server.DirectConnection;
 import dev.ariadne.sim.linux.server.LinuxServer;
-import dev.ariadne.sim.lockstep.ClientConnection;
-import dev.ariadne.sim.lockstep.NativeCode;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.redis.common.Command;
+import dev.ariadne.sim.redis.common.Conversation;
+import dev.ariadne.sim.redis.common.Display;
+import dev.ariadne.sim.redis.common.ExpiredLocks;
+import dev.ariadne.sim.redis.common.Leases;
+import dev.ariadne.sim.redis.common.Reply;
+import dev.ariadne.sim.redis.common.RespBuffer;
+import dev.ariadne.sim.redis.common.RespDecoder;
+import dev.ariadne.sim.redis.common.Server;
+import dev.ariadne.sim.redis.common.ServerProgram;
+import dev.ariadne.sim.redis.common.Settings;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
@@ -56,7 +67,7 @@ final class KernelServer implements Server, LinuxServer.Product {
         trace = sim.world().trace();
         module = module();
         var program = new LinuxServer.Program(
-                "Redis", Redis.PROTOCOL, Linux.program(ServerProgram.find().toString()), List.of(SETTINGS_FILE), READY);
+                "Redis", Server.PROTOCOL, Linux.program(ServerProgram.find().toString()), List.of(SETTINGS_FILE), READY);
         server = new LinuxServer(sim, name, program, this);
         if (primary != null) {
             leases = primary.leases;
@@ -85,7 +96,7 @@ final class KernelServer implements Server, LinuxServer.Product {
     }
 
     private void tell(String text) {
-        trace.tell(sim.world().now(), Redis.PROTOCOL, machine().id(), machine().id(), text);
+        trace.tell(sim.world().now(), Server.PROTOCOL, machine().id(), machine().id(), text);
     }
 
     @Override

@@ -3,9 +3,15 @@ package dev.ariadne.sim.redis;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.linux.server.Fallback;
-import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.redis.common.Command;
+import dev.ariadne.sim.redis.common.Reply;
+import dev.ariadne.sim.redis.common.Server;
+import dev.ariadne.sim.redis.common.ServerProgram;
+import dev.ariadne.sim.redis.common.Settings;
+import dev.ariadne.sim.redis.fallback.GatedProcess;
+import dev.ariadne.sim.redis.fallback.RedisServer;
 import dev.ariadne.sim.thread.SimThread;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,10 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Redis {
     /** The simulated TCP port of the server. */
-    public static final int PORT = 6379;
-
-    /** The kind of the server's lines in the trace. */
-    static final String PROTOCOL = "redis";
+    public static final int PORT = Server.PORT;
 
     /** After these commands, the test's connection would no longer receive exactly one reply for each command. */
     private static final Set<String> STREAMING = Set.of("SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "MONITOR", "HELLO");
@@ -53,9 +56,7 @@ public final class Redis {
         this.host = host;
         if (Fallback.isUsed()) {
             Fallback.warn(sim, "Redis on " + host);
-            servers =
-                    List.of(new Bridge<RedisServer>(sim, host, PROTOCOL, PORT, self -> new RedisServer(self, settings))
-                            .server());
+            servers = List.of(RedisServer.add(sim, host, settings));
         } else if (hasStandby) {
             KernelServer primary = new KernelServer(sim, host + 1, settings, null);
             servers = List.of(primary, new KernelServer(sim, host + 2, settings, primary));

@@ -1,4 +1,4 @@
-/** Runs a real Redis or Valkey server in lockstep with a simulation. Start with {@link dev.ariadne.sim.redis.Redis}. */
+/** Runs a real Redis or Valkey server in a simulation. Start with {@link dev.ariadne.sim.redis.Redis}. */
 @NullMarked
 package dev.ariadne.sim.redis;
 

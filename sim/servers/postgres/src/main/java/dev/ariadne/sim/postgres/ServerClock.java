@@ -1,4 +1,0 @@
-package dev.ariadne.sim.postgres;
-
-/** The clocks that backends see during a turn. */
-record ServerClock(long monotonicMicros, long epochMicros) {}

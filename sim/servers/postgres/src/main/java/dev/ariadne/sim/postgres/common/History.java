@@ -1,0 +1,102 @@
+package dev.ariadne.sim.postgres.common;
+
+import dev.ariadne.sim.linux.net.ClientConnection;
+import dev.ariadne.sim.world.Activity;
+import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Origin;
+import dev.ariadne.sim.world.Trace;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The transactions of a traced run, for the analyses of a failure. */
+public final class History {
+    private record Ended(ClientConnection client, List<Statement> statements, boolean isCommitted, long position) {}
+
+    /** The statements of the prepared transactions by identifier. A run without a trace keeps them too, because a fault depends on them. */
+    final Map<String, List<Statement>> undecided = new HashMap<>();
+
+    private final boolean isOn;
+
+    /** Numbers the statements in the order of their completion, because several statements can complete at the same simulated time. */
+    private final Map<Statement, Integer> order = new HashMap<>();
+
+    /** The sender of each statement. A prepared transaction can have been committed by another connection. */
+    private final Map<Statement, ClientConnection> senders = new HashMap<>();
+
+    private final List<Ended> ended = new ArrayList<>();
+
+    History(boolean isOn) {
+        this.isOn = isOn;
+    }
+
+    /** Returns a history whose analyses are attached to a run's trace. */
+    public static History analyzedBy(Trace trace, int server) {
+        History history = new History(trace.keepsActivities());
+        trace.attach(new LostUpdates(history));
+        trace.attach(new LostCommits(history, server));
+        trace.attach(new DualWrites(history, server));
+        return history;
+    }
+
+    public void add(ClientConnection client, Statement completed) {
+        if (isOn) {
+            order.put(completed, order.size());
+            senders.put(completed, client);
+        }
+    }
+
+    public void add(ClientConnection client, List<Statement> statements, boolean isCommitted, long position) {
+        if (isOn) {
+            ended.add(new Ended(client, statements, isCommitted, position));
+        }
+    }
+
+    /** Returns the committed transactions in the order of their commits, with the source line of each statement. */
+    List<Transaction> committed(Chronicle chronicle) {
+        List<Ended> committed = ended.stream().filter(Ended::isCommitted).toList();
+        Map<ClientConnection, ClientConnection.Sends> connections = new HashMap<>();
+        Map<Statement, Activity> sends = new HashMap<>();
+        for (Ended next : committed) {
+            for (Statement statement : next.statements) {
+                ClientConnection.Sends all =
+                        connections.computeIfAbsent(senders.get(statement), client -> client.sends(chronicle));
+                Activity send = all.containing(statement.position, statement.receivedAt);
+                if (send != null) {
+                    sends.put(statement, send);
+                }
+            }
+        }
+        Map<String, Set<String>> callers = new HashMap<>();
+        sends.values().stream()
+                .map(Activity::origin)
+                .forEach(origin -> callers.computeIfAbsent(origin.line(), any -> new HashSet<>())
+                        .add(caller(origin)));
+
+        List<Transaction> transactions = new ArrayList<>();
+        for (Ended next : committed) {
+            List<Transaction.Step> steps = new ArrayList<>();
+            for (Statement statement : next.statements) {
+                Activity send = sends.get(statement);
+                Origin origin = send == null ? Origin.NONE : send.origin();
+                // A line with several callers is often in a helper method that runs every statement, so the line alone
+                // is not informative.
+                boolean isShared = callers.getOrDefault(origin.line(), Set.of()).size() > 1;
+                String line = origin.line() + (isShared ? caller(origin) : "");
+                steps.add(new Transaction.Step(statement, order.getOrDefault(statement, 0), send, line));
+            }
+            transactions.add(
+                    new Transaction(next.client, chronicle.nameOf(next.client.machine()), steps, next.position));
+        }
+        return transactions;
+    }
+
+    private static String caller(Origin origin) {
+        return origin.frames().size() < 2
+                ? ""
+                : ", called from " + Origin.line(origin.frames().get(1));
+    }
+}

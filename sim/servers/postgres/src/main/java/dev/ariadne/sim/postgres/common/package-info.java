@@ -1,0 +1,7 @@
+/** The protocol, settings and analyses of PostgreSQL, which the server on the simulated kernel shares with the fallback. */
+@Internal
+@NullMarked
+package dev.ariadne.sim.postgres.common;
+
+import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,7 @@
+/** Runs Redis outside its machine, in lockstep with the simulation, on computers that cannot run the simulated kernel. */
+@Internal
+@NullMarked
+package dev.ariadne.sim.redis.fallback;
+
+import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.NullMarked;
