@@ -50,7 +50,7 @@ record AttributeView(SimFiles files, String path, boolean follows, String name) 
 
     private void change(UnaryOperator<Stamps> change) throws IOException {
         PermissionChecks.write(path);
-        files.checkInside(path);
+        files.overlay.checkInside(path);
         files.run(() -> {
             Stamps stamps = files.tree().attributes(path, follows).stamps();
             files.tree().setStamps(path, follows, change.apply(stamps));

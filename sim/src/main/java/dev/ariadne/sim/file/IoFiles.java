@@ -149,12 +149,12 @@ public final class IoFiles {
     }
 
     public boolean createDirectory(String path) {
-        return files.external(path) == null && works(path, () -> files.createDirectory(known(path), 0755));
+        return files.overlay.external(path) == null && works(path, () -> files.createDirectory(known(path), 0755));
     }
 
     public boolean rename(String from, String to) {
         return works(from, () -> {
-            files.checkInside(to);
+            files.overlay.checkInside(to);
             files.rename(known(from), known(to));
         });
     }
@@ -202,7 +202,7 @@ public final class IoFiles {
 
     private boolean works(String path, IoRun call) {
         try {
-            files.checkInside(path);
+            files.overlay.checkInside(path);
             files.run(call);
             return true;
         } catch (IOException e) {
@@ -221,8 +221,8 @@ public final class IoFiles {
 
     /** Resolves the symbolic links in the leading part of the path that exists. */
     public String canonicalize(String path) throws IOException {
-        if (files.external(path) != null) {
-            return files.externalPath(path);
+        if (files.overlay.external(path) != null) {
+            return files.overlay.externalPath(path);
         }
         return files.call(() -> canonical(files.absolute("").resolve(path)));
     }

@@ -53,7 +53,7 @@ public final class PosixFiles {
 
     /** Returns the status of a virtual or shared file, or null if there is none at the path. This takes no simulated time. */
     public @Nullable Status peekExternal(String path) throws IOException {
-        ExternalFile external = files.external(path, false);
+        ExternalFile external = files.overlay.external(path, false);
         try {
             return external == null ? null : Status.of(external.attributes());
         } catch (NoSuchFileException e) {
@@ -86,7 +86,7 @@ public final class PosixFiles {
     }
 
     public String readLink(String path) throws IOException {
-        ExternalFile external = files.external(path, false);
+        ExternalFile external = files.overlay.external(path, false);
         return external != null
                 ? external.readLink()
                 : files.call(() -> files.tree().readLink(path));
@@ -98,7 +98,7 @@ public final class PosixFiles {
     }
 
     public void createDirectory(String path, int permissions) throws IOException {
-        if (files.external(path, false) != null) {
+        if (files.overlay.external(path, false) != null) {
             throw new FileAlreadyExistsException(path);
         }
         change(path, () -> files.createDirectory(path, permissions));
@@ -106,7 +106,7 @@ public final class PosixFiles {
 
     /** Creates a directory and its parents durably, as if they had been installed. This takes no simulated time. */
     public void install(String directory) {
-        files.install(directory);
+        files.overlay.install(directory);
     }
 
     public void delete(String path) throws IOException {
@@ -114,7 +114,7 @@ public final class PosixFiles {
     }
 
     public void rename(String from, String to) throws IOException {
-        files.checkInside(from);
+        files.overlay.checkInside(from);
         change(to, () -> files.rename(from, to));
     }
 
@@ -145,7 +145,7 @@ public final class PosixFiles {
     }
 
     private void change(String path, SimFiles.IoRun call) throws IOException {
-        files.checkInside(path);
+        files.overlay.checkInside(path);
         files.run(call);
     }
 }

@@ -72,7 +72,7 @@ public final class ProjectFolder {
                 disk.createDirectory(path.toString(), 0755);
             }
             for (String name : real.list()) {
-                if (real.files().external(path.resolve(name).toString()) instanceof RealFile child) {
+                if (real.files().overlay.external(path.resolve(name).toString()) instanceof RealFile child) {
                     copy(child, disk);
                 }
             }

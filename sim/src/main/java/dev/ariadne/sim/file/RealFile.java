@@ -20,9 +20,9 @@ record RealFile(SimFiles files, String given, Path path) implements ExternalFile
     public SimAttributes attributes() throws IOException {
         BasicFileAttributes real = files.services.outside(() -> Files.readAttributes(path, BasicFileAttributes.class));
         return real.isDirectory()
-                ? files.externalAttributes(
+                ? files.overlay.externalAttributes(
                         Volume.INSTALLED, path.toString(), Kind.DIRECTORY, SimAttributes.BLOCK_BYTES, 0755)
-                : files.externalAttributes(Volume.INSTALLED, path.toString(), Kind.FILE, real.size(), 0644);
+                : files.overlay.externalAttributes(Volume.INSTALLED, path.toString(), Kind.FILE, real.size(), 0644);
     }
 
     @Override

@@ -70,7 +70,7 @@ final class SimWatchService implements WatchService {
         if (key == null) {
             key = new Key(directory, attributes.fileKey());
             if (attributes.volume() != Volume.DISK) {
-                files.materialize(path);
+                files.overlay.materialize(path);
             }
             if (attributes.volume() == Volume.DISK || files.tree().peek(path) != null) {
                 files.tree().watch(path, key);

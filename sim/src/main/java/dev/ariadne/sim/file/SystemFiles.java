@@ -120,14 +120,14 @@ public final class SystemFiles {
         @Override
         public SimAttributes attributes() throws IOException {
             if (links.containsKey(path)) {
-                return files.externalAttributes(volume, path, Kind.SYMBOLIC_LINK, 0, 0777);
+                return files.overlay.externalAttributes(volume, path, Kind.SYMBOLIC_LINK, 0, 0777);
             }
             if (isDirectory(path)) {
-                return files.externalAttributes(volume, path, Kind.DIRECTORY, SimAttributes.BLOCK_BYTES, 0755);
+                return files.overlay.externalAttributes(volume, path, Kind.DIRECTORY, SimAttributes.BLOCK_BYTES, 0755);
             }
             Entry entry = existing();
             long size = volume == Volume.INSTALLED ? entry.content.apply(files).size() : 0;
-            return files.externalAttributes(volume, path, Kind.FILE, size, entry.mode);
+            return files.overlay.externalAttributes(volume, path, Kind.FILE, size, entry.mode);
         }
 
         private Entry existing() throws NoSuchFileException {

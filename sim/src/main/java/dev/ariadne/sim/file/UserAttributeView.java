@@ -23,7 +23,7 @@ record UserAttributeView(SimFiles files, String path, boolean follows) implement
     private Map<String, byte[]> all() throws IOException {
         PermissionChecks.read(path);
         PermissionChecks.runtime("accessUserDefinedAttributes");
-        return files.external(path) != null
+        return files.overlay.external(path) != null
                 ? ImmutableMap.of()
                 : files.call(() -> files.tree().userAttributes(path, follows));
     }
@@ -79,7 +79,7 @@ record UserAttributeView(SimFiles files, String path, boolean follows) implement
     private void checkWritable() throws IOException {
         PermissionChecks.write(path);
         PermissionChecks.runtime("accessUserDefinedAttributes");
-        files.checkInside(path);
+        files.overlay.checkInside(path);
     }
 
     /** Returns the attributes whose names are in the given comma-separated list. */
