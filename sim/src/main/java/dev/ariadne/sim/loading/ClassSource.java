@@ -26,6 +26,7 @@ public final class ClassSource {
     private final Map<String, Rewriting> rewritings = new ConcurrentHashMap<>();
     private final ProgramClasses classes;
     private final OwnPackages ownPackages;
+    private final LaunchedApplication application;
 
     /**
      * @param own reads the classes that the loader defines
@@ -34,7 +35,9 @@ public final class ClassSource {
     ClassSource(
             Function<String, Optional<ClassFile>> own,
             Function<String, Optional<ClassFile>> inherited,
-            RewriteOptions options) {
+            RewriteOptions options,
+            LaunchedApplication application) {
+        this.application = application;
         this.own = own;
         ownPackages = options.own();
         this.inherited = inherited;
@@ -49,6 +52,7 @@ public final class ClassSource {
     private ClassSource(ClassSource plain, ProgramClasses classes) {
         own = plain.own;
         ownPackages = plain.ownPackages;
+        application = plain.application;
         inherited = plain.inherited;
         files = plain.files;
         this.classes = classes;
@@ -98,7 +102,7 @@ public final class ClassSource {
     /** Returns whether the loader defines a class that is part of the project or of a package that the test has declared as its own. */
     boolean isUserCode(String type) {
         return file(type)
-                .filter(file -> ownPackages.contain(type.replace('/', '.')) || file.location.isOfProject())
+                .filter(file -> ownPackages.contain(type.replace('/', '.')) || file.location.isOfProject() || application.types().contains(type))
                 .isPresent();
     }
 

@@ -35,6 +35,7 @@ public final class ProgramSource {
     private final ClassLoader parent;
     private final String classPath;
     private final List<Path> classPathEntries;
+    private final LaunchedApplication application;
     private final RewriteOptions options;
     private final ClassSource classes;
     private final Map<Launched, ClassSource> launched = new ConcurrentHashMap<>();
@@ -73,8 +74,9 @@ public final class ProgramSource {
         ClassPath.addEntriesOf(parent);
         classPath = ClassPath.property(parent);
         classPathEntries = ClassPath.visibleEntries(parent);
+        application = LaunchedApplication.of(classPathEntries);
         resources = new ResourceCache(parent);
-        classes = new ClassSource(this::read, type -> Optional.empty(), options);
+        classes = new ClassSource(this::read, type -> Optional.empty(), options, application);
         forTests = new ProgramSource(this);
     }
 
@@ -83,6 +85,7 @@ public final class ProgramSource {
         options = plain.options;
         classPathEntries = plain.classPathEntries;
         classPath = plain.classPath;
+        application = plain.application;
         resources = plain.resources;
         classes = plain.classes.forSeveralProcesses();
         forTests = this;
@@ -108,6 +111,11 @@ public final class ProgramSource {
 
     public List<Path> classPathEntries() {
         return classPathEntries;
+    }
+
+    /** Returns whether the main class belongs to a library, and only loads the user's classes from other jars. */
+    public boolean hasSeparateLauncher() {
+        return !application.types().isEmpty();
     }
 
     boolean hasOnClassPath(Path file) {
@@ -145,7 +153,8 @@ public final class ProgramSource {
                             ? Optional.empty()
                             : files.read(type),
                     inherited,
-                    options);
+                    options,
+                    application);
         });
     }
 

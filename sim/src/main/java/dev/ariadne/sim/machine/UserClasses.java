@@ -16,12 +16,12 @@ final class UserClasses {
         this.body = body;
     }
 
-    /** The user's own classes come from the project, from a declared package, or from the same jar as the main class. */
+    /** The user's own classes come from the project, from a declared package, or from the same jar as a main class that is not just a launcher. */
     boolean contain(String name) {
         Optional<CodeLocation> location = locationOf(name);
         return location.isPresent()
                 && (space.isUserCode(name.replace('.', '/'))
-                        || location.equals(locationOf(body.command().get(0))));
+                        || (!space.program().hasSeparateLauncher() && location.equals(locationOf(body.command().get(0)))));
     }
 
     Optional<byte[]> fileOf(String className) {
