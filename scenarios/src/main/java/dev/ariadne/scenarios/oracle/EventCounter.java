@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.oracle;
 import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.core.Role;
 import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.World;
 
 /** Counts node events and situations, and writes the events to the trace if tracing is enabled. */
@@ -86,9 +87,9 @@ final class EventCounter {
         }
         if (event instanceof RaftEvent.RoleChanged e) {
             String leader = e.leader() == null ? "" : " under " + e.leader();
-            world.trace().tell(world.now(), "role", node, node, e.role() + " in term " + e.term() + leader);
+            world.trace().tell(world.now(), EventKind.ROLE, node, node, e.role() + " in term " + e.term() + leader);
         } else {
-            world.trace().tell(world.now(), "core", node, node, event.toString());
+            world.trace().tell(world.now(), EventKind.CORE, node, node, event.toString());
         }
     }
 }

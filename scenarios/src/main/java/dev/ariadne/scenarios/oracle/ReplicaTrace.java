@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.oracle;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.story.Replication;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ public final class ReplicaTrace {
     public void role(long time, int node, String role, long term) {
         String text = role + " in term " + term;
         if (!stopped.contains(node) && !text.equals(roles.put(node, text))) {
-            trace.tell(time, "role", node, node, text);
+            trace.tell(time, EventKind.ROLE, node, node, text);
         }
     }
 
@@ -54,13 +55,13 @@ public final class ReplicaTrace {
 
     private void observe(Event event) {
         int node = (int) event.subject();
-        switch (event.kind()) {
-            case "crash", "halt", "fail", "boot-fail", "pause" -> {
+        switch (event.type()) {
+            case CRASH, HALT, FAIL, BOOT_FAIL, PAUSE -> {
                 stopped.add(node);
                 roles.remove(node);
             }
-            case "start", "resume" -> stopped.remove(node);
-            case "send", "nemesis", "heal", "violation" -> {} // the end of a network fault has no event of its own
+            case START, RESUME -> stopped.remove(node);
+            case SEND, NEMESIS, HEAL, VIOLATION -> {} // the end of a network fault has no event of its own
             default -> {
                 return;
             }

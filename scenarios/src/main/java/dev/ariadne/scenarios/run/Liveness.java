@@ -13,6 +13,7 @@ import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.nemesis.Nemesis;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -349,7 +350,7 @@ final class Liveness {
     private void recordHealing(String what) {
         Trace trace = cluster.world().trace();
         trace.continueFrom(0);
-        trace.record(now(), "heal", 0, 0, 0, what);
+        trace.record(now(), EventKind.HEAL, 0, 0, 0, what);
         healing = trace.cause();
         cluster.clientResponses().restart();
     }

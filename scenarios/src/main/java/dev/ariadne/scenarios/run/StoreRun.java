@@ -164,8 +164,7 @@ final class StoreRun {
         count();
         Violation violation = oracles().violation();
         if (violation != null) {
-            String text = violation.oracle() + ": " + violation.what();
-            world.trace().tell(violation.at(), "violation", violation.node(), violation.node(), text);
+            world.trace().tellViolation(violation.at(), violation.node(), violation.oracle(), violation.what());
         }
     }
 

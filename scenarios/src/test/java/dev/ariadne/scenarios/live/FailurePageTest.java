@@ -13,6 +13,8 @@ import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Origin;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.World;
@@ -59,7 +61,7 @@ class FailurePageTest {
         Trace trace = new Trace(chronicle);
         Run.of(Scenario.CALM.plan(1).withOperations(List.of()), trace);
         long end = chronicle.events().get(chronicle.events().size() - 1).time();
-        trace.tell(end, "violation", 2, 2, "Test: said to be <broken>");
+        trace.tellViolation(end, 2, "Test", "said to be <broken>");
         return chronicle;
     }
 
@@ -123,7 +125,7 @@ class FailurePageTest {
         replicas.log(0, 1, 2, 2, 1, List.of(2L));
         trace.tell(100_000, "crash", 2, 2, "");
         replicas.log(200_000, 1, 2, 4, 1, List.of(2L, 2L, 2L));
-        trace.tell(800_000, "start", 2, 2, "#2 ");
+        trace.recordLifecycle(800_000, EventKind.START, 2, 0, new Event.Lifecycle(2, "", false));
         replicas.log(900_000, 1, 4, 4, 1, List.of(2L, 2L, 2L));
         trace.tell(1_000_000, "heal", 0, 0, "");
         try (Browser browser = open(new Page("logs", "", chronicle))) {
@@ -188,7 +190,7 @@ class FailurePageTest {
             trace.tell(i * 1_000L, "send", 1 + i % 5, 1 + (i + 1) % 5, "message " + i % 100);
             trace.tell(i * 1_000L + 700, "arrive", 1 + i % 5, 1 + (i + 1) % 5, "message " + i % 100);
         }
-        trace.tell(50_000_000, "violation", 1, 1, "Test: at last");
+        trace.tellViolation(50_000_000, 1, "Test", "at last");
         try (Browser browser = open(new Page("many", "", chronicle))) {
             assertThat(browser.evaluate("charts[0].run.n")).isEqualTo(100_001L);
             Number millis =
@@ -205,7 +207,7 @@ class FailurePageTest {
         Chronicle other = new Chronicle();
         for (Chronicle chronicle : List.of(one, other)) {
             Trace trace = new Trace(chronicle);
-            trace.tell(1, "start", 1, 1, "#1 ");
+            trace.recordLifecycle(1, EventKind.START, 1, 0, new Event.Lifecycle(1, "", false));
             trace.tell(2, "role", 1, 1, chronicle == one ? "LEADER in term 1" : "FOLLOWER in term 1");
         }
         Page page = new Page("two", "", one);
@@ -219,15 +221,15 @@ class FailurePageTest {
         Trace trace = new Trace(chronicle);
         Origin origin = new Origin("main", List.of(new StackTraceElement("Ledger", "add", "Ledger.java", 2)), false);
         trace.name(1, "server");
-        trace.tell(0, "start", 1, 1, "#1 ");
+        trace.recordLifecycle(0, EventKind.START, 1, 0, new Event.Lifecycle(1, "", false));
         trace.add(11_900_000, 1, origin, Activity.Kind.WRITE, "debits", 0, 1, 0, 1, "a");
         if (crashes) {
             trace.recordValue(12_000_000, "nemesis", "power-loss down=7000000000", new Fault.PowerLoss(7_000_000_000L));
             trace.tell(12_000_000, "crash", 1, 1, "");
             trace.add(12_000_000, 1, Origin.NONE, Activity.Kind.LOST_DATA, "debits", 0, 1, 0, 1, "a");
             trace.add(12_400_000, 1, Origin.NONE, Activity.Kind.LOST_BUFFER, "credits", 0, 2, 0, 1, "a");
-            trace.tell(7_012_000_000L, "start", 1, 1, "#2 ");
-            trace.tell(8_000_000_000L, "violation", 0, 0, "Test: lost");
+            trace.recordLifecycle(7_012_000_000L, EventKind.START, 1, 0, new Event.Lifecycle(2, "", false));
+            trace.tellViolation(8_000_000_000L, 0, "Test", "lost");
         } else {
             trace.add(12_100_000, 1, origin, Activity.Kind.WRITE, "credits", 0, 2, 0, 1, "a");
         }

@@ -6,7 +6,6 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
-import dev.ariadne.sim.world.Event;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -60,8 +59,8 @@ public final class DisputedValues {
                 .mapToInt(Activity::machine)
                 .distinct()
                 .forEach(machine -> machines.add(chronicle.nameOf(machine)));
-        String message = chronicle.violation().map(Event::text).orElse("");
-        String detail = message.substring(message.indexOf(": ") + 1).replaceFirst("(?s)\nLast log lines of .*", "");
+        String message = chronicle.violation().map(end -> end.failedCheck().detail()).orElse("");
+        String detail = message.replaceFirst("(?s)\nLast log lines of .*", "");
         DisputedValues all = in(detail);
         return new DisputedValues(all.values.stream().filter(value -> !machines.contains(value)), all.relevantText);
     }

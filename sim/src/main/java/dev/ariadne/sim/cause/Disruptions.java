@@ -5,6 +5,7 @@ import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +17,12 @@ import java.util.function.IntPredicate;
 /** The crashes, pauses and network faults of a traced run, whether the nemesis or the test caused them. */
 final class Disruptions {
     /** The kinds of events in which the network drops or delays a packet, the most significant first. */
-    private static final ImmutableMap<String, String> NETWORK = ImmutableMap.of(
-            "cut", "the network between %s and %s was partitioned",
-            "reset", "the connections between %s and %s were reset",
-            "hold", "the network between %s and %s was stalled",
-            "lose", "the network between %s and %s was losing packets",
-            "overflow", "the network between %s and %s was congested");
+    private static final ImmutableMap<EventKind, String> NETWORK = ImmutableMap.of(
+            EventKind.CUT, "the network between %s and %s was partitioned",
+            EventKind.RESET, "the connections between %s and %s were reset",
+            EventKind.HOLD, "the network between %s and %s was stalled",
+            EventKind.LOSE, "the network between %s and %s was losing packets",
+            EventKind.OVERFLOW, "the network between %s and %s was congested");
 
     /** @param end when the process resumed or ended, or {@link Long#MAX_VALUE} if it did neither */
     record Pause(int machine, long start, long end) {}
@@ -39,18 +40,18 @@ final class Disruptions {
         this.chronicle = chronicle;
         Map<Long, Long> pausedSince = new TreeMap<>();
         for (Event event : chronicle.events()) {
-            switch (event.kind()) {
-                case "pause" -> pausedSince.putIfAbsent(event.subject(), event.time());
-                case "resume" -> endPause(pausedSince, event);
-                case "crash", "halt", "power-loss" -> {
+            switch (event.type()) {
+                case PAUSE -> pausedSince.putIfAbsent(event.subject(), event.time());
+                case RESUME -> endPause(pausedSince, event);
+                case CRASH, HALT, POWER_LOSS -> {
                     endPause(pausedSince, event);
                     ofMachines.add(event);
                 }
-                case "start", "inspect" -> ofMachines.add(event);
+                case START, INSPECT -> ofMachines.add(event);
                 default -> {
-                    if (NETWORK.containsKey(event.kind())) {
+                    if (NETWORK.containsKey(event.type())) {
                         packets.computeIfAbsent(
-                                        key(event.kind(), event.subject(), event.object()), any -> new TreeSet<>())
+                                        key(event.type(), event.subject(), event.object()), any -> new TreeSet<>())
                                 .add(event.time());
                     }
                 }
@@ -66,7 +67,7 @@ final class Disruptions {
         }
     }
 
-    private static String key(String kind, long one, long other) {
+    private static String key(EventKind kind, long one, long other) {
         return kind + " " + Math.min(one, other) + " " + Math.max(one, other);
     }
 
@@ -75,16 +76,15 @@ final class Disruptions {
     }
 
     /** Returns the events of the given kinds that happened on a machine since the given time, in order. */
-    List<Event> since(long time, int machine, String... kinds) {
-        List<String> wanted = List.of(kinds);
+    List<Event> since(long time, int machine, EventKind... kinds) {
         return ofMachines.stream()
-                .filter(event -> event.subject() == machine && event.time() >= time && wanted.contains(event.kind()))
+                .filter(event -> event.subject() == machine && event.time() >= time && event.isAnyOf(kinds))
                 .toList();
     }
 
     /** Returns the start time of the process that performed an activity. */
     long startBefore(Activity activity) {
-        return since(0, activity.machine(), "start").stream()
+        return since(0, activity.machine(), EventKind.START).stream()
                 .mapToLong(Event::time)
                 .filter(time -> time < activity.time())
                 .max()
@@ -94,14 +94,14 @@ final class Disruptions {
     /** Describes what kept a client and a server from communicating during an interval, as a clause in the past tense. */
     Optional<String> between(int client, int server, long from, long to) {
         Event latest = null;
-        for (Event event : since(0, server, "crash", "halt", "start")) {
-            if (event.time() <= to && (event.time() < from || !event.kind().equals("start"))) {
+        for (Event event : since(0, server, EventKind.CRASH, EventKind.HALT, EventKind.START)) {
+            if (event.time() <= to && (event.time() < from || !event.is(EventKind.START))) {
                 latest = event;
             }
         }
-        if (latest != null && !latest.kind().equals("start")) {
+        if (latest != null && !latest.is(EventKind.START)) {
             String what =
-                    latest.isPowerLoss() ? " lost power" : latest.kind().equals("halt") ? " exited" : " was killed";
+                    latest.isPowerLoss() ? " lost power" : latest.is(EventKind.HALT) ? " exited" : " was killed";
             return Optional.of(chronicle.nameOf(server) + what + " at " + Quantities.seconds(latest.time()));
         }
         for (Pause pause : pauses) {
@@ -113,7 +113,7 @@ final class Disruptions {
                         + Quantities.seconds(pause.start()) + until);
             }
         }
-        for (Map.Entry<String, String> kind : NETWORK.entrySet()) {
+        for (Map.Entry<EventKind, String> kind : NETWORK.entrySet()) {
             Long time = packets.getOrDefault(key(kind.getKey(), client, server), new TreeSet<>())
                     .ceiling(from);
             if (time != null && time <= to) {
@@ -128,7 +128,7 @@ final class Disruptions {
         long healed = ValueTrail.lastHeal(run);
         Map<Long, Long> firstStarts = new TreeMap<>();
         run.events().stream()
-                .filter(event -> event.kind().equals("start"))
+                .filter(event -> event.is(EventKind.START))
                 .forEach(start -> firstStarts.putIfAbsent(start.subject(), start.time()));
         return machine -> firstStarts.getOrDefault((long) machine, 0L) >= healed;
     }

@@ -11,6 +11,7 @@ final class Excerpts {
     private static final String END_OF_HEADERS = "\\r\\n\\r\\n";
     private static final Pattern HTTP_START =
             Pattern.compile("([A-Z]+ \\S+) HTTP/1\\.[01]\\\\r\\\\n|HTTP/1\\.[01] (\\d{3})\\b");
+    private static final Pattern PORT = Pattern.compile(":\\d+$");
     private static final Pattern OUTER_LINE_BREAKS = Pattern.compile("^(\\\\r|\\\\n)+|(\\\\r|\\\\n)+$");
 
     private Excerpts() {}
@@ -39,8 +40,10 @@ final class Excerpts {
 
     /** Describes an activity in at most the given length, without binary data and without the client's port, which differs between runs. */
     static String describe(Activity activity, int length) {
-        String text = activity.description().replaceFirst("^((?:response to|accept from) \\S+):\\d+", "$1");
-        return clip(activity.bytes() > 0 && isBinary(activity.text()) ? text.replaceFirst(": \".*", "") : text, length);
+        boolean isToClient = activity.kind() == Activity.Kind.RESPONSE || activity.kind() == Activity.Kind.ACCEPT;
+        String target = isToClient ? PORT.matcher(activity.target()).replaceFirst("") : activity.target();
+        String text = activity.bytes() > 0 && isBinary(activity.text()) ? "" : activity.text();
+        return clip(activity.showing(target, text).description(), length);
     }
 
     /** Returns whether most of the payload is unprintable. */

@@ -130,7 +130,7 @@ final class FactFinder {
                 .stream()
                 .takeWhile(next -> next.time() == end.time())
                 .anyMatch(next -> next.kind() == Activity.Kind.EXCEPTION);
-        if (end.text().equals("end of stream") && !isThrown) {
+        if (end.isEndOfStream() && !isThrown) {
             addCall("end", end, () -> "read the end of the stream from " + run.nameOf(end.peer()));
         }
     }

@@ -12,6 +12,7 @@ import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.EventKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -42,7 +43,7 @@ final class FaultEffects {
     private record Observed(int machine, Thrown thrown) {
         /** Identifies the exception's type and place, without the values in its message. */
         String key() {
-            return thrown.description.replaceFirst("(?s):.*", "") + thrown.lines;
+            return thrown.type + thrown.lines;
         }
     }
 
@@ -119,7 +120,7 @@ final class FaultEffects {
         return run.events().stream()
                 .filter(event ->
                         event.subject() == call.machine() && event.time() > call.time() && event.time() < until)
-                .anyMatch(event -> event.kind().equals("crash") || event.kind().equals("start"));
+                .anyMatch(event -> event.isAnyOf(EventKind.CRASH, EventKind.START));
     }
 
     /** Lists the first exceptions in the servers' own code after each fault, except those that are already shown or that also preceded all faults. */

@@ -5,6 +5,7 @@ import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Category;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +113,7 @@ final class FileLosses {
 
     /** Returns the paths that the test accessed after the loss and through which it could observe the loss. */
     private static List<String> inspections(RunQueries run, Activity loss) {
-        return run.disruptions.since(loss.time(), loss.machine(), "inspect").stream()
+        return run.disruptions.since(loss.time(), loss.machine(), EventKind.INSPECT).stream()
                 .map(inspection -> FileHistory.nameOf(inspection.text()))
                 .filter(examined -> reveals(examined, loss))
                 .toList();
@@ -134,7 +135,7 @@ final class FileLosses {
             return data(look);
         } else if (naming == null
                 || isDirectoryLost()
-                || loss.text().equals("reappeared") != (naming.kind() == Kind.DELETE)) {
+                || loss.text().equals(Activity.REAPPEARED) != (naming.kind() == Kind.DELETE)) {
             return Optional.empty(); // a side effect of another loss, such as the old name of a lost rename
         } else if (naming.kind() == Kind.CREATE && loss.bytes() > 0 && hasUnsyncedData()) {
             return data(look);
@@ -225,9 +226,9 @@ final class FileLosses {
             finding.detail("the file's data" + place + " was not synced either", write);
         }
         finding.detail("afterwards, " + path
-                + (loss.text().equals("missing")
+                + (loss.text().equals(Activity.MISSING)
                         ? " did not exist"
-                        : loss.text().equals("reverted") ? " had older contents" : " existed again"));
+                        : loss.text().equals(Activity.REVERTED) ? " had older contents" : " existed again"));
         finding.concernsFailureIf(write != null && run.failureQuotes(write.text()));
         addConsequences(naming, history.syncInFlight != null, look);
         String change = isRename
@@ -241,7 +242,7 @@ final class FileLosses {
     }
 
     private Optional<Cause> buffer(@Nullable Activity look) {
-        Event end = run.disruptions.since(loss.time(), loss.machine(), "crash", "halt").stream()
+        Event end = run.disruptions.since(loss.time(), loss.machine(), EventKind.CRASH, EventKind.HALT).stream()
                 .findFirst()
                 .orElse(null);
         if (end == null) {
@@ -261,7 +262,7 @@ final class FileLosses {
                         .takeWhile(activity -> activity.time() > start)
                         .reduce(loss, (later, earlier) -> earlier);
         addConsequences(since, history.isWriteInFlight, look);
-        String how = end.isPowerLoss() ? " lost power" : end.kind().equals("halt") ? " exited" : " was killed";
+        String how = end.isPowerLoss() ? " lost power" : end.is(EventKind.HALT) ? " exited" : " was killed";
         return Optional.of(finding.cause(
                 Cause.Kind.UNFLUSHED_BUFFER,
                 loss,
@@ -362,7 +363,7 @@ final class FileLosses {
                 .takeWhile(next -> next.time() - look.time() <= REACTION_NANOS)
                 .filter(next -> next.machine() == look.machine())
                 .filter(next -> next.kind() == Kind.UNCAUGHT
-                        || (next.kind() == Kind.EXIT && !next.target().equals("0")))
+                        || (next.kind() == Kind.EXIT && !next.isNormalExit()))
                 .filter(next -> next.origin().thread().equals(look.origin().thread()))
                 .findFirst();
         finding.concernsFailureIf(death.isPresent());

@@ -48,7 +48,7 @@ final class FirstDifference {
         boolean isInformative() {
             Activity first = first();
             boolean isException = first.kind() == Kind.TIMEOUT
-                    || (first.kind() == Kind.DISCONNECT && !first.text().equals("end of stream"));
+                    || (first.kind() == Kind.DISCONNECT && !first.isEndOfStream());
             boolean isSameCall = !actual.isEmpty() && !expected.isEmpty() && Places.isSameStack(first, expected.get(0));
             return !isException && !(isSameCall && first.peer() != 0 && Excerpts.isBinary(first.text()));
         }

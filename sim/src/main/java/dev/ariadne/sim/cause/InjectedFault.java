@@ -9,6 +9,7 @@ import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Category;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,7 +36,7 @@ public record InjectedFault(FaultVariants.Group group, long time, List<Integer> 
                 ? line.at()
                 : later.stream()
                         .filter(event -> (group == FaultVariants.Group.CRASH && !waitsForStep)
-                                ? event.kind().equals("crash") && named.contains((int) event.subject())
+                                ? event.is(EventKind.CRASH) && named.contains((int) event.subject())
                                 : traced.equals(event.value()))
                         .mapToLong(Event::time)
                         .findFirst()
@@ -43,7 +44,7 @@ public record InjectedFault(FaultVariants.Group group, long time, List<Integer> 
         List<Integer> victims = !named.isEmpty()
                 ? named
                 : later.stream()
-                        .filter(event -> event.time() == time && event.kind().equals("crash"))
+                        .filter(event -> event.time() == time && event.is(EventKind.CRASH))
                         .map(event -> (int) event.subject())
                         .toList();
         String names = victims.stream().map(run::nameOf).collect(Collectors.joining(" and "));

@@ -5,6 +5,7 @@ import dev.ariadne.sim.cause.Disruptions.Pause;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
+import dev.ariadne.sim.world.EventKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ final class Pauses {
         List<Pause> pauses = run.disruptions.pauses();
         for (Pause pause : pauses.subList(Math.max(0, pauses.size() - EXAMINED_MAX), pauses.size())) {
             boolean hasResumed = pause.end() != Long.MAX_VALUE
-                    && run.disruptions.since(pause.end(), pause.machine(), "crash").stream()
+                    && run.disruptions.since(pause.end(), pause.machine(), EventKind.CRASH).stream()
                             .noneMatch(crash -> crash.time() == pause.end());
             if (hasResumed) {
                 found.addAll(outdatedEffects(run, pause, effects));
@@ -114,7 +115,7 @@ final class Pauses {
         Activity previous = effect.number() > 1 ? run.activities().get(effect.number() - 2) : effect;
         boolean isOfThisPause = previous.kind() == Kind.STALE_CLOCK
                 && previous.position() <= pause.start()
-                && run.disruptions.since(pause.start(), pause.machine(), "start").stream()
+                && run.disruptions.since(pause.start(), pause.machine(), EventKind.START).stream()
                         .allMatch(start -> start.time() > effect.time());
         return isOfThisPause ? previous : null;
     }

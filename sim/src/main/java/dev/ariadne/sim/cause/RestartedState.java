@@ -8,6 +8,7 @@ import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class RestartedState {
         Set<Long> started = new TreeSet<>();
         Set<Long> restarted = new TreeSet<>();
         for (Event event : run.events()) {
-            if (event.kind().equals("start") && !started.add(event.subject())) {
+            if (event.is(EventKind.START) && !started.add(event.subject())) {
                 restarted.add(event.subject());
             }
         }

@@ -11,6 +11,7 @@ import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,7 +114,7 @@ final class ThreadStacks {
         return thread.lock() == null
                 && !usesSocket(thread)
                 && run.events().stream()
-                        .filter(event -> event.kind().equals("nemesis"))
+                        .filter(event -> event.is(EventKind.NEMESIS))
                         .limit(1)
                         .anyMatch(first -> thread.waitStart() < first.time());
     }

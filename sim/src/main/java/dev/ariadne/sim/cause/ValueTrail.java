@@ -7,6 +7,7 @@ import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -56,7 +57,7 @@ final class ValueTrail {
     /** Returns the time at which the last fault window closed, or {@link Long#MAX_VALUE} if none did. */
     static long lastHeal(Chronicle run) {
         return run.events().stream()
-                .filter(event -> event.kind().equals("heal"))
+                .filter(event -> event.is(EventKind.HEAL))
                 .mapToLong(Event::time)
                 .max()
                 .orElse(Long.MAX_VALUE);

@@ -3,6 +3,7 @@ package dev.ariadne.sim.debug;
 import com.google.common.primitives.Ints;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.EventKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ public final class EventStop {
         chronicle.onEvent(event -> {
             String text = event.kind() + " " + event.text();
             boolean matches = where.equals(FAILURE)
-                    ? event.kind().equals("violation")
+                    ? event.is(EventKind.VIOLATION)
                     : number == null ? text.contains(where) : event.number() == number;
             if (matches) {
                 breakpoint.hit("event " + event.number() + ": " + text, null);

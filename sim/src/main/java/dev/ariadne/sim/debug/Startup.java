@@ -4,6 +4,7 @@ import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -18,7 +19,7 @@ record Startup(long start, OptionalLong firstRead, OptionalLong end) {
     /** Returns the startup of the process that a machine ran at the given time. */
     static Startup of(Chronicle run, int machine, long time) {
         List<Long> starts = run.events().stream()
-                .filter(event -> event.kind().equals("start") && event.subject() == machine)
+                .filter(event -> event.is(EventKind.START) && event.subject() == machine)
                 .map(Event::time)
                 .toList();
         long start = starts.stream().filter(at -> at <= time).reduce(0L, Math::max);

@@ -6,6 +6,7 @@ import static com.google.common.base.Preconditions.checkState;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.EpisodePlan.Episode;
+import dev.ariadne.sim.world.EventKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +84,7 @@ final class Episodes {
         begun.add(episode.startNanos() == 0 ? new Episode(episode.number(), start) : episode);
         sim.simulator.faults.saveKnob(EpisodePlan.KNOB, EpisodePlan.text(begun));
         current = episode.number();
-        sim.world().trace().record(start, "note", 0, 0, 0, "episode " + current + " begins");
+        sim.world().trace().record(start, EventKind.NOTE, 0, 0, 0, "episode " + current + " begins");
         sim.world().beginEpisode(current);
         sim.supervisor().beginEpisode();
         sim.simulator.schedule().beginEpisode(current);

@@ -9,6 +9,7 @@ import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.socket.Routing;
 import dev.ariadne.sim.stack.NetworkStack;
+import dev.ariadne.sim.world.EventKind;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -422,7 +423,7 @@ public final class Machine {
 
     /** Records in the trace that the test has accessed a path. The failure report uses this to rank lost writes. */
     private TestFiles inspect(String path) {
-        machines.world().trace().tell(machines.world().now(), "inspect", id, id, path);
+        machines.world().trace().tell(machines.world().now(), EventKind.INSPECT, id, id, path);
         return files();
     }
 

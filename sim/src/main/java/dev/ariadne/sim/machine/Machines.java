@@ -17,6 +17,7 @@ import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.socket.HostNames;
 import dev.ariadne.sim.thread.Monitors;
 import dev.ariadne.sim.thread.Relay;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.World;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -75,7 +76,7 @@ public final class Machines {
         relay = new Relay(world, schedule);
         scriptedFaults = new ScriptedFaults(world);
         world.trace().watch(event -> {
-            MachineProcess paused = event.kind().equals("pause") ? lastProcess((int) event.subject()) : null;
+            MachineProcess paused = event.is(EventKind.PAUSE) ? lastProcess((int) event.subject()) : null;
             if (paused != null) {
                 paused.threads.recordInterruption();
             }

@@ -6,9 +6,11 @@ import dev.ariadne.sim.disk.DiskFile;
 import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.file.FileActivities;
+import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.ActivityLog;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.KeptData;
 import dev.ariadne.sim.world.Origin;
 import dev.ariadne.sim.world.World;
@@ -16,7 +18,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -79,7 +80,7 @@ final class PowerLossComparison {
         if (old == null || event.subject() != machine) {
             return;
         }
-        if (event.kind().equals("start")) {
+        if (event.is(EventKind.START)) {
             before = null;
         } else if (event.isPowerLoss()) {
             SimDisk left = disk.fork();
@@ -96,7 +97,7 @@ final class PowerLossComparison {
                 throw new UncheckedIOException(e);
             }
         }
-        if (keeper != null && List.of("crash", "halt", "power-loss").contains(event.kind())) {
+        if (keeper != null && event.isAnyOf(EventKind.CRASH, EventKind.HALT, EventKind.POWER_LOSS)) {
             keeper.flush(old);
             before = disk.fork();
         }
@@ -111,7 +112,7 @@ final class PowerLossComparison {
             Attributes is = leftEntries.get(path);
             boolean isFile = was.kind() == Attributes.Kind.FILE;
             if (is == null || is.id() != was.id()) {
-                String state = is == null ? "missing" : "reverted";
+                String state = is == null ? Activity.MISSING : Activity.REVERTED;
                 record(Kind.LOST_NAME, path, was.id(), 0, isFile ? was.size() : 0, state);
             } else if (isFile) {
                 compare(path, old.open(path, 0), left.open(path, 0));
@@ -119,7 +120,7 @@ final class PowerLossComparison {
         }
         leftEntries.forEach((path, is) -> {
             if (!oldEntries.containsKey(path)) {
-                record(Kind.LOST_NAME, path, is.id(), 0, 0, "reappeared");
+                record(Kind.LOST_NAME, path, is.id(), 0, 0, Activity.REAPPEARED);
             }
         });
     }

@@ -7,6 +7,7 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -35,7 +36,7 @@ public final class FaultDescription {
             List<String> hit = chronicle.events().stream()
                     .filter(event -> event.time() == timed.at() && chronicle.isMachine(event.subject()))
                     .filter(event ->
-                            event.kind().equals("crash") || event.kind().equals("power-loss"))
+                            event.isAnyOf(EventKind.CRASH, EventKind.POWER_LOSS))
                     .map(event -> chronicle.nameOf(event.subject()))
                     .distinct()
                     .toList();

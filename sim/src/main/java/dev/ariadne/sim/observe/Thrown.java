@@ -23,6 +23,9 @@ public final class Thrown {
     public final long time;
     public final int thread;
 
+    /** The simple name of the exception's class. */
+    public final String type;
+
     /** The simple name of the exception's class, followed by its message. */
     public final String description;
 
@@ -37,10 +40,11 @@ public final class Thrown {
     /** The last catch clause of the user's code that caught the exception. */
     public @Nullable SourceLine handler;
 
-    public Thrown(int activity, long time, int thread, String description) {
+    public Thrown(int activity, long time, int thread, String type, String description) {
         this.activity = activity;
         this.time = time;
         this.thread = thread;
+        this.type = type;
         this.description = description;
     }
 }

@@ -2,11 +2,13 @@ package dev.ariadne.sim.process;
 
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Verify.verify;
+import static dev.ariadne.sim.world.Event.BOOTED;
 
 import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.network.Receiver;
 import dev.ariadne.sim.world.Cursor;
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.EventQueue;
 import dev.ariadne.sim.world.MovableEvent;
 import dev.ariadne.sim.world.Timer;
@@ -92,7 +94,7 @@ final class Incarnation implements ThreadedHost, Receiver {
         Booted running = result;
         Throwable failure = cause;
         restOfBoot = () -> {
-            notes.into(supervisor.world.trace(), "boot", id(), failure == null ? "done" : "failed");
+            notes.into(supervisor.world.trace(), EventKind.BOOT.label(), id(), failure == null ? BOOTED : "failed");
             if (failure != null) {
                 supervisor.ended(this, failure);
             } else if (running != null) {
@@ -397,7 +399,7 @@ final class Incarnation implements ThreadedHost, Receiver {
         } finally {
             Cursor.Notes notes = cursor.close();
             atAnywhere(notes.end(), () -> {
-                notes.into(trace(), "disk", id(), "thread");
+                notes.into(trace(), EventKind.DISK.label(), id(), "thread");
                 dispatch("disk", whenOver);
             });
         }
@@ -461,7 +463,7 @@ final class Incarnation implements ThreadedHost, Receiver {
         Runnable first = timers.removeFirst();
         if (first instanceof Timer timer && timer.isPending()) {
             supervisor.timersRung++;
-            dispatch("timer", timer);
+            dispatch(EventKind.TIMER.label(), timer);
         }
         setAlarm();
     }

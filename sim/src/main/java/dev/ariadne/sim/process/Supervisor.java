@@ -9,6 +9,8 @@ import dev.ariadne.sim.disk.SimDisk;
 import dev.ariadne.sim.network.Receiver;
 import dev.ariadne.sim.network.SimNetwork;
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Mixer;
 import dev.ariadne.sim.world.World;
 import java.util.Collection;
@@ -118,7 +120,7 @@ public final class Supervisor {
         SimProcess process = process(id);
         checkArgument(process.current == null, "process %s is not down", id);
         Incarnation incarnation = new Incarnation(this, process, process.nextIncarnation());
-        record("start", incarnation, 0, "");
+        record(EventKind.START, incarnation, "");
         process.disk().attach(incarnation.cursor, incarnation.draws("disk.latency"));
         process.current = incarnation;
         incarnation.boot();
@@ -130,8 +132,10 @@ public final class Supervisor {
         Incarnation incarnation = process.current;
         if (incarnation != null) {
             end(incarnation, crash);
-            record("crash", incarnation, process.disk().digest(), crash.name());
-            process.disk().lostLast().forEach(what -> world.trace().tell(world.now(), "lost", id, id, what));
+            Event.Lifecycle ended =
+                    new Event.Lifecycle(incarnation.incarnation(), crash.name(), crash == Crash.POWER_FAILURE);
+            world.trace().recordLifecycle(world.now(), EventKind.CRASH, id, process.disk().digest(), ended);
+            process.disk().lostLast().forEach(what -> world.trace().tell(world.now(), EventKind.LOST, id, id, what));
             listener.crashed(process, crash);
         } else if (crash == Crash.POWER_FAILURE) {
             losePower(process);
@@ -152,7 +156,7 @@ public final class Supervisor {
     public void pause(int id) {
         Incarnation incarnation = process(id).current;
         if (incarnation != null) {
-            record("pause", incarnation, 0, "");
+            record(EventKind.PAUSE, incarnation, "");
             incarnation.pause();
         }
     }
@@ -161,7 +165,7 @@ public final class Supervisor {
     public void resume(int id) {
         Incarnation incarnation = process(id).current;
         if (incarnation != null && incarnation.isPaused()) {
-            record("resume", incarnation, 0, "");
+            record(EventKind.RESUME, incarnation, "");
             incarnation.resume();
         }
     }
@@ -242,13 +246,13 @@ public final class Supervisor {
     void ended(Incarnation incarnation, Throwable cause) {
         end(incarnation, Crash.PROCESS_KILL);
         if (cause instanceof HaltError) {
-            record("halt", incarnation, 0, text(cause));
+            record(EventKind.HALT, incarnation, text(cause));
             listener.halted(incarnation.process, text(cause));
         } else if (incarnation.booted() == null) {
-            record("boot-fail", incarnation, 0, text(cause));
+            record(EventKind.BOOT_FAIL, incarnation, text(cause));
             listener.bootFailed(incarnation.process, cause);
         } else {
-            record("fail", incarnation, 0, text(cause));
+            record(EventKind.FAIL, incarnation, text(cause));
             listener.failed(incarnation.process, cause);
         }
     }
@@ -270,7 +274,7 @@ public final class Supervisor {
         network.unregister(process.id());
         int starts = process.incarnations() - process.incarnationsBeforeEpisode;
         process.disk().crash(world.now(), Crash.POWER_FAILURE, world.draws("disk.crash.down", process.id(), starts));
-        world.trace().tell(world.now(), "power-loss", process.id(), process.id(), "while down");
+        world.trace().tell(world.now(), EventKind.POWER_LOSS, process.id(), process.id(), "while down");
     }
 
     private void clockChanged(SimProcess process, String kind, long value) {
@@ -281,9 +285,9 @@ public final class Supervisor {
         }
     }
 
-    private void record(String kind, Incarnation incarnation, long digest, String label) {
-        int id = incarnation.id();
-        world.trace().record(world.now(), kind, id, id, digest, "#" + incarnation.incarnation() + " " + label);
+    private void record(EventKind kind, Incarnation incarnation, String reason) {
+        Event.Lifecycle value = new Event.Lifecycle(incarnation.incarnation(), reason, false);
+        world.trace().recordLifecycle(world.now(), kind, incarnation.id(), 0, value);
     }
 
     private static String text(Throwable cause) {

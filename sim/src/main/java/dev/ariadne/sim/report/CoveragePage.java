@@ -6,6 +6,7 @@ import dev.ariadne.sim.search.OmittedSteps.Omitted;
 import dev.ariadne.sim.search.SweepCoverage.Report;
 import dev.ariadne.sim.search.SweepCoverage.StepReport;
 import dev.ariadne.sim.text.Quantities;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,10 +45,13 @@ public final class CoveragePage {
                     + " has begun at least once: <span class=all>all</span><span class=some>some</span><span class=none>none</span></p>\n";
 
     /** The lines that have labels, by the package and name of their file. */
-    private final Map<String, Map<Integer, Line>> files = new TreeMap<>();
+    private final Map<FileName, Map<Integer, Line>> files =
+            new TreeMap<>(Comparator.comparing(file -> file.packageName() + "/" + file.name()));
 
     private final Line ofLibraries = new Line();
     private final StringBuilder body = new StringBuilder();
+
+    private record FileName(String packageName, String name) {}
 
     private static final class Line {
         /** The numbers of tried steps and of all steps, by the name of the fault. */
@@ -97,7 +101,8 @@ public final class CoveragePage {
 
     private Line lineOf(StackTraceElement frame) {
         String name = frame.getClassName();
-        String file = name.substring(0, Math.max(0, name.lastIndexOf('.'))) + "/" + frame.getFileName();
+        FileName file = new FileName(
+                name.substring(0, Math.max(0, name.lastIndexOf('.'))), String.valueOf(frame.getFileName()));
         return files.computeIfAbsent(file, any -> new TreeMap<>())
                 .computeIfAbsent(frame.getLineNumber(), any -> new Line());
     }
@@ -119,13 +124,10 @@ public final class CoveragePage {
         page.addList("<h2>Tolerated</h2>\n", tolerated);
         page.addList("<h2>Not covered</h2>\n", summary.gapLines());
         page.body.append(report.steps().isEmpty() ? "" : LEGEND);
-        page.files.forEach((file, lines) -> {
-            String name = file.substring(file.indexOf('/') + 1);
-            page.addFile(
-                    sources.find(file.substring(0, file.indexOf('/')), name)
-                            .orElse(new SourceFile(name + " (source not found)", List.of())),
-                    lines);
-        });
+        page.files.forEach((file, lines) -> page.addFile(
+                sources.find(file.packageName(), file.name())
+                        .orElse(new SourceFile(file.name() + " (source not found)", List.of())),
+                lines));
         if (!page.ofLibraries.faults.isEmpty()) {
             page.body.append(
                     "<h2>Steps without a caller in your code</h2>\n<p>" + page.ofLibraries.labels() + "</p>\n");

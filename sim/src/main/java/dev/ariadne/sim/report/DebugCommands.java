@@ -8,6 +8,8 @@ import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.world.Activity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Writes the commands of a report that stop a replay in a debugger. */
 final class DebugCommands {
@@ -36,6 +38,7 @@ final class DebugCommands {
         String atFailure = stopAtFailure(replay);
         StringBuilder file = new StringBuilder();
         List<String> names = new ArrayList<>();
+        Set<String> lines = new TreeSet<>();
         for (Activity event : events) {
             file.append("# ")
                     .append(EventStop.describe(event, traced.chronicle()).replace('\n', ' '))
@@ -44,7 +47,7 @@ final class DebugCommands {
             String line = event.origin().line();
             if (names.size() < EVENTS_SHOWN
                     && !line.isEmpty()
-                    && names.stream().noneMatch(name -> name.endsWith("(" + line + ")"))) {
+                    && lines.add(line)) {
                 names.add(EventStop.nameOf(event) + " (" + line + ")");
             }
         }

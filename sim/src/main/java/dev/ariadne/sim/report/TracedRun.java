@@ -19,6 +19,7 @@ import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.workload.Reference;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,9 +49,17 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
      * @param lines receives the trace
      */
     public static TracedRun of(Runner runner, long seed, @Nullable Plan plan, Consumer<String> lines) {
+        return of(runner, seed, plan, lines, event -> {});
+    }
+
+    /** Also passes each event to a watcher while the run is in progress. */
+    public static TracedRun of(
+            Runner runner, long seed, @Nullable Plan plan, Consumer<String> lines, Consumer<Event> watcher) {
         Chronicle chronicle = new Chronicle();
         DebuggedJvm.watch(chronicle);
-        RunResult result = runner.runTraced(seed, plan, new Trace(lines, chronicle));
+        Trace trace = new Trace(lines, chronicle);
+        trace.watch(watcher);
+        RunResult result = runner.runTraced(seed, plan, trace);
         Sim sim = result.sim();
         boolean hasFailed = sim != null && result.failure() != null;
         String invariant = hasFailed ? runner.invariant(result.violation().check()) : "";

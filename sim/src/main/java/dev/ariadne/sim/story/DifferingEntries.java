@@ -1,23 +1,27 @@
 package dev.ariadne.sim.story;
 
+import dev.ariadne.sim.story.TimelineEntry.ActivityKey;
+import dev.ariadne.sim.story.TimelineEntry.EventKey;
+import dev.ariadne.sim.story.TimelineEntry.Key;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The first entries in which two runs differ. Each is the key of a {@link Timeline.Entry}, or zero if its run has no such entry.
+ * The first entries in which two runs differ. A key is null if its run has no such entry.
  *
  * <p>Runs with machines are compared by their programs' activities, regardless of time, because the simulator's events differ as soon as a
  * packet is delayed.
  */
-record DifferingEntries(int first, int second) {
-    static final DifferingEntries NONE = new DifferingEntries(0, 0);
+record DifferingEntries(@Nullable Key first, @Nullable Key second) {
+    static final DifferingEntries NONE = new DifferingEntries(null, null);
 
     static DifferingEntries of(Chronicle one, Chronicle other) {
         if (one.activities().isEmpty() || other.activities().isEmpty()) {
             int number = Arrays.mismatch(one.events().toArray(), other.events().toArray()) + 1;
-            return new DifferingEntries(number, number);
+            return number == 0 ? NONE : new DifferingEntries(new EventKey(number), new EventKey(number));
         }
         List<Activity> left = comparable(one);
         List<Activity> right = comparable(other);
@@ -44,7 +48,7 @@ record DifferingEntries(int first, int second) {
                 && one.origin().line().equals(other.origin().line());
     }
 
-    private static int keyAt(List<Activity> activities, int index) {
-        return index < activities.size() ? -activities.get(index).number() : 0;
+    private static @Nullable Key keyAt(List<Activity> activities, int index) {
+        return index < activities.size() ? new ActivityKey(activities.get(index).number()) : null;
     }
 }

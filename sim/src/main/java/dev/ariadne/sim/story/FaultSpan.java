@@ -3,6 +3,7 @@ package dev.ariadne.sim.story;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,11 +19,11 @@ record FaultSpan(Event event, Fault fault, long endNanos) {
     static List<FaultSpan> allOf(Chronicle chronicle) {
         TreeSet<Long> heals = new TreeSet<>(List.of(Long.MAX_VALUE));
         chronicle.events().stream()
-                .filter(event -> event.kind().equals("heal"))
+                .filter(event -> event.is(EventKind.HEAL))
                 .forEach(event -> heals.add(event.time()));
         List<FaultSpan> spans = new ArrayList<>();
         for (Event event : chronicle.events()) {
-            if (event.kind().equals("nemesis") && event.value() instanceof Fault fault) {
+            if (event.is(EventKind.NEMESIS) && event.value() instanceof Fault fault) {
                 long untilHealed = Objects.requireNonNull(heals.ceiling(event.time())) - event.time();
                 spans.add(new FaultSpan(
                         event, fault, event.time() + Math.min(fault.duration().orElse(0), untilHealed)));

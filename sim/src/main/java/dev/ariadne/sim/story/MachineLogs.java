@@ -1,8 +1,10 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -10,9 +12,9 @@ import java.util.TreeMap;
 
 /** Builds a log for each machine of a traced run: what its programs printed, and when they started and ended. */
 public final class MachineLogs {
-    private static final ImmutableSet<String> PRINTED = ImmutableSet.of("out", "err");
-    private static final ImmutableSet<String> LIFECYCLE = ImmutableSet.of(
-            "start", "crash", "lost", "halt", "fail", "boot-fail", "power-loss", "pause", "resume", "uncaught", "exit");
+    private static final ImmutableSet<EventKind> PRINTED = Sets.immutableEnumSet(EventKind.OUT, EventKind.ERR);
+    private static final ImmutableSet<EventKind> LIFECYCLE = Sets.immutableEnumSet(
+            EventKind.START, EventKind.CRASH, EventKind.LOST, EventKind.HALT, EventKind.FAIL, EventKind.BOOT_FAIL, EventKind.POWER_LOSS, EventKind.PAUSE, EventKind.RESUME, EventKind.UNCAUGHT, EventKind.EXIT);
 
     private MachineLogs() {}
 
@@ -21,8 +23,8 @@ public final class MachineLogs {
         Sentences sentences = new Sentences(chronicle::nameOf);
         Map<Long, StringBuilder> logs = new TreeMap<>();
         for (Event event : chronicle.events()) {
-            boolean isPrinted = PRINTED.contains(event.kind());
-            if (isPrinted || LIFECYCLE.contains(event.kind())) {
+            boolean isPrinted = PRINTED.contains(event.type());
+            if (isPrinted || LIFECYCLE.contains(event.type())) {
                 logs.computeIfAbsent(event.subject(), any -> new StringBuilder())
                         .append(String.format(
                                 Locale.ROOT,

@@ -5,11 +5,14 @@ import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.cause.SideBySide;
 import dev.ariadne.sim.cause.SourceFile;
+import dev.ariadne.sim.story.TimelineEntry.EventKey;
+import dev.ariadne.sim.story.TimelineEntry.OfActivity;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -175,7 +178,7 @@ public final class Page {
     }
 
     private String violation(Event end) {
-        String detail = end.text().substring(end.text().indexOf(": ") + 1).strip();
+        String detail = end.failedCheck().detail().strip();
         String text = hasPrograms() ? detail : Quantities.millis(end.time()) + " ms  " + end.text();
         return String.join("\n", Abbreviation.of(text));
     }
@@ -222,7 +225,7 @@ public final class Page {
 
     /** Returns the template without the lines that this page does not need. Such a line begins with a comment that names its condition. */
     private String body() {
-        boolean hasRoles = run.events().stream().anyMatch(event -> event.kind().equals("role"));
+        boolean hasRoles = run.events().stream().anyMatch(event -> event.is(EventKind.ROLE));
         Map<String, Boolean> conditions = ImmutableMap.of(
                 "raft",
                 hasRoles,
@@ -252,7 +255,7 @@ public final class Page {
         if (comparison != null) {
             Chronicle other = comparison.other;
             Timeline second = other.activities().isEmpty()
-                    ? Timeline.of(other, List.of(), OTHER_FAILED, 0)
+                    ? Timeline.of(other, List.of(), OTHER_FAILED, null)
                     : ProgramTimeline.around(other, divergence.second(), OTHER_FAILED);
             timelines.add(second);
             otherElement = json("other", new RunData(other, second).json(divergence.second()));
@@ -270,13 +273,12 @@ public final class Page {
     private Map<Integer, String> debugCommands(Timeline timeline, RunData columns) {
         Map<Integer, String> commands = new LinkedHashMap<>();
         if (stopAt != null) {
-            for (int key : timeline.steps().keySet()) {
-                if (key < 0) {
-                    commands.put(
-                            columns.index(key), stopAt.apply(run.activities().get(-key - 1)));
+            for (TimelineEntry entry : timeline.entries()) {
+                if (entry instanceof OfActivity step && timeline.steps().containsKey(step.key())) {
+                    commands.put(columns.index(step.key()), stopAt.apply(step.activity()));
                 }
             }
-            run.violation().ifPresent(end -> commands.put(columns.index(end.number()), stopAtFailure));
+            run.violation().ifPresent(end -> commands.put(columns.index(new EventKey(end.number())), stopAtFailure));
         }
         return commands;
     }

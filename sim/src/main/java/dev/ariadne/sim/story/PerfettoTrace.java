@@ -1,10 +1,14 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
-import dev.ariadne.sim.story.Timeline.Entry;
+import dev.ariadne.sim.story.TimelineEntry.ActivityKey;
+import dev.ariadne.sim.story.TimelineEntry.Key;
+import dev.ariadne.sim.story.TimelineEntry.OfEvent;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,18 +26,18 @@ public final class PerfettoTrace {
 
     private static final int NAME_MAX = 120;
 
-    /** The state that each kind of entry begins. */
-    private static final ImmutableMap<String, String> STATES = ImmutableMap.of(
-            "start", "up",
-            "resume", "up",
-            "pause", "paused",
-            "crash", "down",
-            "fail", "down",
-            "boot-fail", "down",
-            "halt", "ended");
+    /** The state that each kind of event begins. */
+    private static final ImmutableMap<EventKind, String> STATES = ImmutableMap.of(
+            EventKind.START, "up",
+            EventKind.RESUME, "up",
+            EventKind.PAUSE, "paused",
+            EventKind.CRASH, "down",
+            EventKind.FAIL, "down",
+            EventKind.BOOT_FAIL, "down",
+            EventKind.HALT, "ended");
 
     private final Chronicle chronicle;
-    private final List<Entry> entries;
+    private final List<TimelineEntry> entries;
     private final long endNanos;
     private final List<String> events = new ArrayList<>();
 
@@ -46,7 +50,7 @@ public final class PerfettoTrace {
     private PerfettoTrace(Chronicle chronicle, Timeline timeline) {
         this.chronicle = chronicle;
         entries = timeline.entries().stream()
-                .sorted(Comparator.comparingLong(Entry::time))
+                .sorted(Comparator.comparingLong(TimelineEntry::time))
                 .toList();
         endNanos = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).time();
     }
@@ -57,7 +61,7 @@ public final class PerfettoTrace {
      * @param title describes the violation
      */
     public static String of(Chronicle chronicle, List<Activity> reported, String title) {
-        PerfettoTrace trace = new PerfettoTrace(chronicle, Timeline.of(chronicle, reported, title, 0));
+        PerfettoTrace trace = new PerfettoTrace(chronicle, Timeline.of(chronicle, reported, title, null));
         trace.addFaults();
         trace.addStates();
         trace.addEntries();
@@ -84,10 +88,11 @@ public final class PerfettoTrace {
     }
 
     private void addStates() {
-        Map<Long, Entry> current = new LinkedHashMap<>();
-        for (Entry entry : entries) {
-            Entry before =
-                    entry.key() > 0 && STATES.containsKey(entry.kind()) ? current.put(entry.subject(), entry) : null;
+        Map<Long, Event> current = new LinkedHashMap<>();
+        for (TimelineEntry entry : entries) {
+            Event before = entry instanceof OfEvent shown && STATES.containsKey(shown.event().type())
+                    ? current.put(shown.subject(), shown.event())
+                    : null;
             if (before != null) {
                 addState(before, entry.time());
             }
@@ -95,54 +100,58 @@ public final class PerfettoTrace {
         current.values().forEach(last -> addState(last, endNanos));
     }
 
-    private void addState(Entry first, long end) {
+    private void addState(Event first, long end) {
         add(slice(
                 new Track(first.subject(), "(state)"),
                 "state",
-                STATES.getOrDefault(first.kind(), ""),
+                STATES.getOrDefault(first.type(), ""),
                 first.time(),
                 end));
     }
 
     private void addEntries() {
         // A flow has one end, so it leads to the first read of a message that is read in parts.
-        Map<Integer, Integer> arrivals = new LinkedHashMap<>();
-        Map<Integer, Entry> sends = new LinkedHashMap<>();
-        for (Entry entry : entries) {
-            Entry send = entry.kind().equals("arrive") ? sends.get(entry.cause()) : null;
+        Map<Key, Key> arrivals = new LinkedHashMap<>();
+        Map<Key, TimelineEntry> sends = new LinkedHashMap<>();
+        for (TimelineEntry entry : entries) {
+            TimelineEntry send = entry.isArrival() ? sends.get(entry.cause()) : null;
             if (send != null && send.subject() == entry.subject() && send.object() == entry.object()) {
                 arrivals.putIfAbsent(send.key(), entry.key());
-            } else if (entry.kind().equals("send")) {
+            } else if (entry.isSend()) {
                 sends.put(entry.key(), entry);
             }
         }
-        for (Entry entry : entries) {
-            if (entry.kind().equals("nemesis")) {
+        for (TimelineEntry entry : entries) {
+            if (entry.isEvent(EventKind.NEMESIS)) {
                 continue;
             }
-            long subject = entry.kind().equals("arrive") ? entry.object() : entry.subject();
-            Track track = new Track(subject, entry.thread().isEmpty() ? "(events)" : entry.thread());
+            long subject = entry.isArrival() ? entry.object() : entry.subject();
+            String thread = entry.origin().thread();
+            Track track = new Track(subject, thread.isEmpty() ? "(events)" : thread);
             String name = Abbreviation.middle(entry.text(), NAME_MAX);
-            Map<String, Object> slice = slice(track, entry.kind(), name, entry.time(), entry.time());
+            Map<String, Object> slice = slice(track, entry.style(), name, entry.time(), entry.time());
             Map<String, String> arguments = new LinkedHashMap<>();
             if (!name.equals(entry.text())) {
                 arguments.put("text", entry.text());
             }
-            if (!entry.source().isEmpty()) {
-                arguments.put("source", entry.source());
+            String source = entry.source();
+            if (!source.isEmpty()) {
+                arguments.put("source", source);
             }
             slice.put("args", arguments);
+            Key cause = entry.cause();
             if (arrivals.containsKey(entry.key())) {
                 slice.putAll(ImmutableMap.of("bind_id", flowId(entry.key()), "flow_out", true));
-            } else if (arrivals.getOrDefault(entry.cause(), 0) == entry.key()) {
-                slice.putAll(ImmutableMap.of("bind_id", flowId(entry.cause()), "flow_in", true));
+            } else if (cause != null && entry.key().equals(arrivals.get(cause))) {
+                slice.putAll(ImmutableMap.of("bind_id", flowId(cause), "flow_in", true));
             }
             add(slice);
         }
     }
 
-    private static String flowId(int key) {
-        return "0x" + Integer.toHexString(key);
+    /** The flows of events and of activities share one range of IDs, so they count from its opposite ends. */
+    private static String flowId(Key key) {
+        return "0x" + Integer.toHexString(key instanceof ActivityKey ? -key.number() : key.number());
     }
 
     private Map<String, Object> slice(Track track, String category, String name, long startNanos, long stopNanos) {

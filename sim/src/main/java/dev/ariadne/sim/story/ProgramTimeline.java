@@ -1,31 +1,36 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.ScriptedFault;
-import dev.ariadne.sim.story.Timeline.Entry;
+import dev.ariadne.sim.story.TimelineEntry.ActivityKey;
+import dev.ariadne.sim.story.TimelineEntry.EventKey;
+import dev.ariadne.sim.story.TimelineEntry.Key;
+import dev.ariadne.sim.story.TimelineEntry.OfActivity;
+import dev.ariadne.sim.story.TimelineEntry.OfEvent;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
-import dev.ariadne.sim.world.Origin;
+import dev.ariadne.sim.world.EventKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the timeline of a run with machines. It shows what the programs did, instead of the packets and disk jobs that simulate it. */
 final class ProgramTimeline {
     /** The kinds of simulator events that are shown for machines, because no activity of a program represents them. */
-    private static final ImmutableSet<String> SHOWN =
-            ImmutableSet.of("start", "crash", "halt", "fail", "boot-fail", "pause", "resume", "power-loss", "role");
+    private static final ImmutableSet<EventKind> SHOWN =
+            Sets.immutableEnumSet(EventKind.START, EventKind.CRASH, EventKind.HALT, EventKind.FAIL, EventKind.BOOT_FAIL, EventKind.PAUSE, EventKind.RESUME, EventKind.POWER_LOSS, EventKind.ROLE);
 
     /** The number of activities of a run that is shown for comparison. */
     static final int COMPARED_MAX = 20_000;
@@ -47,61 +52,70 @@ final class ProgramTimeline {
     private ProgramTimeline(Chronicle chronicle) {
         this.chronicle = chronicle;
         chronicle.events().stream()
-                .filter(event -> event.kind().equals("start") || event.kind().equals("crash"))
+                .filter(event -> event.isAnyOf(EventKind.START, EventKind.CRASH))
                 .forEach(event -> startsAndCrashes
                         .computeIfAbsent(event.subject(), any -> new TreeMap<>())
                         .put(event.time(), event));
     }
 
     /** See {@link Timeline#of}. */
-    static Timeline of(Chronicle chronicle, List<Activity> reported, String title, int keptKey) {
+    static Timeline of(Chronicle chronicle, List<Activity> reported, String title, @Nullable Key keptKey) {
         ProgramTimeline timeline = new ProgramTimeline(chronicle);
         List<Activity> key = timeline.keyActivities(reported);
-        Set<Integer> kept = new TreeSet<>(List.of(-keptKey));
-        key.forEach(activity -> kept.add(activity.number()));
-        List<Activity> shown = Timeline.limit(chronicle.activities(), activity -> kept.contains(activity.number()));
+        Set<Key> kept = new LinkedHashSet<>(Stream.ofNullable(keptKey).toList());
+        key.forEach(activity -> kept.add(keyOf(activity)));
+        List<Activity> shown = Timeline.limit(chronicle.activities(), activity -> kept.contains(keyOf(activity)));
         return timeline.build(shown, key, keptKey, title);
     }
 
     /** Returns the timeline of a run that is shown for comparison. It has only the activities around the first one that differs. */
-    static Timeline around(Chronicle chronicle, int differenceKey, String title) {
+    static Timeline around(Chronicle chronicle, @Nullable Key differenceKey, String title) {
         List<Activity> all = chronicle.activities();
-        int centre = differenceKey < 0 ? -differenceKey - 1 : all.size();
+        int centre = differenceKey instanceof ActivityKey activity ? activity.number() - 1 : all.size();
         int from = Math.max(0, Math.min(centre - COMPARED_MAX / 2, all.size() - COMPARED_MAX));
         List<Activity> shown = all.subList(from, Math.min(all.size(), from + COMPARED_MAX));
         return new ProgramTimeline(chronicle).build(shown, List.of(), differenceKey, title);
     }
 
-    private Timeline build(List<Activity> activities, List<Activity> keyActivities, int keptKey, String title) {
+    private Timeline build(List<Activity> activities, List<Activity> keyActivities, @Nullable Key keptKey, String title) {
         Sentences sentences = new Sentences(chronicle::nameOf);
-        List<Entry> entries = new ArrayList<>();
-        TreeSet<Integer> keys = new TreeSet<>();
-        keyActivities.forEach(activity -> keys.add(-activity.number()));
-        activities.stream()
-                .filter(activity ->
-                        keys.contains(-activity.number()) || -activity.number() == keptKey || !isNormalExit(activity))
-                .forEach(activity -> entries.add(entry(activity)));
+        List<TimelineEntry> entries = new ArrayList<>();
+        Set<Key> keys = new LinkedHashSet<>();
+        keyActivities.forEach(activity -> keys.add(keyOf(activity)));
+        for (Activity activity : activities) {
+            Key key = keyOf(activity);
+            // A normal exit needs no entry, because the machine's lane already shows it.
+            if (!activity.isNormalExit() || keys.contains(key) || key.equals(keptKey)) {
+                entries.add(entry(activity));
+            }
+        }
         List<Event> events = chronicle.events().stream().filter(this::isShown).toList();
-        keyEvents(events).forEach(event -> keys.add(event.number()));
+        keyEvents(events).forEach(event -> keys.add(new EventKey(event.number())));
         for (Event event : Timeline.limit(events, Chronicle::isChange)) {
             entries.add(
-                    switch (event.kind()) {
-                        case "violation" -> global(event, title);
-                        case "nemesis" -> global(event, "FAULT " + describeFault(event, chronicle));
-                        default -> Entry.of(event, sentences);
+                    switch (event.type()) {
+                        case VIOLATION -> global(event, title);
+                        case NEMESIS -> global(event, "FAULT " + describeFault(event, chronicle));
+                        default -> new OfEvent(event, sentences.what(event));
                     });
         }
-        entries.sort(Comparator.comparingLong(Entry::time).thenComparingInt(ProgramTimeline::rank));
-        Map<Integer, List<Integer>> steps = new LinkedHashMap<>();
+        entries.sort(Comparator.comparingLong(TimelineEntry::time).thenComparingInt(ProgramTimeline::rank));
+        Map<Key, List<Key>> steps = new LinkedHashMap<>();
         entries.stream()
                 .filter(entry -> keys.contains(entry.key()))
                 .forEach(entry ->
-                        steps.put(entry.key(), keys.contains(entry.cause()) ? List.of(entry.cause()) : List.of()));
+                        steps.put(entry.key(), Stream.ofNullable(entry.cause()).filter(keys::contains).toList()));
         return new Timeline(entries, steps);
     }
 
-    private static Entry global(Event event, String text) {
-        return new Entry(event.number(), 0, event.time(), event.kind(), 0, 0, text, "", "");
+    private static Key keyOf(Activity activity) {
+        return new ActivityKey(activity.number());
+    }
+
+    /** Shows an event above the lanes, and without its cause. */
+    private static TimelineEntry global(Event event, String text) {
+        return new OfEvent(
+                new Event(event.number(), 0, event.time(), event.kind(), 0, 0, event.text(), event.value()), text);
     }
 
     static String describeFault(Event event, Chronicle chronicle) {
@@ -109,20 +123,19 @@ final class ProgramTimeline {
     }
 
     /** Orders the entries of one instant: faults and their effects, then activities, then the end of the process and of the run. */
-    private static int rank(Entry entry) {
-        if (entry.kind().equals("violation")) {
-            return 3;
+    private static int rank(TimelineEntry entry) {
+        if (!(entry instanceof OfEvent shown)) {
+            return 1;
         }
-        return entry.key() < 0 ? 1 : List.of("halt", "fail").contains(entry.kind()) ? 2 : 0;
-    }
-
-    /** Returns whether an activity is a normal exit. It needs no entry, because the machine's lane already shows it. */
-    private static boolean isNormalExit(Activity activity) {
-        return activity.kind() == Activity.Kind.EXIT && activity.target().equals("0");
+        return switch (shown.event().type()) {
+            case VIOLATION -> 3;
+            case HALT, FAIL -> 2;
+            default -> 0;
+        };
     }
 
     private boolean isShown(Event event) {
-        return SHOWN.contains(event.kind())
+        return SHOWN.contains(event.type())
                 || event.subject() == 0
                 || (!chronicle.isMachine(event.subject())
                         && (event.isOfMessage() || Chronicle.isChange(event)));
@@ -167,34 +180,32 @@ final class ProgramTimeline {
 
     /** A scripted fault has no event of its own, so the crash or pause that it causes represents it. */
     private static boolean isFault(Event event, List<ScriptedFault> scripted) {
-        return event.kind().equals("nemesis")
-                || (List.of("crash", "pause").contains(event.kind())
+        return event.is(EventKind.NEMESIS)
+                || (event.isAnyOf(EventKind.CRASH, EventKind.PAUSE)
                         && scripted.stream()
                                 .anyMatch(fault -> fault.time() == event.time() && fault.machine() == event.subject()));
     }
 
-    private Entry entry(Activity activity) {
-        int key = -activity.number();
+    private TimelineEntry entry(Activity activity) {
         String text = Abbreviation.middle(describe(activity), TEXT_MAX);
-        String source = source(activity.origin());
-        String thread = activity.origin().thread();
-        String kind = kind(activity.kind());
-        int machine = activity.machine();
-        int peer = activity.peer();
-        if (kind.equals("arrive")) {
-            TreeMap<Long, Activity> stream = sent.get(new Sender(peer, machine, activity.id()));
-            Map.Entry<Long, Activity> origin = stream == null ? null : stream.floorEntry(activity.position());
-            int cause = origin == null ? 0 : -origin.getValue().number();
-            return new Entry(key, cause, activity.time(), kind, peer, machine, text, source, thread);
-        } else if (kind.equals("send")) {
-            sent.computeIfAbsent(new Sender(machine, peer, activity.id()), any -> new TreeMap<>())
-                    .put(activity.position(), activity);
-            return new Entry(key, 0, activity.time(), kind, machine, peer, text, source, thread);
-        }
         Event crash = crashDuring(activity);
-        return crash == null
-                ? new Entry(key, 0, activity.time(), kind, machine, 0, text, source, thread)
-                : new Entry(key, 0, crash.time(), kind, machine, 0, "interrupted: " + text, source, thread);
+        if (crash != null) {
+            return new OfActivity(activity, null, crash.time(), "interrupted: " + text);
+        }
+        Key cause = activity.kind() == Activity.Kind.RECEIVE ? sendOf(activity) : null;
+        TimelineEntry entry = new OfActivity(activity, cause, activity.time(), text);
+        if (entry.isSend()) {
+            sent.computeIfAbsent(new Sender(activity.machine(), activity.peer(), activity.id()), any -> new TreeMap<>())
+                    .put(activity.position(), activity);
+        }
+        return entry;
+    }
+
+    /** Returns the activity that sent the first of the received bytes, or null if the timeline does not show it. */
+    private @Nullable Key sendOf(Activity received) {
+        TreeMap<Long, Activity> stream = sent.get(new Sender(received.peer(), received.machine(), received.id()));
+        Map.Entry<Long, Activity> send = stream == null ? null : stream.floorEntry(received.position());
+        return send == null ? null : keyOf(send.getValue());
     }
 
     /** Returns the crash that interrupted a file operation, or null. The operation's own time is the time at which it would have completed. */
@@ -203,45 +214,16 @@ final class ProgramTimeline {
         if (changes == null
                 || changes.containsKey(activity.time())
                 || activity.kind().category() != Activity.Category.FILE
-                || kind(activity.kind()).equals("lost")) {
+                || activity.kind().isLoss()) {
             return null;
         }
         Map.Entry<Long, Event> last = changes.lowerEntry(activity.time());
-        return last != null && last.getValue().kind().equals("crash") ? last.getValue() : null;
+        return last != null && last.getValue().is(EventKind.CRASH) ? last.getValue() : null;
     }
 
     /** A lane displays only the start of a text, so a statement or its result is placed before the address. */
     private String describe(Activity activity) {
-        String full = activity.description();
-        return chronicle.isDecoded(activity)
-                ? activity.text() + " (" + full.substring(0, full.indexOf(',')) + ")"
-                : full;
-    }
-
-    /** Returns the name by which the page's script chooses a track and a symbol. */
-    private static String kind(Activity.Kind kind) {
-        return switch (kind) {
-            case REQUEST, RESPONSE -> "send";
-            case RECEIVE -> "arrive";
-            case WRITE, TRUNCATE, RENAME, DELETE, CREATE -> "write";
-            case SYNC -> "sync";
-            case LOST_DATA, LEFT_EMPTY, LOST_NAME, LOST_BUFFER -> "lost";
-            case TIMEOUT -> "timeout";
-            default ->
-                switch (kind.category()) {
-                    case FILE, NETWORK, LOG, PROCESS -> kind.category().name().toLowerCase(Locale.ROOT);
-                    default -> "thread";
-                };
-        };
-    }
-
-    /** Returns the source line and the thread, followed by one line for each caller. */
-    private static String source(Origin origin) {
-        StringBuilder text = new StringBuilder(origin.toString());
-        origin.frames().stream()
-                .skip(1)
-                .forEach(frame -> text.append("\ncalled from ").append(Origin.line(frame)));
-        return text.toString();
+        return chronicle.isDecoded(activity) ? activity.text() + " (" + activity.action() + ")" : activity.description();
     }
 
     private static <T> List<T> last(List<T> all, int count) {

@@ -2,9 +2,11 @@ package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.nemesis.Fault;
-import dev.ariadne.sim.story.Timeline.Entry;
+import dev.ariadne.sim.story.TimelineEntry.EventKey;
+import dev.ariadne.sim.story.TimelineEntry.Key;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Converts a run into the JSON that the page's script reads. Entries are stored in columns, and each distinct text is stored once. */
 final class RunData {
@@ -23,7 +26,7 @@ final class RunData {
     private final boolean hasPrograms;
 
     /** The index of each entry, by its key. */
-    private final Map<Integer, Integer> indexes = new LinkedHashMap<>();
+    private final Map<Key, Integer> indexes = new LinkedHashMap<>();
 
     private final Map<Long, Integer> lanes = new LinkedHashMap<>();
     private final Map<String, Integer> kinds = new LinkedHashMap<>();
@@ -34,7 +37,7 @@ final class RunData {
         hasPrograms = !chronicle.activities().isEmpty();
         this.timeline = timeline;
         TreeSet<Long> all = new TreeSet<>();
-        for (Entry entry : timeline.entries()) {
+        for (TimelineEntry entry : timeline.entries()) {
             indexes.put(entry.key(), indexes.size());
             all.add(entry.subject());
             all.add(entry.object());
@@ -50,9 +53,9 @@ final class RunData {
         return !hasPrograms && (name.startsWith("client ") || name.equals("operator"));
     }
 
-    /** @param difference the key of the first entry in which another run differs, or zero */
-    Map<String, Object> json(int difference) {
-        List<Entry> entries = timeline.entries();
+    /** @param difference the key of the first entry in which another run differs, or null */
+    Map<String, Object> json(@Nullable Key difference) {
+        List<TimelineEntry> entries = timeline.entries();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("programs", hasPrograms);
         json.put("lanes", lanes.keySet().stream().map(this::lane).toList());
@@ -62,7 +65,7 @@ final class RunData {
                         .mapToObj(i -> entries.get(i).time()
                                 - (i == 0 ? 0 : entries.get(i - 1).time()))
                         .toList());
-        json.put("k", column(entry -> number(kinds, entry.kind())));
+        json.put("k", column(entry -> number(kinds, entry.style())));
         json.put("s", column(entry -> lanes.getOrDefault(entry.subject(), -1)));
         json.put("o", column(entry -> lanes.getOrDefault(entry.object(), -1)));
         json.put("c", column(entry -> index(entry.cause()) + 1));
@@ -80,17 +83,17 @@ final class RunData {
                         .toList());
         json.put(
                 "violation",
-                chronicle.violation().map(end -> index(end.number())).orElse(-1));
+                chronicle.violation().map(end -> index(new EventKey(end.number()))).orElse(-1));
         json.put("difference", index(difference));
         return json;
     }
 
-    private List<Integer> column(Function<Entry, Integer> value) {
+    private List<Integer> column(Function<TimelineEntry, Integer> value) {
         return timeline.entries().stream().map(value).toList();
     }
 
     /** Returns the position of an entry in the columns, or -1 if it is not shown. */
-    int index(int key) {
+    int index(@Nullable Key key) {
         return indexes.getOrDefault(key, -1);
     }
 
@@ -107,7 +110,7 @@ final class RunData {
         List<Object> spans = new ArrayList<>();
         for (FaultSpan span : FaultSpan.allOf(chronicle)) {
             Event event = span.event();
-            spans.add(List.of(event.time(), span.endNanos(), lanesOf(span), index(event.number())));
+            spans.add(List.of(event.time(), span.endNanos(), lanesOf(span), index(new EventKey(event.number()))));
         }
         return spans;
     }
@@ -120,7 +123,7 @@ final class RunData {
                 .forEach(affected::add);
         if (hasPrograms && span.fault() instanceof Fault.PowerLoss) { // a power loss does not hit the clients
             timeline.entries().stream()
-                    .filter(entry -> entry.kind().equals("crash")
+                    .filter(entry -> entry.isEvent(EventKind.CRASH)
                             && entry.time() == span.event().time())
                     .forEach(entry -> affected.add(lanes.get(entry.subject())));
         }

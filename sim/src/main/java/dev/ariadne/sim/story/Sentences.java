@@ -18,7 +18,6 @@ public final class Sentences {
     private static final Pattern REDUNDANT =
             Pattern.compile("(?:^|(?<=, ))(?:from=\\d+|to=\\d+|\\w+=false|\\w+=null)(?:, |$)");
 
-    private static final Pattern INCARNATION = Pattern.compile("^#\\d+ ");
     private static final Pattern IS_TRUE = Pattern.compile("(\\w+)=true");
     private static final Pattern UNCHANGED = Pattern.compile(" [a-z-]+=(?:0|0\\.0|false)(?= |$)");
 
@@ -45,38 +44,36 @@ public final class Sentences {
     /** Returns a short description of an event. */
     public String what(Event event) {
         String text = brief(event.text());
-        return switch (event.kind()) {
-            case "nemesis" -> "FAULT " + FaultDescription.of(event, fault -> FaultDescription.of(fault, names));
-            case "arrive" -> text;
-            case "send" -> "sent: " + text;
-            case "cut" -> "cut off: " + text;
-            case "lose" -> "lost: " + text;
-            case "hold" -> "held back: " + text;
-            case "reset" -> "lost by a reset: " + text;
-            case "overflow" -> "dropped by a full link: " + text;
-            case "nobody" -> "receiver is down: " + text;
-            case "crash" -> event.text().contains("POWER") ? "loses power" : "is killed";
-            case "power-loss" -> "loses power while it is down";
-            case "lost" -> "lost from " + event.text();
-            case "start" ->
-                event.text().startsWith("#1 ")
-                        ? "starts"
-                        : "restarts, incarnation " + event.text().substring(1).strip();
-            case "boot" -> event.text().equals("done") ? "is up" : "fails to start";
-            case "role", "note", "heal", "out", "err" -> text;
-            case "pause" -> "is paused";
-            case "resume" -> "resumes";
-            case "halt" -> "stops: " + INCARNATION.matcher(event.text()).replaceFirst("");
-            case "fail" -> "fails: " + INCARNATION.matcher(event.text()).replaceFirst("");
-            case "boot-fail" ->
-                "fails to start: " + INCARNATION.matcher(event.text()).replaceFirst("");
-            case "invoke" -> "requests: " + text;
-            case "outcome" -> "receives: " + text;
-            case "write" -> "writes " + event.text();
-            case "sync" -> "syncs " + event.text();
-            case "undone" -> "undone by the crash: " + event.text();
-            case "timer" -> "a timer fires";
-            case "violation" -> "BROKEN " + event.text().replaceFirst("(?s):.*", "");
+        return switch (event.type()) {
+            case NEMESIS -> "FAULT " + FaultDescription.of(event, fault -> FaultDescription.of(fault, names));
+            case ARRIVE -> text;
+            case SEND -> "sent: " + text;
+            case CUT -> "cut off: " + text;
+            case LOSE -> "lost: " + text;
+            case HOLD -> "held back: " + text;
+            case RESET -> "lost by a reset: " + text;
+            case OVERFLOW -> "dropped by a full link: " + text;
+            case NOBODY -> "receiver is down: " + text;
+            case CRASH -> event.isPowerLoss() ? "loses power" : "is killed";
+            case POWER_LOSS -> "loses power while it is down";
+            case LOST -> "lost from " + event.text();
+            case START ->
+                event.isFirstStart() ? "starts" : "restarts, incarnation " + event.lifecycle().incarnation();
+            case BOOT -> event.text().equals(Event.BOOTED) ? "is up" : "fails to start";
+            case ROLE, NOTE, HEAL, OUT, ERR -> text;
+            case PAUSE -> "is paused";
+            case RESUME -> "resumes";
+            case HALT -> "stops: " + event.lifecycle().reason();
+            case FAIL -> "fails: " + event.lifecycle().reason();
+            case BOOT_FAIL ->
+                "fails to start: " + event.lifecycle().reason();
+            case INVOKE -> "requests: " + text;
+            case OUTCOME -> "receives: " + text;
+            case WRITE -> "writes " + event.text();
+            case SYNC -> "syncs " + event.text();
+            case UNDONE -> "undone by the crash: " + event.text();
+            case TIMER -> "a timer fires";
+            case VIOLATION -> "BROKEN " + event.failedCheck().name();
             default -> event.kind() + (text.isEmpty() ? "" : " " + text);
         };
     }

@@ -3,8 +3,10 @@ package dev.ariadne.sim.story;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,13 +29,11 @@ public final class Slice {
     /** A run with more faults has not been shrunk, so most of its faults are irrelevant. */
     private static final int FAULTS_MAX = 8;
 
-    private static final String FAULT = "nemesis";
-
     /** State changes that do not depend on the previous state. */
-    private static final ImmutableSet<String> EXTERNAL = ImmutableSet.of(FAULT, "crash", "pause", "resume", "heal");
+    private static final ImmutableSet<EventKind> EXTERNAL = Sets.immutableEnumSet(EventKind.NEMESIS, EventKind.CRASH, EventKind.PAUSE, EventKind.RESUME, EventKind.HEAL);
 
-    private static final ImmutableSet<String> SILENT = ImmutableSet.of("send", "timer");
-    private static final ImmutableSet<String> UNDELIVERED = ImmutableSet.of("cut", "lose", "hold", "reset", "overflow");
+    private static final ImmutableSet<EventKind> SILENT = Sets.immutableEnumSet(EventKind.SEND, EventKind.TIMER);
+    private static final ImmutableSet<EventKind> UNDELIVERED = Sets.immutableEnumSet(EventKind.CUT, EventKind.LOSE, EventKind.HOLD, EventKind.RESET, EventKind.OVERFLOW);
 
     private final List<Event> events;
     private final Event end;
@@ -103,10 +103,10 @@ public final class Slice {
             changeBefore[event.number()] = last.getOrDefault(event.subject(), 0);
             if (Chronicle.isChange(event) && !isPartOf(event, last.getOrDefault(event.subject(), 0))) {
                 last.put(event.subject(), event.number());
-                boolean isElsewhere = event.subject() != where && event.subject() != 0 && !isFirstStart(event);
+                boolean isElsewhere = event.subject() != where && event.subject() != 0 && !event.isFirstStart();
                 changeElsewhere = isElsewhere ? event.number() : changeElsewhere;
             }
-            if (event.kind().equals("sync") && event.subject() == where) {
+            if (event.is(EventKind.SYNC) && event.subject() == where) {
                 syncBefore = event.number();
             }
         }
@@ -117,11 +117,11 @@ public final class Slice {
 
     /** Returns whether a role event only repeats the previous role, or states the role in which a process has just started. */
     private boolean isPartOf(Event event, int change) {
-        if (change == 0 || !event.kind().equals("role")) {
+        if (change == 0 || !event.is(EventKind.ROLE)) {
             return false;
         }
         Event before = event(change);
-        return (before.kind().equals("start") && before.time() == event.time())
+        return (before.is(EventKind.START) && before.time() == event.time())
                 || before.text().equals(event.text());
     }
 
@@ -161,31 +161,27 @@ public final class Slice {
         if (event.number() == end.number()) {
             found.add(changeBefore[event.number()]);
             found.add(syncBefore);
-        } else if (Chronicle.isChange(event) && !EXTERNAL.contains(event.kind())) {
+        } else if (Chronicle.isChange(event) && !EXTERNAL.contains(event.type())) {
             found.add(changeBefore[event.number()]);
         }
         found.remove(0);
         found.remove(event.number());
-        found.removeIf(number -> isFirstStart(event(number)));
+        // A first start explains nothing, since every process has one.
+        found.removeIf(number -> event(number).isFirstStart());
         return List.copyOf(found);
-    }
-
-    /** Returns whether an event is a process's first start. That explains nothing, since every process has one. */
-    private static boolean isFirstStart(Event event) {
-        return event.kind().equals("start") && event.text().startsWith("#1 ");
     }
 
     /** Returns the cause of an event, skipping sends and timers. */
     private int origin(Event event) {
         int number = event.cause();
-        while (number > 0 && SILENT.contains(event(number).kind())) {
+        while (number > 0 && SILENT.contains(event(number).type())) {
             number = event(number).cause();
         }
         return number > 0 && isPartOf(event(number), changeBefore[number]) ? changeBefore[number] : number;
     }
 
     private Stream<Event> faults() {
-        return events.stream().filter(event -> event.kind().equals(FAULT) && event.number() < end.number());
+        return events.stream().filter(event -> event.is(EventKind.NEMESIS) && event.number() < end.number());
     }
 
     /** Adds the faults that are not among the causes, each with its last effect. */
@@ -209,8 +205,8 @@ public final class Slice {
     private void addOutcome(Event fault) {
         for (int number = end.number() - 1; number > fault.number(); number--) {
             Event event = event(number);
-            boolean isOutcome = event.cause() == fault.number() && !event.kind().equals(FAULT);
-            if (isOutcome || UNDELIVERED.contains(event.kind())) {
+            boolean isOutcome = event.cause() == fault.number() && !event.is(EventKind.NEMESIS);
+            if (isOutcome || UNDELIVERED.contains(event.type())) {
                 causes.putIfAbsent(number, List.of(fault.number()));
                 return;
             }
@@ -232,7 +228,7 @@ public final class Slice {
         long where = subjectOfEnd();
         for (Event event : events) {
             boolean isOfEnd = event.subject() == where || end.subject() == 0;
-            if (event.kind().equals("lost") && isOfEnd && causes.containsKey(event.cause())) {
+            if (event.is(EventKind.LOST) && isOfEnd && causes.containsKey(event.cause())) {
                 causes.put(event.number(), List.of(event.cause()));
             }
         }

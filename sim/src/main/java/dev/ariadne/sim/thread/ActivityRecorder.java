@@ -10,6 +10,7 @@ import dev.ariadne.sim.world.Activity.Category;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.ActivityLog;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Origin;
 import dev.ariadne.sim.world.ProtocolDecoder;
 import java.time.Instant;
@@ -49,7 +50,7 @@ public final class ActivityRecorder implements ActivityLog {
         }
 
         void onEvent(Event event) {
-            if (event.subject() == machine && event.kind().equals("pause")) {
+            if (event.subject() == machine && event.is(EventKind.PAUSE)) {
                 start = event.time();
             }
         }

@@ -129,7 +129,7 @@ final class PathRecorder {
             activity = host.trace()
                     .add(host.worldNow(), host.id(), origin, Activity.Kind.EXCEPTION, "", 0, 0, 0, 0, description);
         }
-        Thrown record = new Thrown(activity, host.worldNow(), thread.number(), description);
+        Thrown record = new Thrown(activity, host.worldNow(), thread.number(), typeOf(thrown), description);
         record.lines.add(line);
         path.exceptions().add(record);
         tracked.addFirst(new Tracked(thrown, record));
@@ -142,8 +142,11 @@ final class PathRecorder {
     /** Returns the simple name of an exception's class and its message, without running the program's code. */
     static String describe(Throwable thrown) {
         String message = TraceHooks.messageOf(thrown);
-        String type = thrown.getClass().getName().replaceFirst(".*[.$]", "");
-        return message == null ? type : type + ": " + message;
+        return message == null ? typeOf(thrown) : typeOf(thrown) + ": " + message;
+    }
+
+    private static String typeOf(Throwable thrown) {
+        return thrown.getClass().getName().replaceFirst(".*[.$]", "");
     }
 
     /** Returns the record of an exception or of one of its causes. */

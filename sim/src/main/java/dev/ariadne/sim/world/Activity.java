@@ -33,6 +33,18 @@ public record Activity(
     /** A healthy disk or network responds much sooner than this. */
     public static final long LONG_WAIT_NANOS = 50_000_000;
 
+    /** The text of a {@link Kind#DISCONNECT} that is not an error. */
+    public static final String END_OF_STREAM = "end of stream";
+
+    /** The text of a {@link Kind#LOST_NAME} whose file no longer exists. */
+    public static final String MISSING = "missing";
+
+    /** The text of a {@link Kind#LOST_NAME} whose path refers to an older file again. */
+    public static final String REVERTED = "reverted";
+
+    /** The text of a {@link Kind#LOST_NAME} whose file had been deleted. */
+    public static final String REAPPEARED = "reappeared";
+
     /** The groups of activities. */
     public enum Category {
         FILE,
@@ -64,7 +76,7 @@ public record Activity(
         LOST_DATA(Category.FILE, "lost unsynced data of"),
         /** A power loss discarded data of a file, and left that file empty. */
         LEFT_EMPTY(Category.FILE, "left empty"),
-        /** A power loss undid a change of a directory entry. The text says whether the file is "missing", "reverted" or "reappeared". */
+        /** A power loss undid a change of a directory entry. The text is {@link #MISSING}, {@link #REVERTED} or {@link #REAPPEARED}. */
         LOST_NAME(Category.FILE, "lost an unsynced directory update, so"),
         /** The process ended while one of its own buffers still held unwritten data for a file. The origin is where the buffer was created. */
         LOST_BUFFER(Category.FILE, "lost buffered data of"),
@@ -134,10 +146,33 @@ public record Activity(
             return this == STEP || this == HOLD || this == SPURIOUS_WAKE_UP;
         }
 
+        /** Returns whether activities of this kind describe what a crash has discarded. */
+        public boolean isLoss() {
+            return this == LOST_DATA || this == LEFT_EMPTY || this == LOST_NAME || this == LOST_BUFFER;
+        }
+
         /** Returns whether activities of this kind change something outside the process: they send data or change a file. */
         public boolean isEffect() {
             return this == REQUEST || this == RESPONSE || this == WRITE || this == RENAME || this == DELETE;
         }
+    }
+
+    public boolean isEndOfStream() {
+        return kind == Kind.DISCONNECT && text.equals(END_OF_STREAM);
+    }
+
+    public boolean isNormalExit() {
+        return kind == Kind.EXIT && target.equals("0");
+    }
+
+    /** Returns a copy with another target and text, for a shorter description. */
+    public Activity showing(String shownTarget, String shownText) {
+        return new Activity(number, time, machine, origin, kind, shownTarget, peer, id, position, bytes, shownText);
+    }
+
+    /** Describes only the kind and the target, such as {@code write notes.txt}. */
+    public String action() {
+        return target.isEmpty() ? kind.phrase : kind.phrase + " " + target;
     }
 
     /** Describes the activity without its time, machine and origin, such as {@code write notes.txt, 7 bytes: "note 1\n"}. */
@@ -147,14 +182,14 @@ public record Activity(
         } else if (kind.isOfSchedule()) {
             return (kind.phrase + " " + text).strip();
         }
-        String start = target.isEmpty() ? kind.phrase : kind.phrase + " " + target;
+        String start = action();
         if (kind == Kind.RENAME) {
             return start + " to " + text;
         } else if (kind == Kind.LOST_NAME) {
             return start
                     + switch (text) {
-                        case "missing" -> " is missing";
-                        case "reverted" -> " has older contents";
+                        case MISSING -> " is missing";
+                        case REVERTED -> " has older contents";
                         default -> " exists again";
                     };
         } else if (bytes > 0) {

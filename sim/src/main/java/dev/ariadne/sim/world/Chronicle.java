@@ -2,7 +2,6 @@ package dev.ariadne.sim.world;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -24,24 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Chronicle {
-    /** The kinds of events that change the state of a process. */
-    private static final ImmutableSet<String> CHANGES = ImmutableSet.of(
-            "nemesis",
-            "start",
-            "crash",
-            "halt",
-            "fail",
-            "boot-fail",
-            "pause",
-            "resume",
-            "role",
-            "heal",
-            "uncaught",
-            "exit");
-
-    /** The kinds of events with which a task of the world can begin. */
-    private static final ImmutableSet<String> BEGINNINGS = ImmutableSet.of("arrive", "timer", "invoke");
-
     private final int eventsMax;
     private final List<Event> events = new ArrayList<>();
 
@@ -86,7 +67,7 @@ public final class Chronicle {
 
     /** Returns whether an event changes the state of a process. */
     public static boolean isChange(Event event) {
-        return CHANGES.contains(event.kind());
+        return event.type().isChange();
     }
 
     /** Returns the events in chronological order, except that the disk calls of a job appear when the job ends. */
@@ -146,7 +127,7 @@ public final class Chronicle {
     /** Returns the event that describes the failure of the run, if it failed. */
     public Optional<Event> violation() {
         for (int i = events.size() - 1; i >= 0; i--) {
-            if (events.get(i).kind().equals("violation")) {
+            if (events.get(i).is(EventKind.VIOLATION)) {
                 return Optional.of(events.get(i));
             }
         }
@@ -185,16 +166,16 @@ public final class Chronicle {
         }
         int why = change != null && change.subject() == subject ? change.number() : cause;
         Event event = add(new Event(events.size() + 1, why, time, kind, subject, object, text, value));
-        if (CHANGES.contains(kind)) {
+        if (isChange(event)) {
             change = event;
-        } else if (BEGINNINGS.contains(kind)) {
+        } else if (event.type().beginsTask()) {
             cause = event.number();
             change = null;
         }
     }
 
     void mark(long time, String kind, long subject) {
-        if (kind.equals("timer")) {
+        if (EventKind.of(kind) == EventKind.TIMER) {
             ringing = new Event(events.size() + 1, cause, time, kind, subject, subject, "");
         }
     }

@@ -80,7 +80,7 @@ public final class Cursor {
         public void tellUntil(long time, Trace trace, long subject) {
             for (Line line : lines) {
                 if (line.time() <= time) {
-                    trace.tell(line.time(), "undone", subject, subject, line.kind() + " " + line.text());
+                    trace.tell(line.time(), EventKind.UNDONE, subject, subject, line.kind() + " " + line.text());
                 }
             }
         }

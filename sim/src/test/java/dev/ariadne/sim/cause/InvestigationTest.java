@@ -69,7 +69,7 @@ class InvestigationTest {
             request(trace, 7, true);
             add(trace, 12, SERVER, Kind.LOG, "err", 0, "WARN negative balance");
             add(trace, 13, SERVER, Kind.LOG, "err", 0, "INFO reconnected");
-            trace.tell(20 * MILLI, "violation", 0, 0, "Test: wrong balance");
+            trace.tellViolation(20 * MILLI, 0, "Test", "wrong balance");
         }
         return chronicle;
     }
@@ -136,7 +136,7 @@ class InvestigationTest {
             add(trace, millis, SERVER, kind, "orders.db", 1, "order");
             add(trace, millis, SERVER, kind, "stats.db", 2, "count");
         }
-        trace.tell(20 * MILLI, "violation", 0, 0, "Test: wrong balance");
+        trace.tellViolation(20 * MILLI, 0, "Test", "wrong balance");
         TimedFault loss = new TimedFault(2 * MILLI, new Fault.Crash(SERVER, Crash.POWER_FAILURE, MILLI));
         for (String file : List.of("orders.db", "stats.db")) {
             assertThat(investigate(failing, loss, fault -> true, kept -> kept.covers("/" + file))

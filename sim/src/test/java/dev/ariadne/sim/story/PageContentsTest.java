@@ -12,6 +12,8 @@ import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Origin;
 import dev.ariadne.sim.world.Trace;
 import java.io.ByteArrayInputStream;
@@ -96,7 +98,7 @@ class PageContentsTest {
     @Test
     void only_key_activities_and_the_failure_have_debug_commands() throws IOException {
         IntStream.range(0, 3).forEach(time -> log(trace, time, at("shop", 1), "x"));
-        trace.tell(9, "violation", 0, 0, "Test: failed");
+        trace.tellViolation(9, 0, "Test", "failed");
         Page page = new Page("", "", chronicle);
         List<Activity> key = chronicle.activities().subList(1, 2);
         page.withFindings(List.of(new Section(Section.Kind.HISTORY, "History:", List.of("x"), key)), Optional.empty());
@@ -115,19 +117,38 @@ class PageContentsTest {
     }
 
     @Test
+    void colon_in_the_name_of_a_check_does_not_split_it() {
+        log(trace, 1, at("shop", 1), "x");
+        trace.tellViolation(9, 0, "cart: total", "is 3");
+        assertThat(new Sentences(chronicle::nameOf).what(chronicle.violation().orElseThrow()))
+                .isEqualTo("BROKEN cart: total");
+        assertThat(new Page("", "", chronicle).html()).contains("\"broken\">is 3<");
+    }
+
+    @Test
+    void events_that_a_test_records_keep_their_kinds_and_may_have_any_text() throws IOException {
+        trace.record(1, "checkout", 1, 1, 0, "cart 7");
+        trace.record(2, "start", 1, 1, 0, "");
+        assertThat(chronicle.events()).extracting(Event::type).containsExactly(EventKind.OTHER, EventKind.START);
+        JsonNode run = element(new Page("", "", chronicle), "data").get("run");
+        assertThat(run.get("kinds")).map(JsonNode::asText).containsExactly("checkout", "start");
+        assertThat(run.get("texts")).map(JsonNode::asText).containsExactly("checkout cart 7", "starts");
+    }
+
+    @Test
     void scripted_crash_is_a_key_event() throws IOException {
         log(trace, 1, at("shop", 1), "x");
         trace.tell(2, "crash", 2, 2, "");
         trace.attach(new ScriptedFault(1, 5, 1, "crash of shop"));
         trace.tell(5, "crash", 1, 1, "");
-        trace.tell(9, "violation", 0, 0, "Test: failed");
+        trace.tellViolation(9, 0, "Test", "failed");
         Page page = new Page("", "", chronicle);
         assertThat(element(page, "data").at("/run/slice").toString()).isEqualTo("[0,2,3]");
     }
 
     @Test
     void file_operation_that_a_crash_interrupted_is_shown_at_the_crash() throws IOException {
-        trace.tell(0, "start", 1, 1, "#1 ");
+        trace.recordLifecycle(0, EventKind.START, 1, 0, new Event.Lifecycle(1, "", false));
         trace.add(9, 1, at("shop", 1), Kind.SYNC, "data", 0, 1, 0, 0, "");
         trace.tell(5, "crash", 1, 1, "");
         JsonNode run = element(new Page("", "", chronicle), "data").get("run");
@@ -156,14 +177,14 @@ class PageContentsTest {
     void perfetto_trace_has_processes_threads_faults_and_flows() throws IOException {
         trace.name(1, "app");
         trace.name(2, "db");
-        trace.tell(0, "start", 2, 2, "#1 ");
+        trace.recordLifecycle(0, EventKind.START, 2, 0, new Event.Lifecycle(1, "", false));
         trace.add(1_500, 1, at("shop", 7), Kind.REQUEST, "db:80", 2, 9, 0, 2, "hi");
         trace.add(2_000, 2, at("shop", 8), Kind.RECEIVE, "app:1", 1, 9, 0, 1, "h");
         trace.add(2_100, 2, at("shop", 8), Kind.RECEIVE, "app:1", 1, 9, 1, 1, "i");
         trace.recordValue(3_000, "nemesis", "a pause", new Fault.Pause(2, 4_000));
         trace.tell(3_000, "pause", 2, 2, "");
         trace.recordValue(5_000, "nemesis", "a pause", new Fault.Pause(1, 4_000));
-        trace.tell(8_000, "violation", 0, 0, "Test: failed");
+        trace.tellViolation(8_000, 0, "Test", "failed");
 
         List<JsonNode> events = new ArrayList<>();
         MAPPER.readTree(PerfettoTrace.of(chronicle, List.of(), "It failed"))

@@ -28,6 +28,7 @@ import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.shrink.PlanShrinker;
 import dev.ariadne.sim.shrink.RunBudget;
 import dev.ariadne.sim.shrink.Variants;
+import dev.ariadne.sim.world.Event;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -59,9 +60,6 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("UnusedVariable") // the engine reads some flags through Options
 public final class ReplayCommand extends BaseCommand implements Callable<Integer> {
-    /** The kinds of trace records that are printed. The trace file gets all kinds. */
-    private static final List<String> TOLD = List.of("nemesis", "crash", "halt", "fail", "boot-fail", "role", "heal");
-
     @Mixin
     private ScenarioChoice choice = new ScenarioChoice();
 
@@ -253,7 +251,6 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
     private TracedRun run(Runner runner, long number, @Nullable Plan given, PrintWriter out) throws IOException {
         try (BufferedWriter file = trace == null ? null : Files.newBufferedWriter(trace)) {
             Consumer<String> sink = line -> {
-                tell(line, out);
                 if (file != null) {
                     try {
                         file.write(line);
@@ -263,14 +260,15 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
                     }
                 }
             };
-            return TracedRun.of(runner, number, given, sink);
+            return TracedRun.of(runner, number, given, sink, event -> printIfMain(event, out));
         }
     }
 
-    private static void tell(String line, PrintWriter out) {
-        String[] words = line.split(" +", 4);
-        if (words.length > 2 && TOLD.contains(words[2])) {
-            out.println(line);
+    /** Prints only the main events. The trace file gets all events. */
+    private static void printIfMain(Event event, PrintWriter out) {
+        switch (event.type()) {
+            case NEMESIS, CRASH, HALT, FAIL, BOOT_FAIL, ROLE, HEAL -> out.println(event.line());
+            default -> {}
         }
     }
 

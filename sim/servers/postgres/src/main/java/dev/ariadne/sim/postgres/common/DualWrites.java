@@ -6,6 +6,7 @@ import dev.ariadne.sim.cause.DisputedValues;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -54,7 +55,7 @@ final class DualWrites implements CauseFinder {
     @Override
     public List<Cause> find(Chronicle chronicle) {
         List<Event> crashes = chronicle.events().stream()
-                .filter(event -> event.kind().equals("crash"))
+                .filter(event -> event.is(EventKind.CRASH))
                 .toList();
         if (crashes.isEmpty()) {
             return List.of();

@@ -8,6 +8,7 @@ import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.postgres.common.Transaction.Step;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
+import dev.ariadne.sim.world.EventKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -82,7 +83,7 @@ final class LostCommits implements CauseFinder {
             }
         }
         return chronicle.events().stream()
-                .filter(event -> event.kind().equals("crash") && event.subject() == request.machine())
+                .filter(event -> event.is(EventKind.CRASH) && event.subject() == request.machine())
                 .filter(event -> event.time() >= request.time())
                 .map(event -> new Outcome(event.time(), "crashed", null))
                 .findFirst()

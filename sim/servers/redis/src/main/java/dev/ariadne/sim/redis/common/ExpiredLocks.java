@@ -11,12 +11,12 @@ import dev.ariadne.sim.redis.common.Leases.Request;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.EventKind;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class ExpiredLocks implements CauseFinder {
     /** Bounds the work for a long run. The latest expiries are examined. */
     private static final int EXAMINED_MAX = 200;
-
-    private static final Set<String> PROCESS_EVENTS = Set.of("pause", "resume", "crash", "halt");
 
     private final int server;
     private final Leases leases;
@@ -45,7 +43,7 @@ public final class ExpiredLocks implements CauseFinder {
     @Override
     public List<Cause> find(Chronicle chronicle) {
         List<Event> events = chronicle.events().stream()
-                .filter(event -> PROCESS_EVENTS.contains(event.kind()))
+                .filter(event -> event.isAnyOf(EventKind.PAUSE, EventKind.RESUME, EventKind.CRASH, EventKind.HALT))
                 .toList();
         DisputedValues disputed = DisputedValues.of(chronicle);
         return leases.expired().stream()
@@ -67,7 +65,7 @@ public final class ExpiredLocks implements CauseFinder {
                 .toList();
         // It is correct for a lock to expire after its holder's process has ended.
         long holderEnd = ofHolder.stream()
-                .filter(event -> event.kind().equals("crash") || event.kind().equals("halt"))
+                .filter(event -> event.isAnyOf(EventKind.CRASH, EventKind.HALT))
                 .mapToLong(Event::time)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
@@ -153,9 +151,9 @@ public final class ExpiredLocks implements CauseFinder {
             if (event.subject() != machine) {
                 continue;
             }
-            if (event.kind().equals("pause")) {
+            if (event.is(EventKind.PAUSE)) {
                 start = start < 0 ? event.time() : start;
-            } else if (event.kind().equals("resume") && start >= 0 && start <= time && time <= event.time()) {
+            } else if (event.is(EventKind.RESUME) && start >= 0 && start <= time && time <= event.time()) {
                 return new Pause(start, event.time());
             } else {
                 start = -1;
