@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.linux.Linux;
-import dev.ariadne.sim.lockstep.Watchdog;
+import dev.ariadne.sim.linux.host.Watchdog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -6,7 +6,7 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.linux.Linux;
-import dev.ariadne.sim.lockstep.NativeCode;
+import dev.ariadne.sim.linux.host.NativeCode;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;

@@ -85,6 +85,7 @@ class ArchitectureTest {
                     "sim.agent.rewrite",
                     "sim.agent.probe",
                     "sim.agent.install",
+                    "sim.text",
                     "sim.world",
                     "sim.check",
                     "sim.network",
@@ -102,8 +103,8 @@ class ArchitectureTest {
                     "sim.nemesis",
                     "sim.workload",
                     "sim.search",
-                    "sim.story",
                     "sim.cause",
+                    "sim.story",
                     "sim.harness",
                     "sim.settings",
                     "sim.run",
@@ -320,6 +321,25 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.ariadne.sim.search..");
+
+    @ArchTest
+    static final ArchRule runs_and_their_settings_do_not_depend_on_rendering = noClasses()
+            .that(not(FORWARDER))
+            .and()
+            .resideInAnyPackage("dev.ariadne.sim.harness..", "dev.ariadne.sim.settings..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.ariadne.sim.story..");
+
+    @ArchTest
+    static final ArchRule the_name_of_an_events_kind_is_only_displayed = noClasses()
+            .that()
+            .haveNameNotMatching("dev\\.ariadne\\.sim\\.(world\\..*|debug\\.EventStop"
+                    + "|story\\.(Sentences|MachineLogs|ProgramTimeline|TimelineEntry\\$OfEvent))")
+            .should()
+            .accessTargetWhere(describe(
+                    "the target is Event.kind()",
+                    access -> access.getTarget().getFullName().equals("dev.ariadne.sim.world.Event.kind()")));
 
     @ArchTest
     static final ArchRule disk_does_not_depend_on_network = noClasses()
