@@ -14,8 +14,20 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Translates an operation into a request of the documented HTTP API, and the response into an outcome. */
-public record HttpCall(String method, String target, Bytes body) {
+/**
+ * Translates an operation into a request of the documented HTTP API, and the response into an outcome.
+ *
+ * @param headers further header lines, each with its line end
+ */
+public record HttpCall(String method, String target, String headers, Bytes body) {
+    public HttpCall(String method, String target, Bytes body) {
+        this(method, target, "", body);
+    }
+
+    public static HttpCall get(String target) {
+        return new HttpCall("GET", target, Bytes.EMPTY);
+    }
+
     public static HttpCall of(KvOperation operation) {
         if (operation instanceof KvOperation.Get get) {
             return onKey("GET", get.key(), Bytes.EMPTY);
@@ -53,7 +65,11 @@ public record HttpCall(String method, String target, Bytes body) {
     }
 
     public HttpCall with(String parameter) {
-        return new HttpCall(method, target + (target.contains("?") ? "&" : "?") + parameter, body);
+        return new HttpCall(method, target + (target.contains("?") ? "&" : "?") + parameter, headers, body);
+    }
+
+    public HttpCall withHeader(String name, String value) {
+        return new HttpCall(method, target, headers + name + ": " + value + "\r\n", body);
     }
 
     private static String encode(Bytes text) {

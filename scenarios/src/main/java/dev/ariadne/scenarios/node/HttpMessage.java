@@ -24,12 +24,15 @@ public record HttpMessage(String head, Bytes body) {
 
     /** Returns the value of a numeric header, or zero if the message lacks that header. */
     long number(String lowerCaseName) {
+        String value = header(lowerCaseName);
+        return value.isEmpty() ? 0 : Long.parseLong(value);
+    }
+
+    /** Returns the value of a header, or an empty string if the message lacks that header. */
+    public String header(String lowerCaseName) {
         int line = head.toLowerCase(Locale.ROOT).indexOf(LINE_END + lowerCaseName + ":");
         int value = head.indexOf(':', line) + 1;
-        return line < 0
-                ? 0
-                : Long.parseLong(
-                        head.substring(value, head.indexOf(LINE_END, value)).strip());
+        return line < 0 ? "" : head.substring(value, head.indexOf(LINE_END, value)).strip();
     }
 
     /** Returns the bytes of the message, with a header for the length of the body. */

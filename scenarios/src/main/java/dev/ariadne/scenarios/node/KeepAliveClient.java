@@ -45,7 +45,7 @@ public final class KeepAliveClient {
             this.machine = machine;
             this.then = then;
             String head = call.method() + " " + call.target() + " HTTP/1.1\r\nHost: " + NodeServers.host(machine);
-            request = new HttpMessage(head + "\r\n", call.body()).encode();
+            request = new HttpMessage(head + "\r\n" + call.headers(), call.body()).encode();
             deadline = sim.world().scheduleTimer(sim.world().now() + timeout.toNanos(), () -> fail("timeout"));
         }
 
@@ -66,7 +66,7 @@ public final class KeepAliveClient {
                     if (message.head().contains("connection: close")) {
                         disconnect(machine);
                     }
-                    finish(new Response(status, message.number("revision"), message.body()));
+                    finish(new Response(status, message.number("revision"), message.header("etag"), message.body()));
                     return;
                 }
             }

@@ -36,7 +36,9 @@ public final class NodeServers {
     private final List<Server> servers = new ArrayList<>();
 
     /** The winner of the election of each term. */
-    private final TreeMap<Long, Server> leaders = new TreeMap<>();
+    private final TreeMap<Long, Winner> leaders = new TreeMap<>();
+
+    private record Winner(int node, int machine) {}
 
     /** The nodes must be the first machines of the run. */
     public NodeServers(Sim sim, FaultTimeline faults, Counts counts) {
@@ -95,7 +97,13 @@ public final class NodeServers {
     public OptionalInt leader() {
         return leaders.isEmpty()
                 ? OptionalInt.empty()
-                : OptionalInt.of(leaders.lastEntry().getValue().machine.id());
+                : OptionalInt.of(leaders.lastEntry().getValue().machine);
+    }
+
+    /** Returns the ID of the node that has logged its election in the given term. */
+    public OptionalInt winnerOf(long term) {
+        Winner winner = leaders.get(term);
+        return winner == null ? OptionalInt.empty() : OptionalInt.of(winner.node);
     }
 
     /** Forgets the elections so far, because a new cluster counts its own terms. */
@@ -133,6 +141,7 @@ public final class NodeServers {
         private Membership membership = Membership.VOTER;
         private boolean knowsRemoval;
         private String lastLine = "";
+        private final ServerLog log = new ServerLog();
 
         private Server(Machine machine) {
             this.machine = machine;
@@ -171,6 +180,10 @@ public final class NodeServers {
             return runsSince(time) && replacedAt < time;
         }
 
+        public ServerLog log() {
+            return log;
+        }
+
         public String lastLine() {
             return lastLine;
         }
@@ -202,7 +215,8 @@ public final class NodeServers {
             machine.start();
         }
 
-        private int incarnation() {
+        /** Returns the number of processes that have started on the machine. */
+        public int incarnation() {
             return sim.supervisor().process(machine.id()).incarnations();
         }
 
@@ -212,9 +226,10 @@ public final class NodeServers {
                     !line.startsWith("\tat "),
                     () -> machine + " printed a stack trace: " + lastLine + " " + line.strip());
             lastLine = line.replaceFirst("^\\S+Z (\\w+) ariadne - ", "$1 ");
+            log.add(sim.world().now(), lastLine);
             Matcher elected = ELECTED.matcher(line);
             if (elected.find() && membership != Membership.IMPOSTOR) {
-                Server other = leaders.put(Long.valueOf(elected.group(1)), this);
+                Winner other = leaders.put(Long.valueOf(elected.group(1)), new Winner(id, machine.id()));
                 sim.always(
                         "ElectionSafety",
                         other == null,

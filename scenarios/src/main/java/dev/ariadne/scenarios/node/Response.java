@@ -13,14 +13,24 @@ import java.util.stream.Stream;
  *
  * @param status an HTTP status, {@link #NOT_SENT} or {@link #NONE}
  * @param revision the header {@code Revision}, or zero
+ * @param tag the header {@code ETag}, or an empty string
  * @param body the body, or the client's error message if no response arrived
  */
-public record Response(int status, long revision, Bytes body) {
+public record Response(int status, long revision, String tag, Bytes body) {
     /** The client could not connect. */
     public static final int NOT_SENT = 0;
 
     /** The request may have arrived, but no complete response did. */
     public static final int NONE = -1;
+
+    public Response(int status, long revision, Bytes body) {
+        this(status, revision, "", body);
+    }
+
+    /** Returns whether the request may have taken effect, or may still do so. */
+    public boolean isIndeterminate() {
+        return status == NONE || status == 504;
+    }
 
     public Map<?, ?> json() {
         return (Map<?, ?>) Objects.requireNonNull(new JsonParser(TextSource.of("response", body.toUtf8())).next());
@@ -38,7 +48,7 @@ public record Response(int status, long revision, Bytes body) {
     }
 
     /** Returns the objects in a field that holds an array. */
-    static Stream<Map<?, ?>> objects(Map<?, ?> object, String field) {
+    public static Stream<Map<?, ?>> objects(Map<?, ?> object, String field) {
         return ((List<?>) Objects.requireNonNull(object.get(field))).stream().map(element -> (Map<?, ?>) element);
     }
 

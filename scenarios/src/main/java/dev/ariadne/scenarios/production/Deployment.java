@@ -15,6 +15,7 @@ import dev.ariadne.scenarios.node.Response;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.sim.disk.Crash;
+import dev.ariadne.sim.disk.DiskFaults;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.JavaProgram;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,10 +47,13 @@ final class Deployment {
     static final Duration RETRY_PAUSE = Duration.ofMillis(200);
 
     /** Longer than the node's own timeout, so that few requests are abandoned. */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The number of the operator's client. The load's clients have lower numbers. */
+    /** The number of the operator's first client. The load's clients have lower numbers. */
     private static final int OPERATOR = 50;
+
+    /** Enough for two overlapping requests and the monitor. */
+    private static final int OPERATOR_CLIENTS = 3;
 
     /** Enough for a plan that replaces all members three times. */
     private static final int MACHINES_PER_NODE = 4;
@@ -61,6 +66,17 @@ final class Deployment {
     final Load load;
     final Recipes recipes = new Recipes(this);
     final Ballast ballast = new Ballast(this);
+    final Truth truth = new Truth(this);
+    final Signals signals = new Signals(this);
+    final Identifiers identifiers = new Identifiers(this);
+    final HandoverComparison handovers;
+    final boolean runsStore;
+
+    /** The copies from which a cluster has been restored, oldest first. */
+    final List<Restore.Saved> backups = new ArrayList<>();
+
+    /** The members to which the load balancer sends no requests. */
+    final List<Server> drained = new ArrayList<>();
 
     /** The nodes that the operator regards as members, and to which the clients send requests. */
     final List<Server> members = new ArrayList<>();
@@ -70,9 +86,11 @@ final class Deployment {
 
     private final Queue<Server> unused = new ArrayDeque<>();
     private final Class<?> program;
-    private final KeepAliveClient http;
+    private final List<KeepAliveClient> clients = new ArrayList<>();
 
-    Deployment(Sim sim, boolean runsStore, ProductionSettings settings, FaultTimeline faults, Counts counts) {
+    Deployment(Sim sim, boolean runsStore, ProductionSettings settings, FaultTimeline faults, HandoverComparison handovers, Counts counts) {
+        this.runsStore = runsStore;
+        this.handovers = handovers;
         this.sim = sim;
         this.settings = settings;
         this.counts = counts;
@@ -87,14 +105,21 @@ final class Deployment {
             }
         }
         forwardsWrites = runsStore || settings.commands() == ProductionSettings.Commands.EXECUTE;
-        load = new Load(sim, !runsStore && forwardsWrites, () -> machinesOf(members), counts);
-        http = new KeepAliveClient(sim, OPERATOR, "operator");
+        load = new Load(sim, !runsStore && forwardsWrites, this::receivers, identifiers::revisionIssued, counts);
+        for (int i = 0; i < OPERATOR_CLIENTS; i++) {
+            clients.add(new KeepAliveClient(sim, OPERATOR + i, "operator"));
+        }
         sim.nemesis().resolveWith(word -> word.equals(KvCluster.LEADER) ? servers.leader() : OptionalInt.empty());
         supervise();
     }
 
+    private List<Integer> receivers() {
+        return machinesOf(members.stream().filter(node -> !drained.contains(node)).toList());
+    }
+
     private void supervise() {
         servers.supervise();
+        truth.sample();
         load.check();
         sim.after(NodeServers.POLL, this::supervise);
     }
@@ -117,6 +142,10 @@ final class Deployment {
 
     Duration since(long time) {
         return Duration.ofNanos(now() - time);
+    }
+
+    void runUntil(long time) {
+        sim.runFor(Duration.ofNanos(Math.max(0, time - now())));
     }
 
     /** Evaluates a condition at short intervals until it holds, and fails the run after {@link #STEP_MAX}. */
@@ -164,8 +193,11 @@ final class Deployment {
     }
 
     Server anyFollower() {
-        List<Server> followers = others(leader());
-        return followers.get(draws.nextInt(followers.size()));
+        return any(others(leader()));
+    }
+
+    <T> T any(List<T> choices) {
+        return choices.get(draws.nextInt(choices.size()));
     }
 
     long elections() {
@@ -180,12 +212,23 @@ final class Deployment {
     }
 
     Response send(Server node, String method, String target, Bytes body, Duration timeout) {
+        return send(node, new HttpCall(method, target, body), timeout);
+    }
+
+    Response send(Server node, HttpCall call, Duration timeout) {
         List<Response> received = new ArrayList<>();
-        http.send(node.machine().id(), new HttpCall(method, target, body), timeout, received::add);
+        send(node, call, timeout, received::add);
         Simulator.of(sim).runUntil(() -> !received.isEmpty(), STEP_MAX);
-        Response response = received.get(0);
-        check("Reply", response.status() != 500, () -> method + " " + target + " got " + response);
-        return response;
+        return received.get(0);
+    }
+
+    /** Sends a request once, without waiting. */
+    void send(Server node, HttpCall call, Duration timeout, Consumer<Response> then) {
+        KeepAliveClient idle = clients.stream().filter(KeepAliveClient::isIdle).findFirst().orElseThrow();
+        idle.send(node.machine().id(), call, timeout, response -> {
+            check("Reply", response.status() != 500, () -> call.method() + " " + call.target() + " got " + response);
+            then.accept(response);
+        });
     }
 
     Response get(Server node, String target) {
@@ -206,6 +249,16 @@ final class Deployment {
         return responses.get(0);
     }
 
+    /** Repeats a write until it succeeds. The target may have parameters after the key. */
+    Response write(String target, Bytes value) {
+        return request("PUT", "/v1/kv/" + target, value, response -> response.status() == 204);
+    }
+
+    /** Repeats a linearizable read until it shows the value, or that the key is absent. */
+    Response read(String key) {
+        return request("GET", "/v1/kv/" + key, Bytes.EMPTY, read -> read.status() == 200 || read.status() == 404);
+    }
+
     /** Returns whether a node has applied the entry with the given revision. */
     boolean hasApplied(Server node, long revision) {
         Response status = get(node, "/v1/status");
@@ -222,6 +275,7 @@ final class Deployment {
                 .environment("ARIADNE_SNAPSHOT_ENTRIES", Integer.toString(settings.snapshotEntries()))
                 .environment(ReplicaServer.CHUNK_KIB, Integer.toString(settings.chunkKib()))
                 .environment(ReplicaServer.COMMANDS, settings.commands().name())
+                .environment(ReplicaServer.NO_HANDOVER, Boolean.toString(settings.handover() == ProductionSettings.Switch.OFF))
                 .environment(ReplicaServer.SESSIONS, Integer.toString(settings.sessions()));
         // Busy polling is expensive to simulate.
         launch(node, "node", "--insecure", "--poll-micros=0");
@@ -262,6 +316,10 @@ final class Deployment {
     void inject(Fault fault) {
         counts.add(Count.FAULTS, 1);
         sim.nemesis().schedule(List.of(new TimedFault(now(), fault)));
+    }
+
+    DiskFaults diskOf(Server node) {
+        return sim.supervisor().process(node.machine().id()).disk().faults();
     }
 
     /** Cuts a node off from the members, but not from the clients. */

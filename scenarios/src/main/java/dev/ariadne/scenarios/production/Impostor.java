@@ -20,7 +20,7 @@ final class Impostor {
             // A node may forward the write to the real cluster, which then has the key.
             cluster.check(
                     "SplitBrain",
-                    write.status() != 204 || isInCluster(cluster, write.revision()),
+                    write.status() != 204 || cluster.read("impostor").revision() >= write.revision(),
                     () -> node.machine() + ", " + description + ", acknowledged a write that the cluster does not have"
                             + ", although the members could reach it for "
                             + cluster.since(start).toMillis() + " ms");
@@ -29,13 +29,5 @@ final class Impostor {
         cluster.kill(node);
     }
 
-    private static boolean isInCluster(Deployment cluster, long revision) {
-        return cluster.request(
-                                "GET",
-                                "/v1/kv/impostor",
-                                Bytes.EMPTY,
-                                read -> read.status() == 200 || read.status() == 404)
-                        .revision()
-                >= revision;
-    }
+    
 }

@@ -2,6 +2,7 @@ package dev.ariadne.scenarios.production;
 
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation;
+import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.replica.RequestId;
 import dev.ariadne.scenarios.cluster.Knob;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -37,6 +39,7 @@ final class Load {
     private static final int WRITERS = 3;
 
     private static final int READERS = 4;
+    static final int CLIENTS = WRITERS + READERS;
     private static final Duration PACE = Duration.ofMillis(100);
 
     /** The CPU time of a seed is proportional to its operations, so a situation gets only the clients that it needs. */
@@ -71,6 +74,7 @@ final class Load {
     private final Supplier<List<Integer>> machines;
     private final boolean usesRequestIds;
     private final Draws draws;
+    private final LongConsumer written;
     private final Outcomes throughput = new Outcomes();
     private final HistoryCheck historyCheck;
     private final Workload workload;
@@ -87,15 +91,17 @@ final class Load {
     /**
      * @param usesRequestIds whether the readers retry their writes, which only the service on {@code Replica} supports
      * @param machines returns the machines to which clients may send requests
+     * @param written receives the revision of each acknowledged write
      */
-    Load(Sim sim, boolean usesRequestIds, Supplier<List<Integer>> machines, Counts counts) {
+    Load(Sim sim, boolean usesRequestIds, Supplier<List<Integer>> machines, LongConsumer written, Counts counts) {
+        this.written = written;
         this.sim = sim;
         this.usesRequestIds = usesRequestIds;
         this.machines = machines;
         draws = sim.draws("production.load");
         revisions = new RevisionCheck(violation("Revisions"));
         historyCheck = new HistoryCheck(counts, violation("Linearizability"));
-        clients = IntStream.range(0, WRITERS + READERS)
+        clients = IntStream.range(0, CLIENTS)
                 .mapToObj(number -> number < WRITERS ? new Writer(number) : new Reader(number))
                 .toList();
         workload = new Workload(
@@ -127,6 +133,11 @@ final class Load {
     /** Returns the highest revision that a client has seen. */
     long newestRevision() {
         return revisions.newest();
+    }
+
+    /** Returns the time on a correct wall clock. */
+    long wallClockMillis() {
+        return RUN_START.plusNanos(sim.world().now()).toEpochMilli();
     }
 
     void focusOn(int machine) {
@@ -215,6 +226,9 @@ final class Load {
             send(operation, outcome -> {
                 if (outcome instanceof Outcome.Done done) {
                     check.check(operation, done.result(), newest);
+                    if (done.result() instanceof Result.Written write) {
+                        written.accept(write.revision());
+                    }
                     if (operation instanceof KvOperation.Put put) {
                         keys.add(put.key());
                     }
@@ -292,8 +306,7 @@ final class Load {
         void send(KvOperation operation, Consumer<Outcome> then) {
             List<Integer> candidates = machines.get();
             if (usesRequestIds && operation instanceof KvOperation.Put put) {
-                long millis = RUN_START.plusNanos(sim.world().now()).toEpochMilli();
-                RequestId id = new RequestId("reader-" + number, ++sequence, millis);
+                RequestId id = new RequestId("reader-" + number, ++sequence, wallClockMillis());
                 new RetriedWrite(sim, http, candidates, draws, put, id).start(then);
                 return;
             }

@@ -14,7 +14,6 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.world.Trace;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,6 +39,16 @@ public final class ProductionRun {
      * @throws IllegalArgumentException if the plan is invalid for this scenario
      */
     public static MachineRun of(Plan plan, Trace trace, long until) {
+        return of(plan, trace, until, new HandoverComparison(() -> withoutHandover(plan)));
+    }
+
+    private static List<HandoverComparison.Service> withoutHandover(Plan plan) {
+        HandoverComparison reference = new HandoverComparison(List::of);
+        of(plan.withKnob(ProductionSettings.HANDOVER, "off"), new Trace(), Long.MAX_VALUE, reference);
+        return reference.measured();
+    }
+
+    private static MachineRun of(Plan plan, Trace trace, long until, HandoverComparison handovers) {
         ProductionSettings settings = ProductionSettings.fromText(plan.knobs());
         plan.operations().forEach(timed -> Situation.parse(timed.operation()));
         checkArgument(
@@ -50,7 +59,7 @@ public final class ProductionRun {
             sim.diskModel(settings.diskModel());
             Simulator.of(sim).schedule().use(settings.scheduling());
             boolean runsStore = plan.scenario().equals(ProductionScenario.STORE_NAME);
-            Deployment cluster = new Deployment(sim, runsStore, settings, faults, counts);
+            Deployment cluster = new Deployment(sim, runsStore, settings, faults, handovers, counts);
             cluster.recipes.found(settings.machines().stream()
                     .map(machine -> cluster.newMachine())
                     .toList());
@@ -60,15 +69,14 @@ public final class ProductionRun {
     }
 
     private void perform() {
+        boolean isMonitored = cluster.settings.monitor() == ProductionSettings.Switch.ON;
+        if (isMonitored) {
+            new Monitor(cluster).scheduleNext();
+        }
         if (!plan.faults().isEmpty()) {
             cluster.load.use(Intensity.MANY_READERS);
-            runUntil(faults.end());
-            cluster.members.forEach(node -> cluster.sim
-                    .supervisor()
-                    .process(node.machine().id())
-                    .disk()
-                    .faults()
-                    .clear());
+            cluster.runUntil(faults.end());
+            cluster.members.forEach(node -> cluster.diskOf(node).clear());
             ServiceLevel.whenHealthy(cluster);
             cluster.reached(Condition.RECOVERED_FROM_BURST, true);
         }
@@ -76,7 +84,7 @@ public final class ProductionRun {
         cluster.recipes.grow();
         cluster.reached(Condition.GROWN_FROM_ONE_NODE, cluster.settings.founders() == 1);
         for (TimedOperation timed : plan.operations()) {
-            runUntil(timed.at());
+            cluster.runUntil(timed.at());
             cluster.recipes.grow();
             Situation.parse(timed.operation()).perform(cluster);
             cluster.load.use(Intensity.LIGHT);
@@ -86,12 +94,13 @@ public final class ProductionRun {
         cluster.load.use(Intensity.PAUSED);
         cluster.await(this::readBack, () -> "the clients cannot read their keys");
         checkAgreement();
+        if (isMonitored) {
+            new IdleAudit(cluster).check();
+        }
         cluster.load.checkHistory();
     }
 
-    private void runUntil(long time) {
-        cluster.sim.runFor(Duration.ofNanos(Math.max(0, time - cluster.now())));
-    }
+    
 
     /** Reads the current keys, and returns whether all reads succeeded. */
     private boolean readBack() {

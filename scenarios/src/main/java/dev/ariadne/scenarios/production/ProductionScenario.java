@@ -53,6 +53,9 @@ public record ProductionScenario(String text) implements PlanSource {
             FaultKind.DISK_FULL,
             FaultKind.DISK_STALL);
 
+    /** The situations that may follow any theme, and so meet the state that it has left behind. */
+    private static final List<Kind> SEQUELS = List.of(Kind.HANDOVER, Kind.WRONG_DIRECTORY, Kind.OUTAGE, Kind.CARELESS);
+
     /** The main subject of a seed. */
     private enum Theme {
         BURST,
@@ -66,7 +69,14 @@ public record ProductionScenario(String text) implements PlanSource {
         SECOND_BURST,
         SLOW_CLUSTER,
         RESTORE,
-        FAILOVER
+        FAILOVER,
+        CARELESS,
+        OUTAGE,
+        FILLING_DISK,
+        ROLLING_RESTART,
+        ROGUE_CLIENT,
+        STALLS,
+        SECOND_CARELESS
     }
 
     public ProductionScenario {
@@ -104,18 +114,20 @@ public record ProductionScenario(String text) implements PlanSource {
         ProductionSettings settings = new ProductionSettings(
                 nodes,
                 grows ? 1 : nodes,
-                !hasBurst && draws.nextInt(theme == Theme.FAILOVER ? 2 : 5) == 0
+                !hasBurst && theme != Theme.FILLING_DISK && draws.nextInt(theme == Theme.FAILOVER ? 2 : 5) == 0
                         ? 10_000
-                        : (theme == Theme.CATCH_UP ? 6 : 12) << draws.nextInt(3),
+                        : (theme == Theme.CATCH_UP || theme == Theme.FILLING_DISK ? 6 : 12) << draws.nextInt(3),
                 1024 >> (2 * draws.nextInt(3)),
                 replicaDraws.nextInt(theme == Theme.FAILOVER ? 2 : 3) == 0 ? Commands.SUBMIT : Commands.EXECUTE,
-                hasBurst && replicaDraws.nextBoolean() ? 3 : 1_000,
+                theme == Theme.ROGUE_CLIENT ? 16 : hasBurst && text.equals(REPLICA_NAME) && replicaDraws.nextBoolean() ? 3 : 1_000,
+                ProductionSettings.Switch.ON,
+                ProductionSettings.Switch.ON,
                 DiskModel.defaultFor(Draws.of(seed, "disk.model")),
                 Scheduling.RANDOM);
 
         List<String> situations = new ArrayList<>(situations(theme, draws));
         if (draws.nextInt(4) == 0) {
-            situations.add((draws.nextBoolean() ? Kind.HANDOVER : Kind.WRONG_DIRECTORY).generate("", draws));
+            situations.add(SEQUELS.get(draws.nextInt(SEQUELS.size())).generate("", draws));
         }
         return new Plan(
                 text,
@@ -140,8 +152,27 @@ public record ProductionScenario(String text) implements PlanSource {
                         .toList();
             case WRONG_DIRECTORY -> List.of(Kind.WRONG_DIRECTORY.generate("", draws));
             case MIGRATE -> List.of(Kind.MIGRATE.generate(migration(draws), draws));
-            case RESTORE -> List.of(Kind.RESTORE.generate("", draws));
+            case RESTORE -> restores(draws);
+            case CARELESS, SECOND_CARELESS -> List.of(Kind.CARELESS.generate("", draws));
+            case OUTAGE -> List.of(Kind.OUTAGE.generate("problem=cut-off", draws), Kind.OUTAGE.generate("", draws));
+            case FILLING_DISK -> List.of(Kind.FILLING_DISK.generate("", draws));
+            case ROLLING_RESTART -> List.of(Kind.ROLLING_RESTART.generate("", draws));
+            case ROGUE_CLIENT -> {
+                List<String> lines = new ArrayList<>(List.of(Kind.ROGUE_CLIENT.generate("", draws), Kind.ROGUE_CLIENT.generate("", draws)));
+                lines.add(draws.nextBoolean() ? 0 : lines.size(), Kind.PARTIAL_RESTART.generate("", draws));
+                yield lines;
+            }
+            case STALLS -> List.of(Kind.STALLS.generate("", draws));
         };
+    }
+
+    private static List<String> restores(Draws draws) {
+        List<String> lines = new ArrayList<>(List.of(Kind.RESTORE.generate("", draws)));
+        if (draws.nextInt(4) == 0) {
+            lines.add(Kind.RESTORE.generate("", draws));
+        }
+        lines.add(Kind.RESTORE.generate(draws.nextInt(4) == 0 ? "" : "from=earlier", draws));
+        return lines;
     }
 
     /** The store has no route with which a leader chooses its successor. */

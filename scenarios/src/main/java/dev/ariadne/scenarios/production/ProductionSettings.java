@@ -17,7 +17,9 @@ import java.util.stream.IntStream;
  * @param founders the size of the cluster at its first start; the operator then adds nodes
  * @param chunkKib the size of a snapshot chunk on {@code Replica}; the store's chunks always have 1 MiB
  * @param commands the method of {@code Replica} that replicates a write; the store ignores it
- * @param sessions the number of clients whose last request {@code Replica} remembers
+ * @param sessions the number of clients whose last request the cluster remembers
+ * @param handover whether a slow leader transfers its leadership by itself
+ * @param monitor whether the nodes' signals are checked throughout the run
  */
 record ProductionSettings(
         int nodes,
@@ -26,8 +28,17 @@ record ProductionSettings(
         int chunkKib,
         Commands commands,
         int sessions,
+        Switch handover,
+        Switch monitor,
         DiskModel diskModel,
         Scheduling scheduling) {
+    static final String HANDOVER = "handover";
+
+    enum Switch {
+        ON,
+        OFF
+    }
+
     enum Commands {
         SUBMIT,
         EXECUTE
@@ -57,6 +68,10 @@ record ProductionSettings(
                 Parameters.word(commands),
                 "sessions",
                 Integer.toString(sessions),
+                HANDOVER,
+                Parameters.word(handover),
+                "monitor",
+                Parameters.word(monitor),
                 DiskModel.KNOB,
                 diskModel.label(),
                 Scheduling.KNOB,
@@ -74,6 +89,8 @@ record ProductionSettings(
                 knobs.number("chunk-kib", 1024, 1, 32 << 10),
                 Parameters.constant("knob commands", Commands.class, text.getOrDefault("commands", "submit")),
                 knobs.number("sessions", 1_000, 1, 1 << 20),
+                Parameters.constant("knob handover", Switch.class, text.getOrDefault(HANDOVER, "on")),
+                Parameters.constant("knob monitor", Switch.class, text.getOrDefault("monitor", "off")),
                 knobs.diskModel(),
                 Scheduling.of(text));
         knobs.allowOnly(settings.toText().keySet());

@@ -108,11 +108,7 @@ final class Registers implements ReplicatedState<String> {
         return numbers != null && numbers.get(stamp.number);
     }
 
-    /** Returns the revision of the last command. */
-    long revision() {
-        Register digest = registers.get(DIGEST_KEY);
-        return digest == null ? 0 : digest.revision;
-    }
+    
 
     @Nullable
     Register get(String key) {

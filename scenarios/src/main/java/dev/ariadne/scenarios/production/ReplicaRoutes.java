@@ -4,6 +4,7 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.replica.Member;
 import dev.ariadne.raft.replica.Replica;
 import dev.ariadne.raft.replica.ReplicaException;
+import dev.ariadne.raft.replica.ReplicaStatus;
 import dev.ariadne.raft.replica.RequestId;
 import dev.ariadne.scenarios.node.HttpMessage;
 import dev.ariadne.scenarios.production.ProductionSettings.Commands;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,12 +46,16 @@ final class ReplicaRoutes {
     HttpMessage handle(HttpMessage request) {
         String method = request.startLine().get(0);
         String[] target = request.startLine().get(1).split("\\?", 2);
-        List<String> path = List.of(target[0].substring("/v1/".length()).split("/"));
+        String query = target.length > 1 ? target[1] : "";
+        List<String> path = List.of(target[0].replaceFirst("^/(v1/)?", "").split("/"));
         try {
             return switch (path.get(0)) {
-                case "kv" -> key(method, path.get(1), target.length > 1 ? target[1] : "", request.body());
-                case "members" -> members(method, path, request.body());
-                case "status" -> text(200, "{\"applied\":" + state.revision() + "}");
+                case "kv" -> key(method, path.get(1), query, request.body());
+                case "members" -> members(method, path, query, request);
+                case "status" -> text(200, status(replica.status()));
+                case "metrics" -> text(200, replica.metrics());
+                case "health" -> text(replica.status().diskHung() ? 503 : 200, "");
+                case "ready" -> replica.ready().thenApply(ready -> text(200, "")).join();
                 case "abdication" ->
                     replica.transferLeadership()
                             .thenApply(done -> text(204, ""))
@@ -59,11 +65,22 @@ final class ReplicaRoutes {
             };
         } catch (CompletionException e) {
             if (e.getCause() instanceof ReplicaException failure) {
-                return text(failure.mayHaveEffect() ? 504 : 503, String.valueOf(failure.getMessage()));
+                boolean isFinal = failure.reason() == ReplicaException.Reason.INVALID && path.get(0).equals("members");
+                return text(failure.mayHaveEffect() ? 504 : isFinal ? 409 : 503, failure.reason() + ": " + failure.getMessage());
             }
             throw new AssertionError(e);
         }
     }
+
+    
+
+    private static String status(ReplicaStatus status) {
+        return "{\"term\":" + status.term() + ",\"leader\":" + status.leader().orElse(0) + ",\"commit\":" + status.commitIndex()
+                + ",\"applied\":" + status.appliedIndex() + ",\"diskFull\":" + status.diskFull() + ",\"diskHung\":" + status.diskHung()
+                + ",\"log\":{\"snapshot\":" + status.snapshotIndex() + "}}";
+    }
+
+    
 
     private HttpMessage key(String method, String key, String query, Bytes body) {
         if (method.equals("GET")) {
@@ -110,7 +127,7 @@ final class ReplicaRoutes {
         return register == null ? text(404, "") : response(200, register.revision(), register.value());
     }
 
-    private HttpMessage members(String method, List<String> path, Bytes body) {
+    private HttpMessage members(String method, List<String> path, String query, HttpMessage request) {
         if (method.equals("GET")) {
             return text(
                     200,
@@ -119,12 +136,26 @@ final class ReplicaRoutes {
                             .collect(Collectors.joining(",", "{\"members\":[", "]}")));
         }
         int id = Integer.parseInt(path.get(1));
-        switch (method) {
-            case "PUT" -> replica.addVoter(id, body.toUtf8()).join();
-            case "DELETE" -> replica.removeMember(id).join();
-            default -> replica.transferLeadership(id).join();
+        String address = request.body().toUtf8();
+        try {
+            switch (path.size() > 2 ? path.get(2) : method) {
+                case "PUT" -> (query.equals("learner") ? replica.addLearner(id, address) : replica.addVoter(id, address)).join();
+                case "DELETE" -> replica.removeMember(id).join();
+                case "lead" -> replica.transferLeadership(id).join();
+                default -> {
+                    return promote(id);
+                }
+            }
+        } catch (IllegalArgumentException e) {
+            return text(400, String.valueOf(e.getMessage()));
         }
         return text(204, "");
+    }
+
+    private HttpMessage promote(int id) {
+        Optional<Member> member = replica.members().join().stream().filter(listed -> listed.id() == id).findFirst();
+        member.ifPresent(learner -> replica.addVoter(id, learner.address()).join());
+        return member.isPresent() ? text(204, "") : text(404, "add the node first");
     }
 
     private HttpMessage backup() {
@@ -138,7 +169,7 @@ final class ReplicaRoutes {
     }
 
     private static String json(Member member) {
-        return "{\"id\":" + member.id() + ",\"role\":\"" + (member.voter() ? "voter" : "learner") + "\"}";
+        return "{\"id\":" + member.id() + ",\"address\":\"" + member.address() + "\",\"role\":\"" + (member.voter() ? "voter" : "learner") + "\"}";
     }
 
     private static HttpMessage text(int status, String body) {

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaServer {
     static final String CHUNK_KIB = "CHUNK_KIB";
     static final String COMMANDS = "COMMANDS";
-    static final String SESSIONS = "SESSIONS";
+    static final String SESSIONS = "ARIADNE_SESSIONS";
+    static final String NO_HANDOVER = "ARIADNE_NO_HANDOVER";
 
     private ReplicaServer() {}
 
@@ -37,7 +38,7 @@ public final class ReplicaServer {
         }
     }
 
-    /** @param args the command, the source, and the options for the members, the ID and the directory, in that order */
+    /** @param args the command, the source, and the options for the members, the ID, the directory and the name, in that order */
     private static void restore(String[] args) throws IOException {
         Path backup = Path.of(args[1]);
         if (Files.isDirectory(backup)) {
@@ -48,7 +49,8 @@ public final class ReplicaServer {
                 backup,
                 Path.of(value(args[4])),
                 Integer.parseInt(value(args[3])),
-                List.of(value(args[2]).split(",")));
+                List.of(value(args[2]).split(",")),
+                value(args[5]));
     }
 
     private static String value(String option) {
@@ -65,6 +67,7 @@ public final class ReplicaServer {
                         List.of(setting("ARIADNE_CLUSTER").split(",")))
                 .listen(setting("ARIADNE_LISTEN"))
                 .config(config())
+                .slowLeaderHandover(!Boolean.parseBoolean(setting(NO_HANDOVER)))
                 .maxSessions(Integer.parseInt(setting(SESSIONS)))
                 .logger(new ConsoleLogger())
                 .onLeaderChange(change -> {

@@ -1,5 +1,7 @@
 package dev.ariadne.scenarios.production;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.scenarios.node.NodeServers.Membership;
 import dev.ariadne.scenarios.node.NodeServers.Server;
@@ -18,8 +20,19 @@ final class Restore implements Situation {
 
     private enum Source {
         BACKUP,
-        SURVIVOR
+        SURVIVOR,
+        /** The source of an earlier restore, which is now restored under another name. */
+        EARLIER
     }
+
+    /**
+     * The source of a restore.
+     *
+     * @param path the argument of the command
+     * @param keys the generation of the load's keys whose writes the copy must have
+     * @param token a fencing token that the source's cluster issued shortly before it was lost
+     */
+    record Saved(DirectoryCopy files, String path, int keys, int ballastKib, long token) {}
 
     private enum Founders {
         /** One node is restored, and the other nodes join it. */
@@ -37,7 +50,7 @@ final class Restore implements Situation {
     private final Machines machines;
 
     Restore(Parameters parameters) {
-        source = parameters.choice("from", Source.class);
+        source = parameters.choice("from", List.of(Source.BACKUP, Source.SURVIVOR));
         founders = parameters.choice("founders", Founders.class);
         machines = parameters.choice("machines", Machines.class);
     }
@@ -51,14 +64,21 @@ final class Restore implements Situation {
         ServiceLevel.whenHealthy(cluster);
         List<Server> old = List.copyOf(cluster.members);
         Server donor = old.get(cluster.draws.nextInt(old.size()));
-        DirectoryCopy saved = source == Source.BACKUP ? backUp(cluster, donor) : DirectoryCopy.EMPTY;
+        cluster.identifiers.useNewClient();
+        DirectoryCopy backup = source == Source.BACKUP ? backUp(cluster, donor) : DirectoryCopy.EMPTY;
+        cluster.identifiers.useNewClient();
+        long token = cluster.identifiers.takeLock();
         cluster.others(donor).forEach(cluster::kill);
         cluster.sim.runFor(Deployment.RETRY_PAUSE);
         cluster.kill(donor);
-        if (source == Source.SURVIVOR) {
-            saved = DirectoryCopy.of(donor);
-        }
+        Saved saved = switch (source) {
+            case BACKUP -> new Saved(backup, COPY + "/" + BACKUP, savedKeys, cluster.ballast.kib(), token);
+            case SURVIVOR -> new Saved(DirectoryCopy.of(donor), COPY, savedKeys, cluster.ballast.kib(), token);
+            case EARLIER -> earlier(cluster);
+        };
+        cluster.backups.add(saved);
         cluster.load.startOver();
+        cluster.truth.startOver();
 
         List<Server> restored = new ArrayList<>();
         while (restored.size() < (founders == Founders.ONE ? 1 : old.size())) {
@@ -71,8 +91,11 @@ final class Restore implements Situation {
         cluster.counts.add(Count.CLUSTERS_REPLACED, 1);
         cluster.recipes.grow();
         ServiceLevel.whenHealthy(cluster);
-        cluster.load.readBack(savedKeys);
-        cluster.reached(source == Source.BACKUP ? Condition.BACKUP_RESTORED : Condition.MAJORITY_LOST, true);
+        cluster.load.readBack(saved.keys);
+        cluster.identifiers.checkOldClients(saved.token);
+        cluster.reached(Condition.BACKUP_RESTORED, source == Source.BACKUP);
+        cluster.reached(Condition.MAJORITY_LOST, source == Source.SURVIVOR);
+        cluster.reached(Condition.RESTORED_TWICE, source == Source.EARLIER);
 
         Server returning = old.get(old.size() - 1);
         if (!restored.contains(returning)) {
@@ -82,6 +105,12 @@ final class Restore implements Situation {
         }
     }
 
+    private static Saved earlier(Deployment cluster) {
+        List<Saved> usable = cluster.backups.stream().filter(saved -> saved.ballastKib == cluster.ballast.kib()).toList();
+        checkArgument(!usable.isEmpty(), "from=earlier needs an earlier restore with the same large values");
+        return cluster.any(usable);
+    }
+
     private static DirectoryCopy backUp(Deployment cluster, Server node) {
         cluster.record("backs up " + node.machine());
         var response = cluster.get(node, "/v1/snapshot");
@@ -89,16 +118,18 @@ final class Restore implements Situation {
         return new DirectoryCopy(Map.<String, Bytes>of(BACKUP, response.body()));
     }
 
-    private void restore(Deployment cluster, Server node, List<Server> restored, DirectoryCopy saved) {
+    private static void restore(Deployment cluster, Server node, List<Server> restored, Saved saved) {
         node.machine().delete("/restore");
-        saved.writeTo(node, COPY);
+        saved.files.writeTo(node, COPY);
         node.replaceDirectory(1 + restored.indexOf(node));
         cluster.runCommand(
                 node,
                 "restore",
-                source == Source.BACKUP ? COPY + "/" + BACKUP : COPY,
+                saved.path,
                 "--cluster=" + cluster.recipes.addresses(restored),
                 "--id=" + node.id(),
-                "--data=" + node.directory());
+                "--data=" + node.directory(),
+                "--name=restore-" + cluster.backups.size(),
+                "--sessions=" + cluster.settings.sessions());
     }
 }

@@ -50,6 +50,19 @@ final class ServiceLevel {
         return cluster.elections() - elections;
     }
 
+    long start() {
+        return start;
+    }
+
+    /** Returns the length of a complete outage that would have cost as many writes as have been missed since the start. */
+    Duration lostTime() {
+        long missed = 0;
+        for (long second = 1; second <= cluster.since(start).toSeconds(); second++) {
+            missed += usualPerSecond - throughput.perSecond(start + Duration.ofSeconds(second).toNanos());
+        }
+        return Duration.ofSeconds(missed).dividedBy(usualPerSecond);
+    }
+
     long halvedSeconds() {
         return throughput.halvedSeconds(start, cluster.now(), usualPerSecond);
     }

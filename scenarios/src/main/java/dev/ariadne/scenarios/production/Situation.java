@@ -20,7 +20,14 @@ interface Situation {
         FAILOVER,
         WRONG_DIRECTORY,
         MIGRATE,
-        RESTORE;
+        RESTORE,
+        CARELESS,
+        OUTAGE,
+        FILLING_DISK,
+        ROLLING_RESTART,
+        PARTIAL_RESTART,
+        ROGUE_CLIENT,
+        STALLS;
 
         private Situation create(Parameters parameters) {
             return switch (this) {
@@ -32,6 +39,13 @@ interface Situation {
                 case WRONG_DIRECTORY -> new WrongDirectory(parameters);
                 case MIGRATE -> new Migration(parameters);
                 case RESTORE -> new Restore(parameters);
+                case CARELESS -> new CarelessOperator(parameters);
+                case OUTAGE -> new Outage(parameters);
+                case FILLING_DISK -> new FillingDisk(parameters);
+                case ROLLING_RESTART -> new RollingRestart(parameters);
+                case PARTIAL_RESTART -> new PartialRestart(parameters);
+                case ROGUE_CLIENT -> new RogueClient(parameters);
+                case STALLS -> new Stalls(parameters);
             };
         }
 

@@ -70,6 +70,7 @@ final class SlowNodes implements Situation {
         if (nodes == Nodes.ALL) {
             // The slowness may reach the leader first, so one change of the leader is reasonable.
             level.checkElections(1, cause);
+            cluster.handovers.compare(cluster, level.start(), new HandoverComparison.Service(level.lostTime(), Duration.ZERO));
             cluster.reached(Condition.SLOW_CLUSTER, true);
             cluster.reached(Condition.SLOW_CLUSTER_HALVED, level.halvedSeconds() > 0);
         } else {
@@ -93,13 +94,9 @@ final class SlowNodes implements Situation {
         List<Integer> machines = Deployment.machinesOf(slow);
         switch (part) {
             case DISK -> {
-                for (int machine : machines) {
+                for (Server node : slow) {
                     cluster.counts.add(Count.FAULTS, 1);
-                    cluster.sim
-                            .supervisor()
-                            .process(machine)
-                            .disk()
-                            .faults()
+                    cluster.diskOf(node)
                             .delaySyncs(cluster.now(), cluster.now() + DURATION.toNanos(), nanos);
                 }
             }

@@ -32,8 +32,8 @@ class ProductionScenarioTest {
     }
 
     @Test
-    void twelve_consecutive_seeds_have_every_kind_of_situation_and_ordinary_faults() {
-        List<Plan> plans = LongStream.range(500, 512)
+    void nineteen_consecutive_seeds_have_every_kind_of_situation_and_ordinary_faults() {
+        List<Plan> plans = LongStream.range(500, 519)
                 .mapToObj(new ProductionScenario(ProductionScenario.STORE_NAME)::plan)
                 .toList();
         List<String> lines = plans.stream()

@@ -1,0 +1,111 @@
+package dev.ariadne.scenarios.production;
+
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.node.LargeValues;
+import dev.ariadne.scenarios.node.NodeServers.Membership;
+import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.oracle.Count;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Leaves too little space for a snapshot, and then lets the log fill the rest. A node must warn while it still works, report the full disk, start
+ * on it, and recover by itself when the operator frees space. The knob {@code snapshot-entries} must be small.
+ */
+final class FillingDisk implements Situation {
+    private static final Duration UNTIL_FREED = Duration.ofHours(1);
+    private static final int FILLER_BYTES = 96 << 10;
+
+    private enum Restart {
+        NONE,
+        STOP,
+        KILL
+    }
+
+    private final Victims victims;
+    private final Restart restart;
+    private final int kib;
+    private final int freeKib;
+
+    FillingDisk(Parameters parameters) {
+        victims = parameters.choice("nodes", List.of(Victims.LEADER, Victims.FOLLOWER, Victims.ALL));
+        restart = parameters.choice("restart", Restart.class);
+        kib = parameters.number("kib", 500, 900);
+        freeKib = parameters.number("free-kib", kib / 4, kib / 2);
+    }
+
+    @Override
+    public void perform(Deployment cluster) {
+        cluster.ballast.fillTo(kib);
+        awaitSnapshots(cluster, cluster.members);
+        ServiceLevel.whenHealthy(cluster);
+        List<Server> nodes = victims.in(cluster);
+        Server node = nodes.get(0);
+        long start = cluster.now();
+        cluster.record("leaves " + freeKib + " KiB free on " + Deployment.machinesOf(nodes));
+        cluster.counts.add(Count.FAULTS, nodes.size());
+        nodes.forEach(victim -> cluster.diskOf(victim).fill(start, start + UNTIL_FREED.toNanos(), freeKib * 1024L));
+        checkAbandonedSnapshot(cluster, node, start);
+        fill(cluster, node);
+        cluster.signals.expectProblem(node, "disk full", start, ReportedState::diskFull);
+        List<String> warnings = node.log().find(start, "^WARN.*(disk|space|snapshot)");
+        cluster.check("Signals", !warnings.get(0).contains("disk full"), () -> node.machine() + " gave no warning before its disk was full");
+        cluster.reached(Condition.DISK_FILLED, true);
+        if (restart != Restart.NONE) {
+            checkRestart(cluster, node);
+        }
+        cluster.record("frees disk space");
+        nodes.forEach(victim -> cluster.diskOf(victim).clear());
+        awaitSnapshots(cluster, nodes);
+    }
+
+    private static void awaitSnapshots(Deployment cluster, List<Server> nodes) {
+        long revision = Math.max(cluster.ballast.lastRevision(), cluster.load.newestRevision());
+        for (Server node : nodes) {
+            cluster.await(
+                    () -> cluster.signals.status(node).filter(state -> state.snapshot() >= revision).isPresent(),
+                    () -> node.machine() + " takes no snapshot, although its disk has free space");
+        }
+    }
+
+    private static void checkAbandonedSnapshot(Deployment cluster, Server node, long start) {
+        long revision = cluster.load.newestRevision();
+        long overdue = revision + 2L * cluster.settings.snapshotEntries();
+        cluster.await(() -> cluster.hasApplied(node, overdue) || isFull(cluster, node), () -> "the load has stopped");
+        // A snapshot that was in progress may have freed enough space for the later ones.
+        if (cluster.signals.status(node).filter(state -> state.snapshot() <= revision && state.applied() >= overdue).isPresent()) {
+            cluster.signals.expect(node, "log its abandoned snapshot", () -> node.log().hasWarned(start, "snapshot abandoned"));
+            cluster.signals.expect(node, "count its abandoned snapshot", () -> cluster.signals.metrics(node).sum("abandoned") > 0);
+            cluster.reached(Condition.SNAPSHOT_ABANDONED, true);
+        }
+    }
+
+    private static boolean isFull(Deployment cluster, Server node) {
+        return cluster.signals.status(node).filter(ReportedState::diskFull).isPresent();
+    }
+
+    /** Overwrites one key, so that only the log grows. */
+    private static void fill(Deployment cluster, Server node) {
+        Bytes filler = Ballast.value(LargeValues.name("filler", FILLER_BYTES));
+        cluster.await(
+                () -> {
+                    cluster.send(cluster.leader(), "PUT", "/v1/kv/filler", filler, Deployment.RETRY_PAUSE);
+                    return isFull(cluster, node);
+                },
+                () -> node.machine() + " does not report that its disk is full");
+    }
+
+    private void checkRestart(Deployment cluster, Server node) {
+        if (restart == Restart.STOP) {
+            cluster.stop(node);
+        } else {
+            cluster.kill(node);
+        }
+        long start = cluster.now();
+        cluster.start(node, Membership.VOTER);
+        cluster.await(() -> cluster.hasApplied(node, cluster.ballast.lastRevision()), () -> node.machine() + " does not start on its full disk");
+        cluster.ballast.check(node);
+        cluster.signals.expect(node, "warn of its disk after a restart", () -> node.log().hasWarned(start, "disk"));
+        cluster.reached(Condition.STARTED_ON_FULL_DISK, true);
+    }
+}

@@ -1,0 +1,34 @@
+package dev.ariadne.scenarios.production;
+
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.node.NodeServers.Membership;
+import dev.ariadne.scenarios.node.NodeServers.Server;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Stops an idle cluster, and starts only a bare majority, which must serve everything. As a plan's first situation, it precedes all requests. */
+final class PartialRestart implements Situation {
+    private final Duration idle;
+
+    PartialRestart(Parameters parameters) {
+        idle = Duration.ofMillis(parameters.number("idle-millis", 500, 3_000));
+    }
+
+    @Override
+    public void perform(Deployment cluster) {
+        cluster.load.use(Load.Intensity.PAUSED);
+        cluster.leader();
+        cluster.sim.runFor(idle);
+        List<Server> order = new ArrayList<>(cluster.members);
+        Collections.rotate(order, cluster.draws.nextInt(order.size()));
+        order.forEach(cluster::kill);
+        int majority = order.size() / 2 + 1;
+        order.subList(0, majority).forEach(node -> cluster.start(node, Membership.VOTER));
+        cluster.identifiers.useNewClient();
+        cluster.request("GET", "/v1/snapshot", Bytes.EMPTY, backup -> backup.status() == 200);
+        cluster.reached(Condition.BARE_MAJORITY_RESTARTED, true);
+        order.subList(majority, order.size()).forEach(node -> cluster.start(node, Membership.VOTER));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.ariadne.scenarios.production;
+
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.node.NodeServers.Server;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Lets one client overflow the table of sessions with a new identity for each request, and abandon some requests. Its clock or a node's clock is
+ * wrong. Correct clients must be served meanwhile, after the clock has been corrected, and under the next leader.
+ */
+final class RogueClient implements Situation {
+    private enum Clock {
+        CLIENT,
+        LEADER,
+        FOLLOWER
+    }
+
+    private enum Direction {
+        AHEAD,
+        BEHIND
+    }
+
+    private final Clock clock;
+    private final Duration error;
+    private final int requests;
+
+    RogueClient(Parameters parameters) {
+        clock = parameters.choice("clock", List.of(Clock.CLIENT, Clock.CLIENT, Clock.LEADER, Clock.FOLLOWER));
+        Direction direction = parameters.choice("runs", List.of(Direction.AHEAD, Direction.AHEAD, Direction.BEHIND));
+        int seconds = parameters.number("seconds", 5, clock == Clock.CLIENT ? 10_000 : 3_000);
+        error = Duration.ofSeconds(direction == Direction.AHEAD ? seconds : -seconds);
+        requests = parameters.number("requests", 24, 48);
+    }
+
+    @Override
+    public void perform(Deployment cluster) {
+        ServiceLevel.whenHealthy(cluster);
+        Server node = clock == Clock.LEADER ? cluster.leader() : cluster.anyFollower();
+        Duration nodeError = clock == Clock.CLIENT ? Duration.ZERO : error;
+        node.machine().setClock(nodeError);
+        for (int i = 0; i < requests; i++) {
+            // With a node's wrong clock, the client runs on that node's computer.
+            String target = "/v1/kv/" + cluster.identifiers.open().next("rogue", error);
+            Duration patience = cluster.draws.nextInt(4) == 0 ? Duration.ofMillis(1) : Deployment.RETRY_PAUSE;
+            cluster.send(node, "PUT", target, Bytes.utf8("flood"), patience);
+        }
+        cluster.sim.runFor(Deployment.RETRY_PAUSE);
+        cluster.identifiers.useNewClient();
+        node.machine().setClock(nodeError.negated());
+        cluster.request("POST", Recipes.path(cluster.anyFollower()) + "/lead", Bytes.EMPTY, response -> response.status() == 204);
+        cluster.identifiers.useNewClient();
+        cluster.reached(Condition.SESSIONS_OVERFLOWED, requests > cluster.settings.sessions());
+    }
+}
