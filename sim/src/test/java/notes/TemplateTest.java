@@ -43,6 +43,20 @@ class TemplateTest {
     }
 
     @Test
+    void the_workload_guide_shows_the_code_of_the_examples() throws IOException {
+        Path sources = top.resolve("scenarios/examples/workloads/src");
+        String guide = Files.readString(top.resolve("docs/workloads.md"));
+        for (String file : List.of(
+                "main/java/echo/EchoClient.java",
+                "test/java/echo/EchoClientTest.java",
+                "test/java/shop/ShopTest.java",
+                "test/java/notes/NoteWorkloadTest.java")) {
+            String code = Files.readString(sources.resolve(file));
+            assertThat(guide).containsIgnoringWhitespaces(code.substring(code.indexOf("import ")));
+        }
+    }
+
+    @Test
     void the_cluster_guide_shows_the_code_of_the_examples() throws IOException {
         Path test = top.resolve("scenarios/examples/clusters/src/test/java/examples/RatisTest.java");
         String code = unspaced(Files.readString(test));

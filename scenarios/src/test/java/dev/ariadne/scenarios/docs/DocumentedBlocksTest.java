@@ -116,10 +116,14 @@ class DocumentedBlocksTest {
                     existing-tests.md | mvn test -Dsim.all | ExistingTestsTest
                     failures.md | Assertion failed | example
                     store-simulation.md | Check "FreshRead" | ExplainedBugsTest
-                    failures.md | @SimTest | SimTestTest
+                    failures.md | mvn test | by hand
+                    failures.md | notes.getFD | .ci/checks/template
+                    failures.md | NoteServerTest | by hand
                     ci.md | mvn test -Dsim.seeds=10000 | SweepTest
-                    ci.md | - name: Restore the sweep | not run
-                    ci.md | #!/bin/bash | by hand
+                    ci.md | mvn test | by hand
+                    ci.md | Sweep: | by hand
+                    ci.md | name: search | not run
+                    ci-reference.md | #!/bin/bash | by hand
                     ci.md | sweep: | not run
                     ci.md | SIM_SEEDS=10000 | by hand
                     faults.md | ariadne-plan | ShownExamplesTest
@@ -130,15 +134,18 @@ class DocumentedBlocksTest {
                     install.md | <dependency> | MainTest
                     install.md | cp -r | .ci/checks/template
                     install.md | gradle test | .ci/release/check
-                    install.md | mvn package | .ci/release/archive
-                    install.md | tar xzf | .ci/release/archive
-                    search.md | Tolerated: | example
-                    search.md | InvoicesTest.test | example
-                    search.md | The failure became | example
+                    install.md | Likely cause | .ci/checks/template
+                    artifacts.md | mvn package | .ci/release/archive
+                    artifacts.md | tar xzf | .ci/release/archive
+                    search-reference.md | Tolerated: | example
+                    search.md | EchoClientTest | by hand
+                    search.md | mvn test | example
+                    search-reference.md | The failure became | example
                     junit.md | @OnMachine | not run
                     junit.md | NoteServerTest | example
                     junit.md | warning | example
                     first-test.md | mvn test | .ci/checks/template
+                    first-test.md | Assertion failed | by hand
                     first-test.md |  | TemplateTest
                     operations.md | ./ariadne node --config | OperationsPageTest
                     operations.md | # /etc/systemd | OperationsPageTest
@@ -165,6 +172,7 @@ class DocumentedBlocksTest {
                     raft.md |  | RaftPageTest
                     releasing.md | .ci/compatibility | .ci/run
                     releasing.md | .ci/release/publish | .ci/release/check
+                    releasing.md | .ci/site/pictures | by hand
                     releasing.md | .ci/ | .ci/nightly
                     security.md | Access access | RaftexampleTest
                     store-simulation.md | mvn test | ScenarioTest
@@ -176,7 +184,11 @@ class DocumentedBlocksTest {
                     tutorial.md | mvn | .ci/checks/template
                     tutorial.md | cp -r | .ci/checks/template
                     tutorial.md |  | TutorialTest
-                    workloads.md |  | example
+                    workloads.md | class | TemplateTest
+                    workloads.md | public | TemplateTest
+                    workloads.md |  | by hand
+                    workload-reference.md |  | example
+                    http-scripts.md |  | example
                     """.split("\n"))
             .map(line -> line.split(" \\| ", -1))
             .map(row -> new Runner(row[0], row[1], row[2]))
@@ -282,6 +294,7 @@ class DocumentedBlocksTest {
                 "scenarios",
                 "scenarios/systems/jgroups-raft",
                 "scenarios/systems/microraft",
+                "scenarios/examples/workloads",
                 "scenarios/examples/tutorial")) {
             Path tests = TOP.resolve(module).resolve("src/test/java");
             try (Stream<Path> files = Files.find(tests, 20, (file, attributes) -> attributes.isRegularFile())) {

@@ -46,11 +46,29 @@
  *   <li>When no trial is left, the next {@code Round} begins, with random passes and durations.
  * </ol>
  *
+ * <h2>The order of the trials</h2>
+ *
+ * Most budgets end before the sweep does, so the order decides which bugs a job finds. The sweep completes the first stage before the others. It then
+ * gives every second run to the earliest incomplete stage, so that a large stage cannot starve the later ones.
+ *
+ * <p>The first two stages have one step for each point. A framework can send many queries for one line of the user's code. The first round tries only
+ * one of those queries, and later rounds try the rest.
+ * A costly test tries them all in its third stage, because a further fault adds little to the cost of its runs.
+ *
+ * <p>Some bugs need a deposed leader that returns. If a server takes over a step that only the leader passed, one run therefore pauses or isolates the
+ * leader, and then does the same to its successor. The old leader then returns first.
+ *
+ * <p>A large sweep needs many runs before it has tried each kind of fault once. It therefore begins with a few {@code MixedRuns}, and later gives them
+ * about a third of its runs.
+ *
  * <h2>Costly tests</h2>
  *
  * The warm-up run measures the {@link dev.ariadne.sim.nemesis.Costs} of the boot. If the boot is costly, that run ends at its first fault window, and the
  * sweep's run without faults completes the warm-up. Most trials then go into a {@code Series} instead of a pack. The run itself starts each fault of a
  * series once the system has recovered, and the trials whose steps it has not reached return to the queue.
+ *
+ * <p>The first series has the faults that need no restart, such as pauses and resets, because they are cheap. Such series then alternate with the kills
+ * of the first stage. A later fault can hide the effect of an earlier one, so the next round gives each fault a run of its own.
  *
  * <p>Each kill has a restart of its own. One kill could serve several requests if each waited at its commit, but the process would continue meanwhile.
  * Its background threads would then send or write exactly the data that a kill at that commit should lose.

@@ -25,7 +25,7 @@ public enum SimOption {
             DURATION,
             BATCH,
             "10m",
-            "Sets a [deadline](failures.md#the-budget) in real time for the search and its reports."),
+            "Sets a [deadline](reports.md#the-budget) in real time for the search and its reports."),
     CPU(
             "sim.cpu",
             DURATION,
@@ -43,15 +43,15 @@ public enum SimOption {
             TEXT,
             BATCH,
             "600 0",
-            "Sets the [budget](failures.md#the-budget) that shrinking and the experiments share. Zero turns both off. The default is 60, but 20 in a `-Dsim.all` search other than `reproduce`. A replay is shrunk only if this option is set."),
+            "Sets the [budget](reports.md#the-budget) that shrinking and the experiments share. Zero turns both off. The default is 60, but 20 in a `-Dsim.all` search other than `reproduce`. A replay is shrunk only if this option is set."),
     INEVITABLE(
             "sim.inevitable",
             TEXT,
             BATCH,
             "true 48",
-            "Finds out [when a failure became inevitable](search.md#when-did-the-failure-become-inevitable), in 160 runs or the given number."),
-    SHARD("sim.shard", TEXT, BATCH, "3/8 auto", "Runs one [shard](ci.md#shards) of the seeds."),
-    RESULTS("sim.results", PATH, BATCH, "DIR", "Saves the [results](ci.md#json-results) in this folder too."),
+            "Finds out [when a failure became inevitable](search-reference.md#when-did-the-failure-become-inevitable), in 160 runs or the given number."),
+    SHARD("sim.shard", TEXT, BATCH, "3/8 auto", "Runs one [shard](ci-reference.md#shards) of the seeds."),
+    RESULTS("sim.results", PATH, BATCH, "DIR", "Saves the [results](ci-reference.md#json-results) in this folder too."),
     HASHES(
             "sim.hashes",
             PATH,
@@ -84,7 +84,7 @@ public enum SimOption {
             NUMBER,
             REPLAY,
             "2",
-            "Adds a second run without this fault to the [page](failures.md#the-page) of a replay."),
+            "Adds a second run without this fault to the [page](reports.md#the-page) of a replay."),
     BESIDE("sim.beside", TEXT, REPLAY, "18 FILE", "Adds the run of another seed or plan to the page of a replay."),
     REPEAT(
             "sim.repeat",
@@ -183,19 +183,19 @@ public enum SimOption {
             "With `false`, every run has the random faults of its seed, so there is no [sweep](search.md) and no dense run."),
     DENSE("sim.dense", FLAG, SIM_TEST, "false", "With `false`, workloads get no [dense runs](races.md#dense-runs)."),
     PROGRESS("sim.progress", PATH, SIM_TEST, "DIR", "[Resumes the sweep](ci.md#resume-the-sweep) from this folder."),
-    GUIDED("sim.guided", FLAG, SIM_TEST, "", "Turns the [guided search](search.md#guided-search) on."),
+    GUIDED("sim.guided", FLAG, SIM_TEST, "", "Turns the [guided search](search-reference.md#guided-search) on."),
     CORPUS(
             "sim.corpus",
             PATH,
             SIM_TEST,
             "DIR",
-            "Keeps the [corpus](search.md#guided-search) of the guided search in this folder."),
+            "Keeps the [corpus](search-reference.md#guided-search) of the guided search in this folder."),
     CRASH_AT_EVERY_DISK_CALL(
             "sim.crashAtEveryDiskCall",
             FLAG,
             SIM_TEST,
             "",
-            "[Crashes at every disk call](search.md#crash-at-every-disk-call)."),
+            "[Crashes at every disk call](search-reference.md#crash-at-every-disk-call)."),
 
     ALL(
             "sim.all",

@@ -1,0 +1,81 @@
+package dev.ariadne.scenarios.live;
+
+import dev.ariadne.kvstore.cli.NodeCommand;
+import java.awt.image.BufferedImage;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import javax.imageio.ImageIO;
+
+/** Takes one picture for the script {@code pictures}. The class is in the package of the tests' {@link Browser}, which it uses. */
+final class Pictures {
+    private static final int WIDTH = 1280;
+    private static final int MARGIN = 8;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final String LEADER = "document.querySelector('tr[data-role=leader]')";
+
+    private Pictures() {}
+
+    /** The arguments are a temporary folder, the picture to write, and the page of a failure. Without a page, the picture shows the demo. */
+    public static void main(String[] arguments) throws Exception {
+        Path folder = Path.of(arguments[0]);
+        Path picture = Path.of(arguments[1]);
+        if (arguments.length == 2) {
+            captureDemo(folder, picture);
+            return;
+        }
+        try (Browser browser = open(folder, Path.of(arguments[2]).toUri().toString())) {
+            browser.showOn(WIDTH, 1200, false);
+            await(browser, "document.querySelector('#charts > *')");
+            save(browser, ".legend", picture);
+        }
+    }
+
+    /** Kills one follower and pauses the other, so that the leader cannot commit a put. */
+    private static void captureDemo(Path folder, Path picture) throws Exception {
+        try (Demo demo = new Demo(new LiveCluster(folder.resolve("nodes"), 3, NodeCommand.class.getName()))) {
+            demo.start();
+            try (DemoServer server = new DemoServer(demo, 0);
+                    Browser browser = open(folder, server.url())) {
+                browser.showOn(WIDTH, 1420, false);
+                await(browser, LEADER + " && Number($('count').textContent.replaceAll(',', '')) > 1500");
+                browser.click("load");
+                await(browser, LEADER + " && $('load').textContent.includes('Resume')");
+                int leader = Integer.parseInt((String) browser.evaluate(LEADER + ".dataset.node"));
+                browser.evaluate("$('through').value = " + leader);
+                browser.click("kill-" + (leader % 3 + 1));
+                await(browser, "document.querySelector('tr[data-state=down]')");
+                browser.click("pause-" + ((leader + 1) % 3 + 1));
+                await(browser, "document.querySelector('tr[data-state=paused]')");
+                browser.click("put");
+                await(browser, "$('response').textContent.includes('HTTP 5') && $('quorum').textContent");
+                save(browser, "#quorum", picture);
+            }
+        }
+    }
+
+    private static Browser open(Path folder, String url) throws Exception {
+        String chromium = Browser.executable().orElseThrow(() -> new IllegalStateException("Chromium is not on the PATH"));
+        return new Browser(chromium, folder.resolve("browser"), url, "--hide-scrollbars");
+    }
+
+    private static void await(Browser browser, String condition) throws Exception {
+        Instant deadline = Instant.now().plus(TIMEOUT);
+        while (!Boolean.TRUE.equals(browser.evaluate("Boolean(" + condition + ")"))) {
+            if (Instant.now().isAfter(deadline)) {
+                throw new IllegalStateException("Timed out while waiting for " + condition);
+            }
+            Thread.sleep(100);
+        }
+    }
+
+    /** Saves the page from its top to the element that the selector names. */
+    private static void save(Browser browser, String selector, Path picture) throws Exception {
+        browser.evaluate("scrollTo(0, 0)");
+        browser.screenshot(picture);
+        Number bottom = (Number) browser.evaluate("document.querySelector('" + selector + "').getBoundingClientRect().bottom");
+        BufferedImage page = ImageIO.read(picture.toFile());
+        int height = Math.min(page.getHeight(), bottom.intValue() + MARGIN);
+        ImageIO.write(page.getSubimage(0, 0, page.getWidth(), height), "png", picture.toFile());
+    }
+}
