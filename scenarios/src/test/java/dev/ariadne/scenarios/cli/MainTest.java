@@ -102,7 +102,6 @@ class MainTest {
                 "template/pom.xml",
                 "template/build.gradle.kts",
                 "docs/install.md",
-                "docs/artifacts.md",
                 "docs/existing-tests.md",
                 "docs/spring-tests.md",
                 "scenarios/examples/clusters/pom.xml",
