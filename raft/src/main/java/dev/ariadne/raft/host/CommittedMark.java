@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.common.base.Strings;
 import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.raft.storage.PrivateFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,7 +40,7 @@ public final class CommittedMark implements Closeable {
 
     /** Opens the mark of a node for writing. */
     public static CommittedMark open(Path directory, Identity self) throws IOException {
-        return new CommittedMark(self.incarnation(), FileChannel.open(directory.resolve(FILE), CREATE, WRITE));
+        return new CommittedMark(self.incarnation(), PrivateFiles.open(directory.resolve(FILE), CREATE, WRITE));
     }
 
     /** Returns a lower bound for the commit index of the log in a directory, or zero if no valid mark exists. */

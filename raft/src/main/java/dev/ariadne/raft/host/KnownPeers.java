@@ -8,6 +8,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Directories;
+import dev.ariadne.raft.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -130,7 +131,7 @@ public final class KnownPeers {
         all.forEach((id, incarnation) ->
                 lines.append(id).append(' ').append((long) incarnation).append('\n'));
         Path temporary = file.resolveSibling(FILE + ".tmp");
-        try (FileChannel channel = FileChannel.open(temporary, CREATE, WRITE, TRUNCATE_EXISTING)) {
+        try (FileChannel channel = PrivateFiles.open(temporary, CREATE, WRITE, TRUNCATE_EXISTING)) {
             ByteBuffer bytes = ISO_8859_1.encode(lines + checksum(lines.toString()));
             while (bytes.hasRemaining()) {
                 channel.write(bytes);

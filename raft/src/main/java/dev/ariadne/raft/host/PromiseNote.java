@@ -1,15 +1,18 @@
 package dev.ariadne.raft.host;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.Promised;
 import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.raft.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -76,10 +79,10 @@ public final class PromiseNote {
     private void replace(String text) throws IOException {
         Path path = directory.resolve(FILE);
         if (text.length() <= SECTOR_BYTES && Files.exists(path) && Files.size(path) == text.length()) {
-            Files.writeString(path, text, ISO_8859_1, StandardOpenOption.WRITE);
+            Files.writeString(path, text, ISO_8859_1, WRITE);
         } else {
             Path next = directory.resolve(FILE + ".tmp");
-            Files.writeString(next, text, ISO_8859_1);
+            PrivateFiles.write(next, ISO_8859_1.encode(text), CREATE, WRITE, TRUNCATE_EXISTING);
             Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
         }
     }

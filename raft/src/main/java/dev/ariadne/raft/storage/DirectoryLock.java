@@ -76,7 +76,7 @@ public final class DirectoryLock implements Closeable {
         if (shared && !Files.exists(path)) {
             return null;
         }
-        FileChannel channel = shared ? FileChannel.open(path, READ) : FileChannel.open(path, CREATE, WRITE);
+        FileChannel channel = shared ? FileChannel.open(path, READ) : PrivateFiles.open(path, CREATE, WRITE);
         try {
             if (channel.tryLock(0, Long.MAX_VALUE, shared) != null) {
                 return channel;

@@ -74,7 +74,7 @@ public final class FileDisk implements Disk, Closeable {
     public static FileDisk open(Path directory) throws IOException {
         try {
             if (Files.notExists(directory)) {
-                Files.createDirectory(directory);
+                PrivateFiles.createDirectory(directory);
                 Directories.sync(directory.toAbsolutePath().resolve(".."));
             }
             return new FileDisk(directory, DirectoryLock.take(directory));
@@ -91,7 +91,7 @@ public final class FileDisk implements Disk, Closeable {
             file.trim();
         }
         try {
-            return opened(path, FileChannel.open(path, CREATE_NEW, READ, WRITE));
+            return opened(path, PrivateFiles.open(path, CREATE_NEW, READ, WRITE));
         } catch (IOException e) {
             throw notWritten("create", path, e);
         }

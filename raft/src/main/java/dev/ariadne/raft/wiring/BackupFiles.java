@@ -16,6 +16,7 @@ import dev.ariadne.raft.storage.Disk;
 import dev.ariadne.raft.storage.FileDisk;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.storage.Image;
+import dev.ariadne.raft.storage.PrivateFiles;
 import dev.ariadne.raft.storage.Recovered;
 import dev.ariadne.raft.storage.Restoration;
 import dev.ariadne.raft.storage.SnapshotFile;
@@ -34,7 +35,7 @@ import java.util.stream.LongStream;
 
 /** Writes, reads and restores backups, for any state machine. A backup has the format of a snapshot file. */
 public final class BackupFiles {
-    /** Writes the contents of a backup to a temporary file. */
+    /** Writes the contents of a backup into an empty temporary file. Replacing that file would lose its permissions. */
     public interface Writer {
         void write(Path temporary) throws IOException;
     }
@@ -60,7 +61,7 @@ public final class BackupFiles {
     private BackupFiles() {}
 
     /**
-     * Creates a file that appears under its final name only when it is complete and synced.
+     * Creates a private file that appears under its final name only when it is complete and synced.
      *
      * @throws IOException if the file already exists
      */
@@ -70,6 +71,8 @@ public final class BackupFiles {
         }
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try {
+            Files.deleteIfExists(temporary);
+            PrivateFiles.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE).close();
             writer.write(temporary);
             try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 channel.force(true);

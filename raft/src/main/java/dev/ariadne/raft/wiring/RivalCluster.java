@@ -12,6 +12,7 @@ import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.storage.Directories;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.raft.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +106,7 @@ final class RivalCluster {
                 + config.remedies().lostDisk() + ". To keep the second cluster instead, stop the first one and delete "
                 + file;
         try {
-            Files.writeString(file, reason + "\n", CREATE, WRITE, SYNC);
+            PrivateFiles.write(file, UTF_8.encode(reason + "\n"), CREATE, WRITE, SYNC);
             Directories.sync(Objects.requireNonNull(file.getParent()));
             return reason;
         } catch (IOException e) {
