@@ -69,7 +69,7 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
      */
     public void restore(int id, List<Address> cluster, String name, Path directory) throws IOException {
         BackupFiles.Origin origin = new BackupFiles.Origin(clusterId, snapshot, state.digest());
-        BackupFiles.restore(origin, state.movedTo(firstRevision()).pieces(), id, cluster, name, directory);
+        BackupFiles.restore(origin, start -> state.movedTo(start).pieces(), id, cluster, name, 0, directory);
     }
 
     /** Returns the index after which the log of a restored cluster starts. */

@@ -74,7 +74,7 @@ public final class Backups {
                     .forEachRemaining(piece -> digest.putInt(piece.length()).putBytes(piece.buffer()));
             var origin = new BackupFiles.Origin(
                     contents.clusterId(), contents.meta(), digest.hash().asLong());
-            BackupFiles.restore(origin, contents.pieces(), id, addresses, clusterName, directory);
+            BackupFiles.restore(origin, start -> contents.pieces(), id, addresses, clusterName, 0, directory);
             return origin;
         });
     }

@@ -5,6 +5,7 @@ import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.ReadOnlyDirectory;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Configuration;
@@ -29,8 +30,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /** Writes, reads and restores backups, for any state machine. A backup has the format of a snapshot file. */
@@ -114,42 +117,48 @@ public final class BackupFiles {
     }
 
     /**
-     * Formats the data directory of one initial member of a new cluster, whose log starts after
-     * {@link Restoration#beginning}.
+     * Formats the data directory of one initial member of a new cluster.
      *
+     * @param pieces returns the state, given the index after which the new log starts
      * @param cluster the peer addresses of the new cluster's nodes, in the order of their IDs
      * @param name distinguishes the new cluster from another one that was restored from this backup with the same
      *     addresses
+     * @param after an index of the cluster to replace, or zero; see {@link Restoration}
+     * @return the index after which the new log starts
      * @throws IOException with a one-line message if formatting fails or the directory is not empty
      */
-    public static void restore(
-            Origin origin, Iterator<Bytes> pieces, int id, List<Address> cluster, String name, Path directory)
+    public static long restore(
+            Origin origin, LongFunction<Iterator<Bytes>> pieces, int id, List<Address> cluster, String name, long after, Path directory)
             throws IOException {
         Snapshot old = origin.snapshot();
+        SecureRandom random = new SecureRandom();
+        EntryId start = cluster.size() == 1
+                ? Restoration.beginningOfSoleMember(old.last(), after, Instant.now(), random.nextLong())
+                : Restoration.beginning(old.last(), after, hash(origin, cluster, name, after));
         Snapshot beginning = new Snapshot(
-                Restoration.beginning(old.last()),
+                start,
                 Configuration.of(LongStream.rangeClosed(1, cluster.size()).toArray()),
                 new AddressBook(
                         HostConfig.firstMembers(cluster).contacts(),
                         old.addresses().format()));
-        long incarnation = new SecureRandom().nextLong() & Long.MAX_VALUE;
-        Identity self = new Identity(newClusterId(origin, cluster, name), NodeId.of(id), incarnation);
+        long incarnation = random.nextLong() & Long.MAX_VALUE;
+        // The cluster ID depends on the start, so that nodes whose logs start differently reject each other.
+        Identity self = new Identity(hash(origin, cluster, name, start.index()), NodeId.of(id), incarnation);
         try (FileDisk disk = FileDisk.open(directory)) {
-            Bootstrap.restore(disk, self, beginning, pieces);
+            Bootstrap.restore(disk, self, beginning, pieces.apply(start.index()));
         }
+        return start.index();
     }
 
-    /**
-     * Derives an ID that is the same on all nodes that restore this backup with these arguments, and differs from the
-     * old cluster's.
-     */
-    private static long newClusterId(Origin origin, List<Address> cluster, String name) {
+    /** Derives a number that is the same on all nodes that restore this backup with these arguments. */
+    private static long hash(Origin origin, List<Address> cluster, String name, long index) {
         return Hashing.sha256()
                 .newHasher()
                 .putLong(origin.clusterId())
                 .putLong(origin.snapshot().last().term())
                 .putLong(origin.snapshot().index())
                 .putLong(origin.digest())
+                .putLong(index)
                 .putString(cluster.toString(), StandardCharsets.UTF_8)
                 .putString(name, StandardCharsets.UTF_8)
                 .hash()
