@@ -23,8 +23,11 @@ public record Recovered(Image image, Wal wal) {
         List<String> files = disk.list();
         LogReplay replay = replay(disk, files);
         Image image = join(disk, files, replay);
-        rewrite(disk, files, replay, image);
+        boolean isCopied = rewrite(disk, files, replay, image);
         Wal wal = new Wal(disk, options, replay);
+        if (!isCopied) {
+            wal.syncNamesBeforeWriting();
+        }
         try {
             if (!wal.last().equals(image.last())) {
                 wal.reset(image.last());
@@ -73,29 +76,61 @@ public record Recovered(Image image, Wal wal) {
      * Rewrites the last segment and the newest snapshot. If the node stopped because a sync failed, their contents may
      * exist only in the page cache and never reach the disk. All other files were synced successfully before anything
      * depended on them.
+     *
+     * @return false if a file was overwritten in place, because the disk had no space for a copy
      */
-    private static void rewrite(Disk disk, List<String> files, LogReplay replay, Image image) throws IOException {
-        for (String unfinished : FileNames.unfinished(files)) {
-            disk.delete(unfinished);
-        }
+    private static boolean rewrite(Disk disk, List<String> files, LogReplay replay, Image image) throws IOException {
+        deleteUnfinished(disk, files);
         for (long sequence : FileNames.segments(files)) {
             if (sequence < replay.segments().get(0).sequence()) {
                 disk.delete(FileNames.segment(sequence));
             }
         }
         Segment last = replay.segments().get(replay.segments().size() - 1);
-        WholeFile.replace(disk, last.fileName(), replay.tail());
+        boolean isCopied = rewriteSegment(disk, last.fileName(), replay);
         String torn = replay.torn();
         if (torn != null) {
             disk.delete(torn);
         }
         EntryId snapshot = image.snapshot().last();
         if (snapshot.index() > 0) {
-            try (SnapshotFile file = SnapshotFile.open(disk, image.identity().clusterId(), snapshot)) {
-                file.rewrite(disk, image.identity().clusterId());
-            }
+            isCopied &= rewriteSnapshot(disk, image.identity().clusterId(), snapshot);
         }
         disk.syncDirectory();
-        SnapshotFile.purge(disk);
+        if (isCopied) {
+            SnapshotFile.purge(disk);
+        } else {
+            SnapshotFile.purgeToNewest(disk);
+        }
+        return isCopied;
+    }
+
+    private static boolean rewriteSegment(Disk disk, String name, LogReplay replay) throws IOException {
+        try {
+            WholeFile.replace(disk, name, replay.tail());
+            return true;
+        } catch (DiskFullException e) {
+            deleteUnfinished(disk, disk.list());
+            WholeFile.rewritePrefix(disk, name, replay.tail());
+            return false;
+        }
+    }
+
+    private static boolean rewriteSnapshot(Disk disk, long clusterId, EntryId last) throws IOException {
+        try (SnapshotFile file = SnapshotFile.open(disk, clusterId, last)) {
+            file.rewrite(disk, clusterId);
+            return true;
+        } catch (DiskFullException e) {
+            try (SnapshotFile file = SnapshotFile.open(disk, clusterId, last)) {
+                file.rewriteInPlace();
+            }
+            return false;
+        }
+    }
+
+    private static void deleteUnfinished(Disk disk, List<String> files) throws IOException {
+        for (String unfinished : FileNames.unfinished(files)) {
+            disk.delete(unfinished);
+        }
     }
 }

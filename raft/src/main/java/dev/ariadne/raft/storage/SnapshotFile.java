@@ -168,11 +168,27 @@ public final class SnapshotFile implements Closeable {
     void rewrite(Disk disk, long clusterId) throws IOException {
         SnapshotWriter copy = SnapshotWriter.create(disk, clusterId, meta);
         Pieces pieces = new Pieces();
-        for (Bytes piece = pieces.read(); piece != null; piece = pieces.read()) {
-            copy.append(piece);
+        try {
+            for (Bytes piece = pieces.read(); piece != null; piece = pieces.read()) {
+                copy.append(piece);
+            }
+            close(); // Windows cannot replace an open file
+            copy.commit();
+        } catch (DiskFullException e) {
+            copy.abort();
+            throw e;
         }
-        close(); // Windows cannot replace an open file
-        copy.commit();
+    }
+
+    /** Makes this file durable without using free space: it overwrites each verified frame with the same bytes. */
+    void rewriteInPlace() throws IOException {
+        long offset = 0;
+        while (offset < size) {
+            byte[] frame = verifiedFrame(offset == 0 ? SnapshotFormat.headerFormat() : format, offset);
+            WholeTransfer.write(file, offset, ByteBuffer.wrap(frame));
+            offset += frame.length;
+        }
+        file.sync();
     }
 
     @Override
@@ -188,6 +204,11 @@ public final class SnapshotFile implements Closeable {
     }
 
     private ByteReader readFrame(FrameFormat format, long offset) throws IOException {
+        byte[] frame = verifiedFrame(format, offset);
+        return new ByteReader(frame, FrameFormat.HEADER_BYTES, frame.length);
+    }
+
+    private byte[] verifiedFrame(FrameFormat format, long offset) throws IOException {
         byte[] header = new byte[(int) Math.min(FrameFormat.HEADER_BYTES, size - offset)];
         readFully(offset, header);
         int length = format.length(header, 0, offset);
@@ -199,7 +220,7 @@ public final class SnapshotFile implements Closeable {
         if (!format.isIntact(frame, 0, length, offset)) {
             throw damaged(offset);
         }
-        return new ByteReader(frame, FrameFormat.HEADER_BYTES, frame.length);
+        return frame;
     }
 
     private CorruptException damaged(long offset) {

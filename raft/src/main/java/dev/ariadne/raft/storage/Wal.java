@@ -54,6 +54,8 @@ public final class Wal implements Closeable {
     /** No entry after this index changes the membership. */
     private long lastChange;
 
+    private boolean mustSyncNames;
+
     /** The error that made the log unusable, or null. */
     private @Nullable Throwable failure;
 
@@ -163,11 +165,30 @@ public final class Wal implements Closeable {
         file.close();
     }
 
+    /**
+     * Makes the next write change and sync the directory first. A name whose sync failed before the restart becomes
+     * durable only with a later change, which a recovery on a full disk may have been unable to make.
+     */
+    void syncNamesBeforeWriting() {
+        mustSyncNames = true;
+    }
+
+    private void syncNames() throws IOException {
+        String name = current().fileName() + FileNames.TEMPORARY;
+        disk.create(name).close();
+        disk.delete(name);
+        disk.syncDirectory();
+        mustSyncNames = false;
+    }
+
     private Segment current() {
         return segments.get(segments.size() - 1);
     }
 
     private void write(HardState after, List<Entry> entries) throws IOException {
+        if (mustSyncNames) {
+            syncNames();
+        }
         if (end >= options.segmentBytes()) {
             roll(new SegmentHeader(identity, false, last, state));
         }

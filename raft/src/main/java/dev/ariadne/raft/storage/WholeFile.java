@@ -37,4 +37,16 @@ final class WholeFile {
         }
         disk.rename(temporary, name);
     }
+
+    /**
+     * Writes a prefix of a file again, removes the rest, and syncs the file. This needs no free space. A power failure
+     * cannot corrupt the prefix, because each of its bytes is overwritten with the same value.
+     */
+    static void rewritePrefix(Disk disk, String name, ByteBuffer prefix) throws IOException {
+        try (DiskFile file = disk.open(name)) {
+            file.truncate(prefix.remaining());
+            WholeTransfer.write(file, 0, prefix);
+            file.sync();
+        }
+    }
 }

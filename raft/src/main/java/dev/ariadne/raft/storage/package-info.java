@@ -26,6 +26,8 @@
  *       only exception is a write that fails on a full disk before any sync, which is undone and may be retried.
  *   <li>Recovery does not trust the page cache. It rewrites and syncs the last segment and the newest snapshot before
  *       it returns their contents. If power fails during recovery, the next recovery finds the same state.
+ *       If the disk has no space for a copy, recovery overwrites the file in place. A copy-on-write file system needs
+ *       free space even for that.
  * </ol>
  *
  * These rules assume that a disk writes each 512-byte sector from its start, and that the file system returns zeros for
