@@ -15,6 +15,7 @@ import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeSet;
@@ -26,8 +27,10 @@ import org.jspecify.annotations.Nullable;
  * majority, the cluster could not commit anything, not even a change that reverts the configuration.
  *
  * <p>The leader sends a roll call (a request to respond) to all members, and counts only the members that respond after
- * the change was requested. A node that is to become a voter must also have caught up. This class also selects the
- * learners that are due for automatic promotion.
+ * the change was requested. A node that is to become a voter must also have caught up. A voter does not count if it has
+ * lagged for an election timeout, as with a full disk, or if the change gives it a new address, which may be wrong.
+ *
+ * <p>This class also selects the learners that are due for automatic promotion.
  *
  * @param <T> the owner's request for a change
  */
@@ -48,8 +51,21 @@ public final class VoterChanges<T> {
         void rejectAsFollower(T request);
     }
 
-    /** The arguments of {@link RaftNode#propose(long, Transition, List, AddressBook)}. */
-    public record Change(Transition transition, List<Single> changes, AddressBook contacts) {
+    /**
+     * The arguments of {@link RaftNode#propose(long, Transition, List, AddressBook)}.
+     *
+     * @param forced whether to propose the change even if it may end the quorum
+     */
+    public record Change(Transition transition, List<Single> changes, AddressBook contacts, boolean forced) {
+        public Change(Transition transition, List<Single> changes, AddressBook contacts) {
+            this(transition, changes, contacts, false);
+        }
+
+        /** Returns a copy that skips the check for a majority. */
+        public Change force() {
+            return new Change(transition, changes, contacts, true);
+        }
+
         /** Returns a change of one member, with its new contact if that is not null. */
         public static Change of(Kind kind, NodeId member, @Nullable Contact contact) {
             AddressBook contacts = contact == null ? AddressBook.EMPTY : AddressBook.of(member, contact);
@@ -59,6 +75,9 @@ public final class VoterChanges<T> {
 
     /** The number of ticks between checks for learners to promote. The previous promotion has usually finished by then. */
     private static final int PROMOTION_TICKS = 5;
+
+    /** The ticks that the transport gets to switch to a new address. Until then, a response may come from the old one. */
+    private static final int MOVE_TICKS = 2;
 
     /**
      * @param call a member that responds to this roll call, or to a later one, was reachable after the request
@@ -76,11 +95,28 @@ public final class VoterChanges<T> {
     private long term;
     private long ticks;
 
+    /** The commit index at each tick of the last election timeout, oldest first. */
+    private final Deque<Long> recentCommits = new ArrayDeque<>(List.of(0L));
+
+    /** The address book at the last check for moved members. */
+    private AddressBook addresses;
+
+    /** The tick from which a roll call reflects the latest move of a member. */
+    private long movedTick;
+
     /** @param patienceTicks how long a change waits for its majority */
     public VoterChanges(RaftNode node, Owner<T> owner, int patienceTicks) {
         this.node = node;
         this.owner = owner;
         this.patienceTicks = patienceTicks;
+        addresses = node.addresses();
+    }
+
+    /** Explains a rejection for the given missing voters, and names a safe next step. */
+    public static String noMajority(List<NodeId> missing) {
+        return "no majority would remain, because the voters " + missing
+                + " are unreachable, lagging or being moved; check the ID, and first start those that are down and"
+                + " wait until they are ready, or remove those that are permanently lost";
     }
 
     public int size() {
@@ -88,12 +124,12 @@ public final class VoterChanges<T> {
     }
 
     /**
-     * Returns whether a change creates a new quorum, and must therefore be passed to {@link #add}. The owner directly
-     * proposes a change that does not affect the voters or is invalid, and any change if this node is not the leader.
+     * Returns whether a change creates a new quorum or moves a voter, and must therefore be passed to {@link #add}. The owner directly
+     * proposes a change that does not affect the voters, is forced or is invalid, and any change if this node is not the leader.
      */
     public boolean needsRollCall(Change change) {
-        Configuration next = node.isLeader() ? after(change) : null;
-        return next != null && !newQuorums(next).isEmpty();
+        Configuration next = node.isLeader() && !change.forced() ? after(change) : null;
+        return next != null && !newQuorums(change, next).isEmpty();
     }
 
     /** Queues a change, and starts its roll call. */
@@ -115,13 +151,41 @@ public final class VoterChanges<T> {
         }
     }
 
-    /** Returns the voter sets of the next configuration that are not voter sets of the current one. */
-    private List<List<NodeId>> newQuorums(Configuration next) {
+    /** Returns the voter sets of the next configuration that are not voter sets of the current one, or have a moved voter. */
+    private List<List<NodeId>> newQuorums(Change change, Configuration next) {
         Configuration now = node.configuration();
         List<List<NodeId>> quorums = new ArrayList<>(List.of(next.voters(), next.votersOutgoing()));
-        quorums.removeIf(
-                voters -> voters.isEmpty() || voters.equals(now.voters()) || voters.equals(now.votersOutgoing()));
+        List<NodeId> moved = moved(change, next);
+        quorums.removeIf(voters -> Collections.disjoint(voters, moved)
+                && (voters.isEmpty() || voters.equals(now.voters()) || voters.equals(now.votersOutgoing())));
         return quorums;
+    }
+
+    /** Returns the members that the change may make unreachable. A leader that is the only voter needs no address. */
+    private List<NodeId> moved(Change change, Configuration next) {
+        return next.quorum().voters().equals(List.of(node.id()))
+                ? List.of()
+                : withNewAddress(node.addresses(), change.contacts());
+    }
+
+    private static List<NodeId> withNewAddress(AddressBook before, AddressBook after) {
+        List<NodeId> moved = new ArrayList<>();
+        after.contacts().forEach((member, contact) -> {
+            Contact known = before.get(member);
+            if (known != null && !known.address().equals(contact.address())) {
+                moved.add(member);
+            }
+        });
+        return moved;
+    }
+
+    /** Whether a member has moved so recently that the responses to the roll calls may be outdated. */
+    private boolean hasRecentMove() {
+        if (!addresses.equals(node.addresses()) && !withNewAddress(addresses, node.addresses()).isEmpty()) {
+            movedTick = ticks + MOVE_TICKS;
+        }
+        addresses = node.addresses();
+        return ticks < movedTick;
     }
 
     /**
@@ -131,8 +195,17 @@ public final class VoterChanges<T> {
      */
     public @Nullable Change tick(long now) {
         ticks++;
+        recentCommits.add(node.commit());
+        if (recentCommits.size() > node.electionTicks()) {
+            recentCommits.remove();
+        }
+        boolean hasMoveEnded = !hasRecentMove() && ticks == movedTick;
         if (!waiting.isEmpty()) {
-            node.callRoll(now);
+            long call = node.callRoll(now);
+            for (int i = 0; hasMoveEnded && i < waiting.size(); i++) {
+                Waiting<T> outdated = waiting.remove();
+                waiting.add(new Waiting<>(outdated.request(), outdated.change(), call, ticks));
+            }
         }
         if (ticks % PROMOTION_TICKS != 0 || !node.isLeader() || node.isChanging() || !waiting.isEmpty()) {
             return null;
@@ -160,14 +233,14 @@ public final class VoterChanges<T> {
         if (!waiting.isEmpty() && (!node.isLeader() || node.term() != term)) {
             drain().forEach(owner::rejectAsFollower);
         }
-        while (!waiting.isEmpty()) {
+        while (!waiting.isEmpty() && !hasRecentMove()) {
             Waiting<T> first = waiting.element();
             boolean isLate = ticks - first.tick() > patienceTicks;
             if (node.isChanging() && !isLate) {
                 return; // Raft would ignore a second change while one is in progress
             }
             Configuration next = after(first.change());
-            List<NodeId> missing = next == null ? List.of() : missing(next, first.call());
+            List<NodeId> missing = next == null ? List.of() : missing(first.change(), next, first.call());
             if (!missing.isEmpty() && !isLate) {
                 return;
             }
@@ -184,10 +257,11 @@ public final class VoterChanges<T> {
      * Finds the new voter sets that lack a responsive majority, and returns their unavailable voters. The list is empty
      * if the change is safe.
      */
-    private List<NodeId> missing(Configuration next, long call) {
-        List<NodeId> present = node.present(call);
+    private List<NodeId> missing(Change change, Configuration next, long call) {
+        List<NodeId> present = new ArrayList<>(node.present(call));
+        present.removeAll(moved(change, next));
         TreeSet<NodeId> missing = new TreeSet<>();
-        for (List<NodeId> voters : newQuorums(next)) {
+        for (List<NodeId> voters : newQuorums(change, next)) {
             List<NodeId> absent = voters.stream()
                     .filter(voter -> !present.contains(voter) || !mayVote(voter))
                     .toList();
@@ -199,7 +273,12 @@ public final class VoterChanges<T> {
     }
 
     private boolean mayVote(NodeId member) {
-        return node.configuration().isVoter(member) || hasCaughtUp(member);
+        return node.configuration().isVoter(member) ? keepsUp(member) : hasCaughtUp(member);
+    }
+
+    private boolean keepsUp(NodeId voter) {
+        ProgressView progress = node.status().progress().get(voter);
+        return progress != null && progress.match() >= recentCommits.element();
     }
 
     /** Returns whether a learner is current enough to become a voter without blocking commits. */
