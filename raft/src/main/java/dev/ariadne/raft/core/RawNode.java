@@ -316,4 +316,9 @@ public final class RawNode {
     public boolean isLeaderSilent() {
         return raft.isLeaderSilent();
     }
+
+    /** Returns the target of this leader's leadership transfer, or null. */
+    public @Nullable NodeId transferee() {
+        return raft.transferee();
+    }
 }

@@ -25,6 +25,7 @@ final class OutgoingSnapshots {
     private final FollowerLinks links;
     private final Consumer<StorageJob> storage;
     private final Buggify buggify;
+    private final AbandonedJobs abandoned;
     private final SnapshotTransfers transfers;
 
     /** @param resendTicks the ticks after which an unacknowledged chunk is resent */
@@ -35,6 +36,7 @@ final class OutgoingSnapshots {
             FollowerLinks links,
             Consumer<StorageJob> storage,
             Buggify buggify,
+            AbandonedJobs abandoned,
             int resendTicks) {
         this.id = id;
         this.raw = raw;
@@ -42,6 +44,7 @@ final class OutgoingSnapshots {
         this.links = links;
         this.storage = storage;
         this.buggify = buggify;
+        this.abandoned = abandoned;
         transfers = new SnapshotTransfers(resendTicks);
     }
 
@@ -58,7 +61,7 @@ final class OutgoingSnapshots {
         for (NodeId to : transfers.tick()) {
             Transfer transfer = transfers.get(to);
             if (SnapshotTransfers.isHopeless(transfer) || buggify.at("raft.give-transfer-up")) {
-                giveUp(to);
+                giveUp(to, "node " + to + " does not acknowledge it; check the disk and the link of that node");
             } else {
                 storage.accept(new ReadChunk(to, transfer.snapshot(), transfer.offset()));
             }
@@ -94,7 +97,7 @@ final class OutgoingSnapshots {
     void onChunkMissing(ChunkMissing missing) {
         dropStaleTransfers();
         if (transfers.find(missing.to(), missing.snapshot().last()) != null) {
-            giveUp(missing.to());
+            giveUp(missing.to(), "a newer snapshot has replaced it");
         }
     }
 
@@ -114,10 +117,14 @@ final class OutgoingSnapshots {
     }
 
     private void dropStaleTransfers() {
-        transfers.keepOnly(raw.role() == Role.LEADER ? raw.term() : 0);
+        int dropped = transfers.keepOnly(raw.role() == Role.LEADER ? raw.term() : 0);
+        for (int i = 0; i < dropped; i++) {
+            abandoned.add(BackgroundJob.SNAPSHOT_SEND, "this node has lost its leadership");
+        }
     }
 
-    private void giveUp(NodeId to) {
+    private void giveUp(NodeId to, String reason) {
+        abandoned.add(BackgroundJob.SNAPSHOT_SEND, reason);
         transfers.stop(to);
         raw.reportSnapshot(to, false);
     }

@@ -8,6 +8,7 @@ import dev.ariadne.raft.log.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Reads that have a read index and wait for it to be applied. */
 final class PendingReads {
@@ -27,13 +28,18 @@ final class PendingReads {
         this.life = life;
     }
 
+    /** Returns a second set of reads, whose contexts differ from the contexts of this set. */
+    PendingReads sibling() {
+        return new PendingReads(~life);
+    }
+
     /** Returns a context that identifies the read among all reads of all nodes. */
     Bytes context(long read) {
         return Bytes.wrap(new ByteWriter().int64(life).int64(read).toByteArray());
     }
 
-    /** Records a read index from the leader. A response to a request from before a restart is dropped. */
-    void answered(ReadState answer) {
+    /** Records a read index from the leader. A response to a request from before a restart is dropped, and the result is then false. */
+    boolean answered(ReadState answer) {
         ByteReader in = new ByteReader(answer.context().toByteArray());
         try {
             long from = in.int64("life");
@@ -42,6 +48,7 @@ final class PendingReads {
                 byIndex.computeIfAbsent(answer.index(), index -> new ArrayList<>())
                         .add(read);
             }
+            return from == life;
         } catch (CodecException e) {
             throw new AssertionError("no context of ours: " + answer, e);
         }
@@ -54,6 +61,12 @@ final class PendingReads {
             ready.addAll(byIndex.pollFirstEntry().getValue());
         }
         return ready;
+    }
+
+    /** Drops the reads whose IDs match. */
+    void dropIf(Predicate<Long> isObsolete) {
+        byIndex.values().forEach(reads -> reads.removeIf(isObsolete));
+        byIndex.values().removeIf(List::isEmpty);
     }
 
     /** Drops the reads that wait for an entry after the given index. */

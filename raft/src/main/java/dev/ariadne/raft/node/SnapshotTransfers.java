@@ -65,9 +65,13 @@ final class SnapshotTransfers {
 
     /**
      * Drops the transfers from other terms. This node may no longer be the leader, so it must not send their chunks.
+     *
+     * @return the number of dropped transfers
      */
-    void keepOnly(long term) {
+    int keepOnly(long term) {
+        int before = transfers.size();
         transfers.values().removeIf(transfer -> transfer.term() != term);
+        return before - transfers.size();
     }
 
     /** Returns the last entries of the snapshots that are being sent. */

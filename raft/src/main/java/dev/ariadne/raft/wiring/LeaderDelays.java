@@ -5,7 +5,9 @@ import dev.ariadne.raft.core.ProgressView;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.node.RaftNodeConfig;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -151,6 +153,18 @@ final class LeaderDelays {
                                 Math.max(0, leader.commit() - peer.getValue().match()))
                         .thenComparingLong(peer -> nanos(now, peer.getKey())))
                 .map(Map.Entry::getKey);
+    }
+
+    /** Returns the followers that respond to heartbeats, but have been storing an entry for more than the given time. */
+    List<NodeId> stalled(long now, long nanos) {
+        List<NodeId> stalled = new ArrayList<>();
+        followers.forEach((id, follower) -> {
+            Timer entry = follower.entry();
+            if (responds(now, id) && !entry.isIdle() && now - entry.since > nanos + follower.heartbeat().nanos(now)) {
+                stalled.add(id);
+            }
+        });
+        return stalled;
     }
 
     private boolean responds(long now, NodeId id) {

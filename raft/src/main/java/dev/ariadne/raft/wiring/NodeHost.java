@@ -71,6 +71,7 @@ public final class NodeHost implements Closeable {
     private final ThreadWorkers workers;
     private final TcpTransport transport;
     private final LeaderDelays delays;
+    private final DiskSpaceMonitor space;
 
     /** All resources, which are closed in reverse order of registration. */
     private final Closer resources = Closer.create();
@@ -99,6 +100,7 @@ public final class NodeHost implements Closeable {
         members = List.of(config.nodeId());
         loop = new NodeLoop("node-" + config.id(), failures, clock);
         delays = new LeaderDelays(loop::now, config.raft());
+        space = new DiskSpaceMonitor(config.data(), warnings);
         workers = new ThreadWorkers(loop, config.pollNanos());
         transport = new TcpTransport(config.listen(), config.wire(), Map.of(), warnings, loop::fail);
         resources.register(() -> closeInTime(files));
@@ -116,6 +118,11 @@ public final class NodeHost implements Closeable {
     /** Returns the IDs of the members, or only this node's ID while the members are unknown. Thread-safe. */
     public List<NodeId> members() {
         return members;
+    }
+
+    /** Returns the latest measurement of the free space. Thread-safe. */
+    public DiskSpace diskSpace() {
+        return space.latest();
     }
 
     /** Makes the host close a resource of the service after the loop has stopped. Call this before {@link #start}. */
@@ -174,8 +181,9 @@ public final class NodeHost implements Closeable {
         disk.requireLiving(node, found);
         RollbackRecords records = files.register(new RollbackRecords(config.data(), node, warnings));
         disk.unexpected(self, found).forEach(warnings);
+        space.check(loop.now());
         transport.members(found);
-        SlowLeaderTransfer slowLeader = new SlowLeaderTransfer(config, node, delays, loop, transport, warnings);
+        SlowLeaderMonitor slowLeader = new SlowLeaderMonitor(config, node, delays, loop, transport, warnings);
         resources.register(loop).start(new LoopAdapter(node, service, slowLeader, found));
         transport.start(self, clientPort, storage().peers(), new PeerReceiver(node, service, slowLeader));
         MembershipMonitor monitor = new MembershipMonitor(
@@ -183,8 +191,9 @@ public final class NodeHost implements Closeable {
         resources.register(monitor).start();
     }
 
-    /** Updates the records, and returns the node's view of the cluster. The monitor calls this periodically. */
+    /** Updates the records and the free space, and returns the node's view of the cluster. The monitor calls this periodically. */
     private @Nullable ClusterView saveAndView(RaftNode node, RollbackRecords records) {
+        space.check(loop.now());
         RollbackRecords.Values values = query(now -> RollbackRecords.Values.of(node));
         if (values != null) {
             records.write(values);
@@ -282,7 +291,7 @@ public final class NodeHost implements Closeable {
     private final class LoopAdapter implements NodeLoop.Node {
         private final RaftNode node;
         private final HostedService service;
-        private final SlowLeaderTransfer slowLeader;
+        private final SlowLeaderMonitor slowLeader;
 
         /** Updates the transport on a worker thread, because the update may wait for the disk. */
         private final Consumer<AddressBook> transportUpdates = workers.start(
@@ -293,7 +302,7 @@ public final class NodeHost implements Closeable {
         /** The members that this leader ignores because their logs contradict its own. */
         private Map<NodeId, String> contradicting = Map.of();
 
-        LoopAdapter(RaftNode node, HostedService service, SlowLeaderTransfer slowLeader, AddressBook found) {
+        LoopAdapter(RaftNode node, HostedService service, SlowLeaderMonitor slowLeader, AddressBook found) {
             this.node = node;
             this.service = service;
             this.slowLeader = slowLeader;
@@ -321,6 +330,7 @@ public final class NodeHost implements Closeable {
 
         @Override
         public void flush() {
+            node.trackLeaderCommit();
             service.flush();
             slowLeader.flushed();
             follow(node.addresses());
@@ -361,9 +371,9 @@ public final class NodeHost implements Closeable {
         private final RaftNode node;
         private final HostedService service;
 
-        private final SlowLeaderTransfer slowLeader;
+        private final SlowLeaderMonitor slowLeader;
 
-        PeerReceiver(RaftNode node, HostedService service, SlowLeaderTransfer slowLeader) {
+        PeerReceiver(RaftNode node, HostedService service, SlowLeaderMonitor slowLeader) {
             this.node = node;
             this.service = service;
             this.slowLeader = slowLeader;

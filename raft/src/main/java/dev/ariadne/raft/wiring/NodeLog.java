@@ -4,9 +4,11 @@ import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.BackgroundJob;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.storage.Identity;
 import java.lang.System.Logger.Level;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,18 @@ public final class NodeLog implements OutageDetector.Listener {
     /** The minimum interval between two warnings about slow syncs. */
     private static final long SLOW_SYNC_PAUSE_NANOS = 10_000_000_000L;
 
+    /** The minimum interval between two warnings about abandoned jobs of one kind. */
+    private static final long ABANDONED_PAUSE_NANOS = 10_000_000_000L;
+
+    private record Warning(long at, long total) {}
+
     private final Sink sink;
+
+    /** The latest warning about each kind of abandoned job. */
+    private final Map<BackgroundJob, Warning> abandoned = new EnumMap<>(BackgroundJob.class);
+
+    private long nextTick;
+
     private @Nullable NodeId leader;
     private boolean leads;
     private boolean diskFull;
@@ -145,6 +158,10 @@ public final class NodeLog implements OutageDetector.Listener {
 
     /** Logs the changes of the disk's state and of the snapshot. Returns whether the node has taken a new snapshot. */
     public boolean flushed(RaftNode node) {
+        if (node.nextWake() != nextTick || node.isDiskFull() != diskFull) {
+            nextTick = node.nextWake();
+            warnOfAbandonedJobs(node);
+        }
         diskIsFull(node.isDiskFull());
         diskIsHung(node.isDiskHung());
         if (node.snapshotIndex() <= snapshotIndex) {
@@ -153,6 +170,17 @@ public final class NodeLog implements OutageDetector.Listener {
         snapshotIndex = node.snapshotIndex();
         info().with("entry", snapshotIndex).log("snapshot taken");
         return true;
+    }
+
+    private void warnOfAbandonedJobs(RaftNode node) {
+        for (BackgroundJob job : BackgroundJob.values()) {
+            long total = node.abandoned(job);
+            Warning last = abandoned.get(job);
+            if (last == null ? total > 0 : (total > last.total() && nextTick - last.at() >= ABANDONED_PAUSE_NANOS)) {
+                abandoned.put(job, new Warning(nextTick, total));
+                warn().with("total", total).log(job.text() + " abandoned: " + node.whyAbandoned(job));
+            }
+        }
     }
 
     private void diskIsFull(boolean now) {

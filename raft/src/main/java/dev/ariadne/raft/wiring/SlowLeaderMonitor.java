@@ -3,7 +3,6 @@ package dev.ariadne.raft.wiring;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import dev.ariadne.raft.core.ProgressState;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.NodeLoop;
 import dev.ariadne.raft.host.QuorumTrial;
@@ -12,28 +11,26 @@ import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.raft.node.Slowness;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces a leader that is much slower than a quorum of the other voters, although it misses no timeout. Only the node
- * loop may use this class.
+ * Collects the evidence that a successor would be faster than this leader, and reports it to the node. The node's
+ * {@code Resignation} decides, and has the design note. Only the node loop may use this class.
  *
- * <p>The leader transfers its leadership only on evidence that a successor would do better, so a cluster in which all
- * nodes are slow keeps its leader. For a slow disk, the evidence is that the followers commit entries long before the
+ * <p>For a slow disk, the evidence is that the followers commit entries long before the
  * leader has stored them. Slow heartbeats can have their cause at either end, so a follower must first pass a
  * {@link QuorumTrial}.
  */
-final class SlowLeaderTransfer {
+final class SlowLeaderMonitor {
     /** A follower must be this many times faster. A leader's link carries each entry once for every follower. */
     private static final int TRIAL_FACTOR = 3;
 
     /** A node that becomes the leader within this time after passing a trial is the slow leader's successor. */
     private static final long SUCCESSION_NANOS = SECONDS.toNanos(10);
-
-    private record Transfer(NodeId to, long deadline) {}
 
     private record PassedTrial(long at, long delayNanos) {}
 
@@ -56,10 +53,9 @@ final class SlowLeaderTransfer {
 
     private long term;
     private long nextTick;
-    private @Nullable Transfer transfer;
     private @Nullable PassedTrial passed;
 
-    SlowLeaderTransfer(
+    SlowLeaderMonitor(
             HostConfig config,
             RaftNode node,
             LeaderDelays delays,
@@ -90,7 +86,7 @@ final class SlowLeaderTransfer {
             return;
         }
         delays.flushed(node);
-        if (nextTick != firstTick && config.raft().slowLeaderHandover()) {
+        if (nextTick != firstTick) {
             tick(loop.now(), firstTick);
         }
     }
@@ -98,28 +94,24 @@ final class SlowLeaderTransfer {
     private void tick(long now, long firstTick) {
         if (term != node.term()) {
             term = node.term();
-            transfer = null;
             PassedTrial trial = passed;
             boolean isSuccessor = trial != null && now - trial.at() < SUCCESSION_NANOS;
             detector = new SlowLeaderDetector(tickNanos, trial != null && isSuccessor ? trial.delayNanos() : 0);
         }
-        if (transfer != null) {
-            continueTransfer(now, transfer);
-            return;
+        detector.tick(delays.stalled(now, SlowLeaderDetector.STALL_NANOS_MIN));
+        if (delays.takeWrite(now).map(detector::add).orElse(false)) {
+            delays.successor(now, node).ifPresent(this::reportSlowDisk);
         }
-        delays.takeWrite(now).ifPresent(detector::add);
         long roundTrip = delays.heartbeatNanos(now, node);
         for (long due = Math.max(firstTick, nextTick - electionNanos()); due < nextTick; due += tickNanos) {
             detector.addRoundTrip(now - due + roundTrip); // a late tick shows that the process was not running
         }
-        backlog = detector.hasSlowRoundTrips() ? Math.max(backlog, uncommittedBytes()) : 0;
-        long slowNanos = detector.takeSlowRoundTrip();
-        if (detector.takeSlowDisk()) {
-            delays.successor(now, node)
-                    .ifPresent(to -> startTransfer(now, to, "its disk is much slower than the followers' disks"));
-        } else if (slowNanos > 0 && !isSendingSnapshot()) {
+        long score = detector.slowRoundTripsNanos();
+        backlog = score > 0 ? Math.max(backlog, uncommittedBytes()) : 0;
+        if (score > 0 && node.isTooSlow(Slowness.ROUND_TRIPS, score)) {
+            long slowNanos = detector.takeSlowRoundTrip();
             // Behind a slow leader's links, all followers look alike. The first one to pass its trial takes over.
-            upToDateVoters().forEach(to -> startTrial(to, slowNanos));
+            upToDateVoters().forEach(to -> startTrial(to, slowNanos, score));
         }
     }
 
@@ -136,12 +128,7 @@ final class SlowLeaderTransfer {
         return Entry.payloadSize(node.entries(node.commit() + 1, node.lastIndex() + 1));
     }
 
-    /** A snapshot may fill the leader's link. A successor would have to start that transfer again. */
-    private boolean isSendingSnapshot() {
-        return node.status().progress().values().stream().anyMatch(peer -> peer.state() == ProgressState.SNAPSHOT);
-    }
-
-    private void startTrial(NodeId successor, long delayNanos) {
+    private void startTrial(NodeId successor, long delayNanos, long score) {
         Contact contact = node.addresses().get(successor);
         if (contact == null || !Address.isOne(contact.address())) {
             return;
@@ -154,7 +141,7 @@ final class SlowLeaderTransfer {
         Thread thread = new Thread(
                 () -> {
                     if (trial.runAt(Address.parse(contact.address()), config.wire())) {
-                        loop.post(now -> trialPassed(now, trialTerm, successor, delayNanos));
+                        loop.post(now -> trialPassed(trialTerm, successor, delayNanos, score));
                     }
                 },
                 "trial-" + successor);
@@ -163,30 +150,30 @@ final class SlowLeaderTransfer {
         thread.start();
     }
 
-    private void trialPassed(long now, long trialTerm, NodeId faster, long delayNanos) {
-        if (node.isLeader() && node.term() == trialTerm && transfer == null) {
-            startTransfer(
-                    now,
+    private void trialPassed(long trialTerm, NodeId faster, long delayNanos, long score) {
+        if (node.term() == trialTerm) {
+            report(
+                    Slowness.ROUND_TRIPS,
+                    score,
                     faster,
                     "it needs " + NANOSECONDS.toMillis(delayNanos)
                             + " ms to reach a quorum, so its links or its processor are much slower");
         }
     }
 
-    private void startTransfer(long now, NodeId successor, String reason) {
-        warnings.accept("node " + node.id() + " transfers its leadership to node " + successor + ", because " + reason);
-        transfer = new Transfer(successor, now + 2 * electionNanos());
-        continueTransfer(now, transfer);
+    private void reportSlowDisk(NodeId successor) {
+        String reason = "its disk is much slower than the followers' disks";
+        report(Slowness.DISK, detector.slowDiskNanos(), successor, reason);
+        report(Slowness.STALLS, detector.excessStallNanos(successor), successor, reason);
     }
 
-    private void continueTransfer(long now, Transfer running) {
-        if (now < running.deadline()) {
-            node.transferLeadership(now, running.to()); // has no effect while the core's own attempt is running
-        } else {
-            node.resign(now);
-            transport.discardQueued(); // queued entries would keep the followers from electing a leader
+    private void report(Slowness slowness, long score, NodeId successor, String reason) {
+        // After a failed transfer, queued entries would keep the followers from electing a leader.
+        if (node.reportSlowness(slowness, score, successor, transport::discardQueued)) {
+            warnings.accept(
+                    "node " + node.id() + " transfers its leadership to node " + successor + ", because " + reason);
+            loop.post(later -> {}); // the next turn flushes the messages
         }
-        loop.post(later -> {}); // the next turn flushes the messages
     }
 
     private long electionNanos() {
