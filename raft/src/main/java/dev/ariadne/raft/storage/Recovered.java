@@ -1,5 +1,6 @@
 package dev.ariadne.raft.storage;
 
+import dev.ariadne.raft.core.HardState;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import java.io.IOException;
@@ -32,12 +33,20 @@ public record Recovered(Image image, Wal wal) {
             if (!wal.last().equals(image.last())) {
                 wal.reset(image.last());
             }
-            wal.append(image.hardState(), List.of());
+            record(wal, image.hardState());
         } catch (IOException | RuntimeException e) {
             wal.close();
             throw e;
         }
         return new Recovered(image, wal);
+    }
+
+    private static void record(Wal wal, HardState recovered) throws IOException {
+        try {
+            wal.append(recovered, List.of());
+        } catch (DiskFullException e) {
+            // The next recovery derives the same term and commit index from the snapshot and the entries.
+        }
     }
 
     /** Returns the state that {@link #recover} would find, without writing. That state is not known to be durable. */

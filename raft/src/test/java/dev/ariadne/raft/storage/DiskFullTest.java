@@ -168,7 +168,7 @@ class DiskFullTest {
     }
 
     @Test
-    void recovery_on_a_full_disk_throws_and_can_be_repeated() throws IOException {
+    void recovery_needs_no_free_space_and_survives_a_power_failure_at_any_call() throws IOException {
         MemoryDisk disk = StorageScript.formatted();
         Wal wal = Recovered.recover(disk, OPTIONS).wal();
         for (Append append : script) {
@@ -177,14 +177,31 @@ class DiskFullTest {
         saveSnapshot(disk);
         Image image = Recovered.inspect(disk);
         long used = disk.used();
-        int refused = 0;
-        for (int more = 0; isFull(disk.withRoomFor(used + more), () -> Recovered.recover(disk, OPTIONS)); more += 50) {
-            assertThat(Recovered.inspect(disk.afterPowerFailure(Outcome.NOTHING)))
-                    .isEqualTo(image);
-            refused++;
+        for (int more : new int[] {0, 50, 400}) {
+            MemoryDisk full = disk.afterKill().withRoomFor(used + more);
+            assertThat(Recovered.recover(full, OPTIONS).image()).isEqualTo(image);
+            assertThat(full.used()).isEqualTo(used);
+            for (int call = 1; call <= full.calls(); call++) {
+                MemoryDisk failing = disk.afterKill().withRoomFor(used + more).losingPowerAt(call);
+                assertThatThrownBy(() -> Recovered.recover(failing, OPTIONS)).hasMessageContaining("no power");
+                for (MemoryDisk left : CrashTest.outcomes(failing, 0)) {
+                    assertThat(Recovered.inspect(left)).isEqualTo(image);
+                }
+            }
         }
-        assertThat(refused).isGreaterThan(3);
-        assertThat(Recovered.inspect(disk)).isEqualTo(image);
+    }
+
+    @Test
+    void recovery_on_a_full_disk_makes_the_data_of_a_failed_sync_durable() throws IOException {
+        MemoryDisk disk = StorageScript.formatted();
+        Wal wal = Recovered.recover(disk, OPTIONS).wal();
+        disk.failingAt(2);
+        assertThatThrownBy(() -> wal.append(null, entries(1, 1, 3, 10))).hasMessage("input/output error");
+
+        Image image = Recovered.recover(disk.withRoomFor(disk.used()), OPTIONS).image();
+
+        assertThat(image.last().index()).isEqualTo(3);
+        assertThat(Recovered.inspect(disk.afterPowerFailure(Outcome.NOTHING))).isEqualTo(image);
     }
 
     /**

@@ -3,7 +3,9 @@ package dev.ariadne.raft.wiring;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.wiring.LeaderDelays.Write;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +17,7 @@ class SlowLeaderDetectorTest {
     private SlowLeaderDetector detector = new SlowLeaderDetector(nanos(TICK_MILLIS), 0);
 
     @ParameterizedTest
-    @CsvSource({"1, 3500, 700", "1, 20, 3000", "100, 500, 3000", "200, 1000, 5000"})
+    @CsvSource({"1, 3500, 3000", "1, 20, 3000", "100, 500, 3000", "200, 1000, 5000"})
     void disk_that_is_much_slower_than_the_followers_is_detected(int commitMillis, int ownMillis, int detectedMillis) {
         assertThat(millisUntilSlowDisk(commitMillis, ownMillis)).isEqualTo(detectedMillis);
     }
@@ -30,7 +32,7 @@ class SlowLeaderDetectorTest {
     void occasional_slow_writes_are_tolerated() {
         for (int i = 0; i < 100; i++) {
             detector.add(new Write(nanos(1), nanos(i % 2 == 0 ? 90 : 1), true));
-            assertThat(detector.takeSlowDisk()).isFalse();
+            assertThat(detector.slowDiskNanos()).isLessThanOrEqualTo(nanos(TICK_MILLIS));
         }
     }
 
@@ -48,6 +50,20 @@ class SlowLeaderDetectorTest {
         assertThat(millisUntilSlowRoundTrips(250)).isEqualTo(2_000);
     }
 
+    @Test
+    void stalls_count_only_against_a_successor_that_stalls_less() {
+        NodeId alike = NodeId.of(2);
+        NodeId healthy = NodeId.of(3);
+        for (int tick = 0; tick < 610; tick++) {
+            int phase = tick % 100;
+            detector.tick(phase >= 50 && phase < 59 ? List.of(alike) : List.of());
+            detector.add(new Write(nanos(1), nanos(phase < 9 ? (phase + 1) * TICK_MILLIS : 1), phase >= 8));
+            assertThat(detector.excessStallNanos(alike)).isLessThan(nanos(1_000));
+            assertThat(detector.slowDiskNanos()).isLessThan(nanos(1_000));
+        }
+        assertThat(detector.excessStallNanos(healthy)).isGreaterThan(nanos(2_000));
+    }
+
     /** Times one write after the other for a minute. */
     private int millisUntilSlowDisk(int commitMillis, int ownMillis) {
         int durableMillis = Math.max(commitMillis, ownMillis);
@@ -55,7 +71,7 @@ class SlowLeaderDetectorTest {
             boolean isComplete = age >= durableMillis;
             detector.add(
                     new Write(nanos(Math.min(age, commitMillis)), nanos(Math.min(age, durableMillis)), isComplete));
-            if (detector.takeSlowDisk()) {
+            if (detector.slowDiskNanos() >= nanos(3_000)) {
                 return now;
             }
             age = isComplete ? 0 : age;
@@ -66,7 +82,7 @@ class SlowLeaderDetectorTest {
     private int millisUntilSlowRoundTrips(int millis) {
         for (int now = TICK_MILLIS; now <= 60_000; now += TICK_MILLIS) {
             detector.addRoundTrip(nanos(millis));
-            if (detector.takeSlowRoundTrip() > 0) {
+            if (detector.slowRoundTripsNanos() >= nanos(2_000)) {
                 return now;
             }
         }
