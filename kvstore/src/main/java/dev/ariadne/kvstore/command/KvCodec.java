@@ -39,6 +39,9 @@ public final class KvCodec {
     private static final int PAIR_BYTES_MIN = 2 * Integer.BYTES + Long.BYTES;
     private static final int CHANGE_BYTES_MIN = Integer.BYTES + Byte.BYTES + Long.BYTES;
 
+    /** Enough for the result of a write, which every replica encodes for its digest. */
+    private static final int WRITE_RESULT_BYTES = 16;
+
     private static final char COMMAND = 'C';
     private static final char RESULT = 'R';
     private static final char REQUEST = 'Q';
@@ -63,7 +66,7 @@ public final class KvCodec {
     }
 
     public static Bytes encode(Result result) {
-        ByteWriter out = Sealed.begin(RESULT);
+        ByteWriter out = Sealed.begin(RESULT, WRITE_RESULT_BYTES);
         write(out, result);
         return Sealed.seal(out);
     }

@@ -31,7 +31,12 @@ public final class Sealed {
 
     /** Starts a form and returns the writer for its contents. {@code kind} must be an ASCII letter. */
     public static ByteWriter begin(char kind) {
-        return new ByteWriter().int8(kind).int8(VERSION);
+        return begin(kind, 256);
+    }
+
+    /** Like {@link #begin(char)}, with the initial capacity of the writer. */
+    static ByteWriter begin(char kind, int capacity) {
+        return new ByteWriter(capacity).int8(kind).int8(VERSION);
     }
 
     /** Completes a form by appending its checksum. */

@@ -1,6 +1,5 @@
 package dev.ariadne.kvstore.internal.http;
 
-import com.google.common.collect.ImmutableMap;
 import com.google.gson.JsonObject;
 import dev.ariadne.raft.log.Bytes;
 import java.util.Map;
@@ -11,29 +10,33 @@ import org.jspecify.annotations.Nullable;
 /**
  * An HTTP response.
  *
+ * @param revision the revision of the key that the response is about, or 0. Nearly every response has one, so its
+ *     headers are encoded without a map.
  * @param rest the streamed content of unknown length, or null if {@code body} is complete
  */
 record ApiResponse(
         int status,
         String contentType,
         Bytes body,
-        Map<String, String> headers,
+        long revision,
+        Map<String, String> otherHeaders,
         @Nullable HttpParts rest) {
     static final ApiResponse NO_CONTENT = new ApiResponse(204, "", Bytes.EMPTY, Map.of());
 
     ApiResponse(int status, String contentType, Bytes body, Map<String, String> headers) {
-        this(status, contentType, body, headers, null);
+        this(status, contentType, body, 0, headers, null);
     }
 
     static ApiResponse parts(HttpParts parts) {
-        return new ApiResponse(200, "application/octet-stream", Bytes.EMPTY, Map.of(), parts);
+        return new ApiResponse(200, BINARY, Bytes.EMPTY, 0, Map.of(), parts);
     }
 
+    static final String BINARY = "application/octet-stream";
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON = "application/json";
 
     static ApiResponse bytes(Bytes body) {
-        return new ApiResponse(200, "application/octet-stream", body, Map.of());
+        return new ApiResponse(200, BINARY, body, Map.of());
     }
 
     static ApiResponse json(JsonObject json) {
@@ -69,16 +72,24 @@ record ApiResponse(
     }
 
     ApiResponse with(String header, String value) {
-        Map<String, String> all = new TreeMap<>(headers);
+        Map<String, String> all = new TreeMap<>(otherHeaders);
         all.put(header, value);
-        return new ApiResponse(status, contentType, body, all, rest);
+        return new ApiResponse(status, contentType, body, revision, all, rest);
     }
 
     /** Returns this response with the headers that identify the revision of a key. */
-    ApiResponse ofRevision(long revision) {
-        Map<String, String> identity =
-                ImmutableMap.of(TagConditions.ETAG, TagConditions.tag(revision), "Revision", Long.toString(revision));
-        return new ApiResponse(status, contentType, body, identity, rest);
+    ApiResponse ofRevision(long keyRevision) {
+        return new ApiResponse(status, contentType, body, keyRevision, otherHeaders, rest);
+    }
+
+    /** Returns the headers, including those for the revision. */
+    Map<String, String> headers() {
+        Map<String, String> all = new TreeMap<>(otherHeaders);
+        if (revision != 0) {
+            all.put(TagConditions.ETAG, TagConditions.tag(revision));
+            all.put("Revision", Long.toString(revision));
+        }
+        return all;
     }
 
     /** Returns this response as a completed future. */
@@ -98,7 +109,7 @@ record ApiResponse(
         json.addProperty("error", error(status));
         json.addProperty("message", body.toUtf8().strip());
         ApiResponse answer = json(status, json);
-        return new ApiResponse(status, JSON, answer.body(), headers);
+        return new ApiResponse(status, JSON, answer.body(), headers());
     }
 
     private static String error(int status) {

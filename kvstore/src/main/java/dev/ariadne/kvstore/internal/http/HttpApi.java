@@ -206,7 +206,8 @@ public final class HttpApi {
     private CompletableFuture<ApiResponse> answerPlain(
             String method, String target, TagConditions conditions, Bytes body) {
         Bytes key = Bytes.utf8(target);
-        boolean isNode = NODE_ID.matcher(target).matches();
+        boolean isNode = (method.equals("POST") || method.equals("DELETE"))
+                && NODE_ID.matcher(target).matches();
         return switch (method) {
             case "GET" -> OutcomeResponses.execute(backend, new Get(key));
             case "PUT" -> ConditionalUpdates.execute(backend, conditions, new Put(key, body));

@@ -23,10 +23,31 @@ final class HttpResponses {
 
     private static final String END = "\r\n";
 
-    /** A second since the epoch and its formatted date. */
-    private record Moment(long second, String text) {}
+    /** Enough for the status line and headers of a response about a key. The buffer grows for longer ones. */
+    private static final int HEAD_BYTES = 224;
 
-    private static volatile Moment lastMoment = new Moment(0, "");
+    // Each part after the status line starts with the end of the previous line.
+    private static final byte[] OK = statusLine(200);
+    private static final byte[] NO_CONTENT = statusLine(204);
+    private static final byte[] CONTENT_LENGTH = encode(END + "content-length: ");
+    private static final byte[] BINARY_TYPE = encode(END + "content-type: " + ApiResponse.BINARY);
+    private static final byte[] BEFORE_TAG = encode(END + TagConditions.ETAG + ": \"");
+    private static final byte[] BEFORE_REVISION = encode("\"" + END + "Revision: ");
+    private static final byte[] END_OF_HEAD = encode(END + END);
+
+    /** A second since the epoch and its date header. */
+    private static final class Moment {
+        final long second;
+        final byte[] header;
+
+        Moment(long second) {
+            this.second = second;
+            header = encode(
+                    END + "date: " + DATE.format(Instant.ofEpochSecond(second).atOffset(ZoneOffset.UTC)));
+        }
+    }
+
+    private static volatile Moment lastMoment = new Moment(0);
 
     private HttpResponses() {}
 
@@ -41,7 +62,9 @@ final class HttpResponses {
      * @param keepAlive whether the connection stays open for another request
      */
     static ByteBuf whole(ByteBufAllocator buffers, ApiResponse answer, boolean keepAlive) {
-        return buffer(buffers, text(answer, keepAlive, false), answer.body(), "");
+        Bytes body = answer.body();
+        ByteBuf out = writeHead(buffers.ioBuffer(HEAD_BYTES + body.length()), answer, keepAlive, false);
+        return body.isEmpty() ? out : out.writeBytes(body.toByteArray());
     }
 
     /**
@@ -50,7 +73,7 @@ final class HttpResponses {
      * @param chunked whether a chunked body follows
      */
     static ByteBuf head(ByteBufAllocator buffers, ApiResponse answer, boolean keepAlive, boolean chunked) {
-        return buffer(buffers, text(answer, keepAlive, chunked), Bytes.EMPTY, "");
+        return writeHead(buffers.ioBuffer(HEAD_BYTES), answer, keepAlive, chunked);
     }
 
     /**
@@ -63,45 +86,69 @@ final class HttpResponses {
                 : buffer(buffers, "", part, "");
     }
 
-    private static String text(ApiResponse answer, boolean keepAlive, boolean chunked) {
-        HttpResponseStatus status = HttpResponseStatus.valueOf(answer.status());
-        StringBuilder head = new StringBuilder(160).append("HTTP/1.1 ").append(status.code());
-        head.append(' ').append(status.reasonPhrase()).append(END);
+    private static ByteBuf writeHead(ByteBuf out, ApiResponse answer, boolean keepAlive, boolean chunked) {
+        int status = answer.status();
+        out.writeBytes(
+                switch (status) {
+                    case 200 -> OK;
+                    case 204 -> NO_CONTENT;
+                    default -> statusLine(status);
+                });
         if (chunked) {
-            header(head, "transfer-encoding", "chunked");
-        } else if (answer.rest() == null && status.code() != 204 && status.code() != 304) {
-            header(head, "content-length", Integer.toString(answer.body().length()));
+            header(out, "transfer-encoding", "chunked");
+        } else if (answer.rest() == null && status != 204 && status != 304) {
+            out.writeBytes(CONTENT_LENGTH)
+                    .writeBytes(encode(Integer.toString(answer.body().length())));
         }
-        header(head, "date", date());
-        if (!answer.contentType().isEmpty()) {
-            header(head, "content-type", answer.contentType());
+        out.writeBytes(date());
+        if (answer.contentType().equals(ApiResponse.BINARY)) {
+            out.writeBytes(BINARY_TYPE);
+        } else if (!answer.contentType().isEmpty()) {
+            header(out, "content-type", answer.contentType());
         }
-        answer.headers().forEach((name, value) -> header(head, name, value));
+        if (answer.revision() != 0) {
+            byte[] digits = encode(Long.toString(answer.revision()));
+            out.writeBytes(BEFORE_TAG)
+                    .writeBytes(digits)
+                    .writeBytes(BEFORE_REVISION)
+                    .writeBytes(digits);
+        }
+        if (!answer.otherHeaders().isEmpty()) {
+            answer.otherHeaders().forEach((name, value) -> header(out, name, value));
+        }
         if (!keepAlive) {
-            header(head, "connection", "close");
+            header(out, "connection", "close");
         }
-        return head.append(END).toString();
+        return out.writeBytes(END_OF_HEAD);
     }
 
-    private static void header(StringBuilder head, String name, String value) {
-        head.append(name).append(": ").append(value).append(END);
+    private static byte[] statusLine(int status) {
+        return encode(
+                "HTTP/1.1 " + status + " " + HttpResponseStatus.valueOf(status).reasonPhrase());
+    }
+
+    private static void header(ByteBuf out, String name, String value) {
+        out.writeBytes(encode(END + name + ": " + value));
+    }
+
+    private static byte[] encode(String text) {
+        return text.getBytes(ISO_8859_1);
     }
 
     private static ByteBuf buffer(ByteBufAllocator buffers, String before, Bytes bytes, String after) {
         return buffers.ioBuffer(before.length() + bytes.length() + after.length())
-                .writeBytes(before.getBytes(ISO_8859_1))
+                .writeBytes(encode(before))
                 .writeBytes(bytes.toByteArray())
-                .writeBytes(after.getBytes(ISO_8859_1));
+                .writeBytes(encode(after));
     }
 
-    private static String date() {
+    private static byte[] date() {
         long second = System.currentTimeMillis() / 1000;
         Moment moment = lastMoment;
         if (moment.second != second) {
-            moment =
-                    new Moment(second, DATE.format(Instant.ofEpochSecond(second).atOffset(ZoneOffset.UTC)));
+            moment = new Moment(second);
             lastMoment = moment;
         }
-        return moment.text;
+        return moment.header;
     }
 }

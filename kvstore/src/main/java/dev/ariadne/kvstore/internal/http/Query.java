@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.raft.log.Bytes;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The query parameters of a request. Unknown and repeated parameters are rejected. */
 final class Query {
     /** The values, still percent-encoded. A parameter without a value maps to the empty string. */
-    private final Map<String, String> values = new TreeMap<>();
+    private final Map<String, String> values;
 
     /**
      * Parses {@code ?name=value&name}.
@@ -23,9 +24,12 @@ final class Query {
      * @throws IllegalArgumentException if a parameter is unknown or repeated
      */
     Query(String query, String... names) {
-        List<String> known = Arrays.asList(names);
-        for (String pair :
-                isEmpty(query) ? List.<String>of() : List.of(query.substring(1).split("&", -1))) {
+        values = isEmpty(query) ? Collections.emptyMap() : parse(query, Arrays.asList(names));
+    }
+
+    private static Map<String, String> parse(String query, List<String> known) {
+        Map<String, String> values = new TreeMap<>();
+        for (String pair : query.substring(1).split("&", -1)) {
             int equals = pair.indexOf('=');
             String name = equals < 0 ? pair : pair.substring(0, equals);
             checkArgument(
@@ -36,6 +40,7 @@ final class Query {
             String before = values.put(name, equals < 0 ? "" : pair.substring(equals + 1));
             checkArgument(before == null, "parameter '%s' must not be repeated", name);
         }
+        return values;
     }
 
     /** @throws IllegalArgumentException if there is any parameter */
@@ -49,7 +54,10 @@ final class Query {
 
     /** Returns a parameter that is true if it has no value, and false if it is absent. */
     boolean flag(String name) {
-        String value = values.getOrDefault(name, "false");
+        String value = values.get(name);
+        if (value == null) {
+            return false;
+        }
         return switch (value.toLowerCase(Locale.ROOT)) {
             case "", "true", "1" -> true;
             case "false", "0" -> false;
@@ -92,7 +100,10 @@ final class Query {
 
     /** Returns the parameter, which must be one of the given words. The first word is the default. */
     String word(String name, String... words) {
-        String value = values.getOrDefault(name, words[0]);
+        String value = values.get(name);
+        if (value == null) {
+            return words[0];
+        }
         checkArgument(
                 Arrays.asList(words).contains(value),
                 "parameter '%s' must be %s, not '%s'",

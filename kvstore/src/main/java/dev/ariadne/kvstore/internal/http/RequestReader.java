@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.internal.http;
 
+import com.google.common.collect.Iterators;
 import dev.ariadne.kvstore.internal.http.AccessControl.AccessLevel;
 import dev.ariadne.raft.host.Wire;
 import dev.ariadne.raft.log.Bytes;
@@ -164,7 +165,7 @@ final class RequestReader {
         }
         target = asked;
         boolean isOld = isOld(begun);
-        int hosts = begun.headers().getAll(HttpHeaderNames.HOST).size();
+        int hosts = Iterators.size(begun.headers().valueCharSequenceIterator(HttpHeaderNames.HOST));
         if (hosts > 1 || (hosts == 0 && !isOld)) {
             return ApiResponse.line(400, "a request must have exactly one Host header, not " + hosts); // RFC 9112, §3.2
         } else if (isOld && begun.headers().contains(HttpHeaderNames.TRANSFER_ENCODING)) {

@@ -3,6 +3,7 @@ package dev.ariadne.kvstore.internal.http;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.AsciiString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -19,6 +20,10 @@ record TagConditions(@Nullable Tags ifMatch, @Nullable Tags ifNoneMatch) {
 
     /** Stands for any existing revision that no header names. No key has this revision. */
     static final long UNNAMED = Long.MAX_VALUE;
+
+    // An AsciiString caches its hash, which every lookup of a header needs.
+    private static final AsciiString IF_MATCH = AsciiString.cached("If-Match");
+    private static final AsciiString IF_NONE_MATCH = AsciiString.cached("If-None-Match");
 
     private static final Pattern TAG = Pattern.compile("\\G[ \t,]*(W/)?\"([^\" \t]*)\"[ \t]*(?:,[ \t,]*|$)");
     private static final Pattern REVISION = Pattern.compile("[1-9][0-9]{0,17}");
@@ -37,10 +42,12 @@ record TagConditions(@Nullable Tags ifMatch, @Nullable Tags ifNoneMatch) {
 
     /** @throws IllegalArgumentException if a header is malformed */
     static TagConditions of(HttpHeaders headers) {
-        return new TagConditions(parse(headers, "If-Match", false), parse(headers, "If-None-Match", true));
+        Tags match = parse(headers, IF_MATCH, false);
+        Tags noneMatch = parse(headers, IF_NONE_MATCH, true);
+        return match == null && noneMatch == null ? NONE : new TagConditions(match, noneMatch);
     }
 
-    private static @Nullable Tags parse(HttpHeaders headers, String name, boolean matchesWeakTags) {
+    private static @Nullable Tags parse(HttpHeaders headers, AsciiString name, boolean matchesWeakTags) {
         if (!headers.contains(name)) {
             return null;
         }

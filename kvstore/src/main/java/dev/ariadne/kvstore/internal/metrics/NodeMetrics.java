@@ -4,6 +4,7 @@ import com.google.common.primitives.Doubles;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.wiring.MetricsText;
 import dev.ariadne.raft.wiring.RaftMetrics;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -16,6 +17,8 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +30,15 @@ public final class NodeMetrics {
     public static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
 
     private static final double NANOS = 1e-9;
+    private static final int STATUSES = 600;
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
     private final RaftMetrics raft = new RaftMetrics();
     private final Histogram requests;
+
+    /** The series of {@link #requests} by kind and status. The histogram's own lookup allocates for each request. */
+    private final Map<String, AtomicReferenceArray<DistributionDataPoint>> series = new ConcurrentHashMap<>();
 
     public NodeMetrics() {
 
@@ -105,7 +112,11 @@ public final class NodeMetrics {
     }
 
     public void answered(String kind, int status, long nanos) {
-        requests.labelValues(kind, Integer.toString(status)).observe(nanos * NANOS);
+        var byStatus = series.computeIfAbsent(kind, unseen -> new AtomicReferenceArray<>(STATUSES));
+        if (byStatus.get(status) == null) {
+            byStatus.set(status, requests.labelValues(kind, Integer.toString(status)));
+        }
+        byStatus.get(status).observe(nanos * NANOS);
     }
 
     /**
