@@ -10,6 +10,7 @@ import dev.ariadne.kvstore.command.KvOperation.CompareAndSet;
 import dev.ariadne.kvstore.command.KvOperation.Delete;
 import dev.ariadne.kvstore.command.KvOperation.Get;
 import dev.ariadne.kvstore.command.KvOperation.IfRevision;
+import dev.ariadne.kvstore.command.KvOperation.IfRevisionIn;
 import dev.ariadne.kvstore.command.KvOperation.Leased;
 import dev.ariadne.kvstore.command.KvOperation.Put;
 import dev.ariadne.kvstore.command.KvOperation.Range;
@@ -187,6 +188,11 @@ public final class KvCodec {
             out.int8(3);
             out.int64(conditional.revision());
             write(out, conditional.then());
+        } else if (update instanceof IfRevisionIn conditional) {
+            out.int8(4).int32(conditional.revisions().size());
+            conditional.revisions().forEach(out::int64);
+            out.int8(conditional.isNegated() ? 1 : 0);
+            write(out, conditional.then());
         } else {
             throw new AssertionError(update);
         }
@@ -199,6 +205,11 @@ public final class KvCodec {
             case 1 -> new Delete(in.bytes("key"));
             case 2 -> new CompareAndSet(in.bytes("key"), readOptional(in), in.bytes("value"));
             case 3 -> new IfRevision(in.natural("revision"), readUnconditional(in));
+            case 4 ->
+                new IfRevisionIn(
+                        readList(in, "revisions", Long.BYTES, each -> each.int64("revision")),
+                        in.bool("negation"),
+                        readUnconditional(in));
             default -> throw new CodecException("no update has tag " + tag);
         };
     }

@@ -3,6 +3,8 @@ package dev.ariadne.kvstore.command;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.raft.log.Bytes;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,6 +154,33 @@ public sealed interface KvOperation extends Operation {
         public IfRevision {
             checkArgument(revision >= 0, "revision %s is negative", revision);
             checkArgument(then instanceof Put || then instanceof Delete, "%s has a condition already", then);
+        }
+
+        @Override
+        public Bytes key() {
+            return then.key();
+        }
+    }
+
+    /**
+     * Executes an update if the key has one of several revisions, or none of them. It implements the conditional headers
+     * of HTTP, and needs a cluster in {@link #FORMAT}.
+     *
+     * @param revisions may include zero for an absent key
+     * @param then a {@link Put} or a {@link Delete}
+     */
+    @Internal
+    record IfRevisionIn(List<Long> revisions, boolean isNegated, Update then) implements Update {
+        /** The first format of the log that has this update. */
+        public static final int FORMAT = 2;
+
+        public IfRevisionIn {
+            revisions = List.copyOf(revisions);
+            checkArgument(then instanceof Put || then instanceof Delete, "%s has a condition already", then);
+        }
+
+        public boolean permits(long revision) {
+            return revisions.contains(revision) != isNegated;
         }
 
         @Override

@@ -66,6 +66,8 @@ public final class KvNode implements Closeable {
     /** Used only on the node loop. */
     private final NodeView view;
 
+    private final StoreFormat format;
+
     /**
      * Starts a node and returns when it is accepting requests.
      *
@@ -135,10 +137,11 @@ public final class KvNode implements Closeable {
         view = new NodeView(server, transport, loop);
         outages = new OutageDetector(log, config.raft(), transport::trouble);
         log.recovered(server.node());
+        format = new StoreFormat(server.node(), transport, config.security().wire());
         PeerCalls peers = new PeerCalls(
                 http.loops(), transport::clientAddress, config.security().accessTo(transport::clientAddress), refusals);
         NodeBackend backend = host.own(new NodeBackend(
-                config.nodeId(), loop, server, view, config.http(), http.loops(), host::members, peers));
+                config.nodeId(), loop, server, view, config.http(), http.loops(), host::members, peers, format));
         host.start(new Service(backend, listener), http.port());
         http.start(new HttpApi(backend, metrics));
         log.started(server.node().identity(), clients(), config.listen(), config.data());
@@ -201,7 +204,11 @@ public final class KvNode implements Closeable {
 
         @Override
         public void wake(long now) {
+            long tick = server.node().nextWake();
             server.wake(now);
+            if (server.node().nextWake() != tick) {
+                format.tick(now);
+            }
             outbox.wake(now);
             if (outages.isDue(now)) {
                 outages.look(now, server.node().status());

@@ -3,6 +3,7 @@ package dev.ariadne.kvstore.host;
 import dev.ariadne.kvstore.command.Command.InSession;
 import dev.ariadne.kvstore.command.KvOperation.CompareAndSet;
 import dev.ariadne.kvstore.command.KvOperation.IfRevision;
+import dev.ariadne.kvstore.command.KvOperation.IfRevisionIn;
 import dev.ariadne.kvstore.command.KvOperation.Put;
 import dev.ariadne.kvstore.command.KvOperation.Update;
 import dev.ariadne.kvstore.command.KvReply;
@@ -59,6 +60,8 @@ final class LargeUpdateCalls implements AsyncCalls {
 
     private static int valueBytes(Update update) {
         if (update instanceof IfRevision conditional) {
+            return valueBytes(conditional.then());
+        } else if (update instanceof IfRevisionIn conditional) {
             return valueBytes(conditional.then());
         } else if (update instanceof CompareAndSet swap) {
             return swap.value().length()

@@ -3,6 +3,7 @@ package dev.ariadne.kvstore.server;
 import dev.ariadne.kvstore.command.Command.InSession;
 import dev.ariadne.kvstore.command.KvOperation.CompareAndSet;
 import dev.ariadne.kvstore.command.KvOperation.IfRevision;
+import dev.ariadne.kvstore.command.KvOperation.IfRevisionIn;
 import dev.ariadne.kvstore.command.KvOperation.Put;
 import dev.ariadne.kvstore.command.KvOperation.Update;
 import dev.ariadne.kvstore.command.KvReply.Reason;
@@ -158,6 +159,8 @@ final class QuotaGuard {
             return put.value();
         } else if (update instanceof CompareAndSet cas) {
             return cas.value();
+        } else if (update instanceof IfRevisionIn conditional) {
+            return written(conditional.then());
         }
         return update instanceof IfRevision conditional ? written(conditional.then()) : null;
     }

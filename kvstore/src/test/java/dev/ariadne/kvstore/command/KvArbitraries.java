@@ -27,6 +27,8 @@ final class KvArbitraries {
         return Arbitraries.oneOf(
                 unconditional,
                 Combinators.combine(revisions(), unconditional).as(KvOperation.IfRevision::new),
+                Combinators.combine(revisions().list().ofMaxSize(3), Arbitraries.of(true, false), unconditional)
+                        .as(KvOperation.IfRevisionIn::new),
                 Combinators.combine(bytes(), bytes().injectNull(0.3), bytes()).as(KvOperation.CompareAndSet::new));
     }
 

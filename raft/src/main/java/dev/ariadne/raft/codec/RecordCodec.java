@@ -28,8 +28,11 @@ public final class RecordCodec {
     /** An incarnation is never negative, so its sign bit stores the {@code toVote} flag. */
     private static final long TO_VOTE = Long.MIN_VALUE;
 
-    /** Precedes the count of contacts in an address book with format 1. Older versions reject it as a negative count. */
-    private static final int FORMAT_1 = -1001;
+    /**
+     * This number minus the format precedes the count of contacts, unless the format is 0. A version that does not know
+     * the format rejects it as a negative count.
+     */
+    private static final int FORMAT_BASE = -1000;
 
     private static final int SINGLE_BYTES = Byte.BYTES + Long.BYTES;
 
@@ -215,8 +218,8 @@ public final class RecordCodec {
     }
 
     private static void write(ByteWriter out, AddressBook addresses) {
-        if (addresses.format() == 1) {
-            out.int32(FORMAT_1);
+        if (addresses.format() > 0) {
+            out.int32(FORMAT_BASE - addresses.format());
         }
         out.int32(addresses.contacts().size());
         addresses.contacts().forEach((id, contact) -> {
@@ -227,7 +230,10 @@ public final class RecordCodec {
     }
 
     private static AddressBook readAddressBook(ByteReader in) throws CodecException {
-        int format = in.skipIfInt32(FORMAT_1) ? 1 : 0;
+        int format = AddressBook.FORMAT_MAX;
+        while (format > 0 && !in.skipIfInt32(FORMAT_BASE - format)) {
+            format--;
+        }
         int count = in.count("contacts", CONTACT_BYTES_MIN);
         TreeMap<NodeId, Contact> contacts = new TreeMap<>();
         for (int i = 0; i < count; i++) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record AddressBook(SortedMap<NodeId, Contact> contacts, int format) {
     /** The highest format that this version of the library understands. */
-    public static final int FORMAT_MAX = 1;
+    public static final int FORMAT_MAX = 2;
 
     public static final AddressBook EMPTY = new AddressBook(new TreeMap<>());
 

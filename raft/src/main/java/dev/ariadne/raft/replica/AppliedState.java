@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state of a replica: the user's state machine and the {@link Sessions}. In format 0, entries and
- * snapshots contain only the user's bytes. In {@linkplain FormatUpgrade format 1}, an entry may be an {@link Envelope},
+ * snapshots contain only the user's bytes. From {@linkplain Formats format 1} on, an entry may be an {@link Envelope},
  * and a snapshot starts with the sessions.
  */
 final class AppliedState<R extends @Nullable Object> {
@@ -24,10 +24,12 @@ final class AppliedState<R extends @Nullable Object> {
      * The effect of an entry.
      *
      * @param header null if the entry has no request ID
+     * @param fingerprint the {@link Envelope#fingerprint} of the command, if the entry has a request ID
      * @param result the result if the entry applied a command
      */
     record Outcome<R>(
             Envelope.@Nullable Header header,
+            long fingerprint,
             Verdict verdict,
             @Nullable R result) {}
 
@@ -43,7 +45,7 @@ final class AppliedState<R extends @Nullable Object> {
     }
 
     boolean hasSessions() {
-        return format >= FormatUpgrade.SESSIONS;
+        return format >= Formats.SESSIONS;
     }
 
     Sessions sessions() {
@@ -61,9 +63,15 @@ final class AppliedState<R extends @Nullable Object> {
             if (change != null) {
                 AddressBook contacts = RecordCodec.decodeAddressBook(Bytes.copyOf(change.context()));
                 format = Math.max(format, contacts.format());
+                if (format >= Formats.PROTECTED_SESSIONS && !sessions.isProtected()) {
+                    sessions.protect();
+                }
             }
             if (entry.data().isEmpty()) {
-                return new Outcome<>(null, Verdict.NEW, null);
+                return new Outcome<>(null, 0, Verdict.NEW, null);
+            } else if (sessions.isProtected() && ClusterClock.Report.isIn(entry.data())) {
+                sessions.advance(ClusterClock.Report.decode(entry.data()));
+                return new Outcome<>(null, 0, Verdict.NEW, null);
             }
             return apply(hasSessions() ? Envelope.decode(entry.data()) : new Envelope(null, entry.data()));
         } catch (CodecException e) {
@@ -73,15 +81,16 @@ final class AppliedState<R extends @Nullable Object> {
 
     private Outcome<R> apply(Envelope envelope) {
         Envelope.Header header = envelope.header();
-        Verdict verdict = header == null ? Verdict.NEW : sessions.check(header);
+        long fingerprint = header == null ? 0 : Envelope.fingerprint(envelope.command());
+        Verdict verdict = header == null ? Verdict.NEW : sessions.check(header, fingerprint);
         if (verdict != Verdict.NEW) {
-            return new Outcome<>(header, verdict, null);
+            return new Outcome<>(header, fingerprint, verdict, null);
         }
         R result = state.apply(last.index(), envelope.command());
         if (header != null) {
-            sessions.record(header, results.encode(result));
+            sessions.record(header, fingerprint, results.encode(result));
         }
-        return new Outcome<>(header, verdict, result);
+        return new Outcome<>(header, fingerprint, verdict, result);
     }
 
     Iterable<Bytes> snapshot() {
@@ -92,7 +101,7 @@ final class AppliedState<R extends @Nullable Object> {
         last = snapshot.last();
         format = snapshot.addresses().format();
         try {
-            sessions = hasSessions() ? Sessions.read(pieces) : new Sessions();
+            sessions = hasSessions() ? Sessions.read(pieces, format >= Formats.PROTECTED_SESSIONS) : new Sessions();
         } catch (CodecException e) {
             throw new IllegalStateException("snapshot " + last + " is malformed: " + e.getMessage(), e);
         }

@@ -1,5 +1,6 @@
 package dev.ariadne.raft.replica;
 
+import com.google.common.hash.Hashing;
 import dev.ariadne.raft.codec.ByteReader;
 import dev.ariadne.raft.codec.ByteWriter;
 import dev.ariadne.raft.codec.CodecException;
@@ -8,8 +9,8 @@ import dev.ariadne.raft.node.RaftNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command in a log entry of {@linkplain FormatUpgrade format 1}. An entry that starts with {@link #MAGIC} is an
- * envelope, and any other entry is a bare command. A command without an ID needs an envelope only if it happens to start
+ * A command in a log entry of {@linkplain Formats format 1} or higher. An entry that starts with {@link #MAGIC} is an
+ * envelope or a {@link ClusterClock.Report}, and any other entry is a bare command. A command without an ID needs an envelope only if it happens to start
  * with the same bytes.
  *
  * @param header null if the command has no ID
@@ -26,10 +27,15 @@ record Envelope(@Nullable Header header, Bytes command) {
     /** The longest command that fits into an entry together with any header. */
     static final int COMMAND_BYTES_MAX = RaftNode.PROPOSAL_BYTES_MAX - 2 * RequestId.CLIENT_BYTES_MAX;
 
-    private static final long MAGIC = 0xff41_5249_454e_5601L;
+    static final long MAGIC = 0xff41_5249_454e_5601L;
 
     static boolean hasMagic(Bytes data) {
         return data.length() >= Long.BYTES && data.buffer().getLong() == MAGIC;
+    }
+
+    /** Returns a hash that is never 0. Unlike the hash in the header, it does not collide for similar commands. */
+    static long fingerprint(Bytes command) {
+        return Hashing.farmHashFingerprint64().hashBytes(command.toByteArray()).asLong() | 1;
     }
 
     Bytes encode() {

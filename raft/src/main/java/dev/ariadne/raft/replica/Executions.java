@@ -34,10 +34,10 @@ final class Executions<R extends @Nullable Object> {
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** The part of a header that all attempts of a request have in common. */
-    private record Key(String client, long sequence, int commandHash) {
-        static Key of(Envelope.Header header) {
-            return new Key(header.id().client(), header.id().sequence(), header.commandHash());
+    /** The values that all attempts of a request have in common. */
+    private record Key(String client, long sequence, long fingerprint) {
+        static Key of(Envelope.Header header, long fingerprint) {
+            return new Key(header.id().client(), header.id().sequence(), fingerprint);
         }
     }
 
@@ -61,7 +61,7 @@ final class Executions<R extends @Nullable Object> {
     private final RaftNode node;
     private final Outbox outbox;
     private final AppliedState<R> state;
-    private final FormatUpgrade upgrade;
+    private final Formats formats;
     private final int sessionsMax;
     private final ListMultimap<Key, Execution> waiting = LinkedListMultimap.create();
     private final Set<Execution> due = new LinkedHashSet<>();
@@ -75,37 +75,40 @@ final class Executions<R extends @Nullable Object> {
     /** The term of the leader that has received the waiting commands. */
     private long sentTerm;
 
-    Executions(RaftNode node, Outbox outbox, AppliedState<R> state, FormatUpgrade upgrade, int sessionsMax) {
+    Executions(RaftNode node, Outbox outbox, AppliedState<R> state, Formats formats, int sessionsMax) {
         this.node = node;
         this.outbox = outbox;
         this.state = state;
-        this.upgrade = upgrade;
+        this.formats = formats;
         this.sessionsMax = sessionsMax;
     }
 
     /** @param id the caller's ID, or null to generate one */
-    void add(Request<R> request, @Nullable RequestId id, Bytes command, int commandHash) {
+    void add(Request<R> request, @Nullable RequestId id, Bytes command, int commandHash, long fingerprint) {
         if (node.isDiskFull()) { // this node could not apply the command
             Proposals.reject(node, request, ProposeResult.Reason.DISK_FULL, node.leader());
             return;
         }
         Envelope.Header header = new Envelope.Header(id == null ? newId() : id, commandHash, sessionsMax);
         Execution execution = new Execution(request, new Envelope(header, command).encode(), id == null);
-        waiting.put(Key.of(header), execution);
+        waiting.put(Key.of(header, fingerprint), execution);
         due.add(execution);
     }
 
     private RequestId newId() {
         String client = idleClients.isEmpty() ? UUID.randomUUID().toString() : idleClients.pop();
-        long createdMillis =
-                Math.max(System.currentTimeMillis(), state.sessions().horizonMillis() + 1);
+        long createdMillis = state.sessions().creationMillis(System.currentTimeMillis());
         return new RequestId(client, ++lastSequence, createdMillis);
     }
 
     /** Drops the commands that have timed out, and schedules the commands that may have been lost. */
     void tick(long now) {
         ticks++;
-        String objection = state.hasSessions() ? null : upgrade.tick(now, !waiting.isEmpty());
+        if (ticks % node.electionTicks() == 0 && state.sessions().needsTime(sessionsMax)) {
+            reportTime(now);
+        }
+        String objection =
+                formats.tick(now, !waiting.isEmpty(), state.sessions().isCrowded(sessionsMax));
         for (var each = waiting.entries().iterator(); each.hasNext(); ) {
             var entry = each.next();
             Execution execution = entry.getValue();
@@ -118,6 +121,18 @@ final class Executions<R extends @Nullable Object> {
             } else if (execution.retryTick <= ticks) {
                 due.add(execution);
             }
+        }
+    }
+
+    private void reportTime(long now) {
+        boolean isOnlyVoter = node.configuration().voters().equals(List.of(node.id()));
+        Bytes entry = new ClusterClock.Report(node.id().value(), System.currentTimeMillis(), isOnlyVoter, sessionsMax)
+                .encode();
+        NodeId leader = node.leader();
+        if (node.isLeader()) {
+            node.propose(now, entry);
+        } else if (leader != null) {
+            outbox.send(new Message.Propose(node.id(), leader, List.of(Proposal.of(entry))));
         }
     }
 
@@ -192,7 +207,7 @@ final class Executions<R extends @Nullable Object> {
 
     /** Completes the requests that wait for an applied entry with this header. */
     void applied(Envelope.Header header, AppliedState.Outcome<R> outcome) {
-        Key key = Key.of(header);
+        Key key = Key.of(header, outcome.fingerprint());
         for (Execution execution : waiting.removeAll(key)) {
             release(key, execution);
             if (execution.request.beginProposal()) { // another node may have proposed the same request
@@ -206,9 +221,19 @@ final class Executions<R extends @Nullable Object> {
         switch (outcome.verdict()) {
             case NEW -> request.complete(outcome.result());
             case DUPLICATE -> repeatResult(request, id);
-            case CONFLICT -> request.reject(Reason.INVALID, name + " was already used for another command", null);
+            case CONFLICT ->
+                request.reject(
+                        Reason.INVALID,
+                        name + " was already used for another command, but a retry must repeat the same bytes",
+                        null);
             case SUPERSEDED -> request.fail(Reason.EXPIRED, name + " precedes the last request of its client", null);
             case FORGOTTEN -> request.fail(Reason.EXPIRED, name + " is older than the sessions that are kept", null);
+            case FULL ->
+                request.fail(
+                        Reason.BUSY,
+                        "the cluster has too many recent clients for " + name
+                                + ", so retry later, reuse client names, and check the client's clock",
+                        null);
         }
     }
 

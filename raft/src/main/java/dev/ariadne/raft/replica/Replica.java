@@ -18,6 +18,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result of a command
  */
 public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Object> implements Closeable {
-    /** Sessions from the future are evicted last, so they could displace the sessions of all clients with correct clocks. */
+    /** A session cannot be evicted before its time, so this limits how long a wrong clock occupies memory. */
     private static final long CLOCK_LEAD_MILLIS_MAX = Duration.ofHours(1).toMillis();
 
     private final S state;
@@ -145,9 +146,9 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
      * leader, and repeats it after elections and lost connections until the timeout. The command is applied at most
      * once. Concurrent commands take effect in any order.
      *
-     * <p>The first call in a cluster changes the format of its log and snapshots. That call fails with
-     * {@link Reason#UPGRADE_REQUIRED} while a member runs a version without this method. Afterwards, such a version
-     * cannot be a member.
+     * <p>In a cluster that an older version created, the first call changes the format of the log and the snapshots.
+     * That call fails with {@link Reason#UPGRADE_REQUIRED} while a member runs a version without this method.
+     * Afterwards, such a version cannot be a member.
      */
     public CompletableFuture<R> execute(Bytes command) {
         return ifSizeIsValid(command, Envelope.COMMAND_BYTES_MAX, () -> service.execute(null, command));
@@ -155,12 +156,12 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
 
     /**
      * Like {@link #execute(Bytes)}, but the caller may retry after any failure, on any member. All calls with the same ID
-     * together apply the command at most once, and return the same result.
+     * together apply the command at most once, and return the same result. They must pass the same command.
      *
      * <p>The cluster keeps the last request of each client, up to {@link Builder#maxSessions}. A retry of an older request
      * fails with {@link Reason#EXPIRED}. A retry fails with {@link Reason#RESULT_UNAVAILABLE} if the
-     * {@linkplain ReplicatedState#resultCodec codec} does not encode the result, if the result exceeds 1 MiB, or if the
-     * results of newer requests exceed 16 MiB.
+     * {@linkplain ReplicatedState#resultCodec codec} does not encode the result, if the result exceeds 1 MiB, or if it
+     * was dropped because all results together exceeded 16 MiB.
      */
     public CompletableFuture<R> execute(RequestId id, Bytes command) {
         if (id.createdMillis() > System.currentTimeMillis() + CLOCK_LEAD_MILLIS_MAX) {
@@ -363,6 +364,14 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         released.complete(null);
     }
 
+    private static boolean overridesApply(ReplicatedState<?> state) {
+        long inherited = Arrays.stream(state.getClass().getMethods())
+                .filter(method ->
+                        method.getName().equals("apply") && method.getDeclaringClass() == ReplicatedState.class)
+                .count();
+        return inherited < 2;
+    }
+
     /** Parses a list of initial members. */
     static List<Address> parse(List<String> members) {
         List<Address> addresses = members.stream().map(Replica::parse).toList();
@@ -401,6 +410,10 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
 
         private Builder(S state, Path directory, int id, List<String> members) {
             this.state = Objects.requireNonNull(state, "state");
+            checkArgument(
+                    overridesApply(state),
+                    "%s must override one of the apply methods",
+                    state.getClass().getName());
             this.directory = Objects.requireNonNull(directory, "directory");
             this.id = id;
             checkArgument(id >= 1, "the node ID must be positive, not %s", id);
@@ -484,7 +497,8 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         /**
          * Sets the number of clients whose last request the cluster remembers. The default is 50,000. Each concurrent
          * call of {@link Replica#execute(Bytes)} counts as a client. Give all members the same value, because each
-         * command enforces the limit of the member that received it.
+         * command enforces the limit of the member that received it. The cluster exceeds the limit by up to 150,000
+         * clients, so that it can remember each request for at least a minute.
          */
         public Builder<S, R> maxSessions(int clients) {
             checkArgument(clients > 0, "maxSessions must be positive, not %s", clients);

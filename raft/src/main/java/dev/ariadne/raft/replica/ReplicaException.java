@@ -17,7 +17,7 @@ public final class ReplicaException extends IOException {
         LEADERSHIP_LOST,
         /** The request exceeded the replica's timeout, for example because no quorum is available. */
         TIMEOUT,
-        /** Too many requests or bytes are pending. */
+        /** Too many requests or bytes are pending, or the cluster has too many recent clients. */
         BUSY,
         /** The command is too large for a message between nodes. */
         TOO_LARGE,

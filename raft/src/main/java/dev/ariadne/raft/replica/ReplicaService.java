@@ -18,6 +18,7 @@ import dev.ariadne.raft.replica.ReplicaException.Reason;
 import dev.ariadne.raft.replica.Requests.Request;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.wiring.Discovery;
+import dev.ariadne.raft.wiring.FormatUpgrade;
 import dev.ariadne.raft.wiring.HostConfig;
 import dev.ariadne.raft.wiring.HostedService;
 import dev.ariadne.raft.wiring.NodeHost;
@@ -53,6 +54,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     private final Reads reads = new Reads();
     private final RaftNode node;
     private final MemberRequests changes;
+    private final Formats formats;
     private final Executions<R> executions;
     private final Transfers transfers;
     private final SnapshotRequests snapshots;
@@ -95,8 +97,8 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
             log.info().with("entry", node.snapshotIndex()).log("snapshot restored");
         }
         changes = new MemberRequests(node);
-        FormatUpgrade upgrade = new FormatUpgrade(node, host.transport(), wire, listeners.callbacks());
-        executions = new Executions<>(node, host.transport(), state, upgrade, sessionsMax);
+        formats = new Formats(node, new FormatUpgrade(node, host.transport(), wire, listeners.callbacks()));
+        executions = new Executions<>(node, host.transport(), state, formats, sessionsMax);
         transfers = new Transfers(host, node);
         snapshots = new SnapshotRequests(node);
         outages = new OutageDetector(log, config.raft(), host.transport()::trouble);
@@ -141,7 +143,8 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     /** @param id the caller's ID, or null to generate one */
     CompletableFuture<R> execute(@Nullable RequestId id, Bytes command) {
         int hash = command.hashCode();
-        return add(command.length(), (request, now) -> executions.add(request, id, command, hash));
+        long fingerprint = Envelope.fingerprint(command);
+        return add(command.length(), (request, now) -> executions.add(request, id, command, hash, fingerprint));
     }
 
     <T extends @Nullable Object> CompletableFuture<T> read(Supplier<T> query) {
@@ -321,7 +324,9 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
 
     @Override
     public void registrationRequested(long now, Identity member) {
-        changes.register(now, member);
+        if (!formats.isFounding()) {
+            changes.register(now, member);
+        }
     }
 
     @Override

@@ -104,7 +104,7 @@ class RecordCodecTest {
         AddressBook book = AddressBook.EMPTY.after(raise, members).after(AddressBook.of(NodeId.of(1), EAST), members);
         assertThat(RecordCodec.decodeAddressBook(RecordCodec.encode(book)).format())
                 .isOne();
-        refusedBook("contacts at byte 0 cannot be -1002", contacts(-1002).int32(0));
+        refusedBook("contacts at byte 0 cannot be -1003", contacts(-1003).int32(0));
     }
 
     /** Returns up to five contacts, whose addresses may contain non-ASCII characters. */

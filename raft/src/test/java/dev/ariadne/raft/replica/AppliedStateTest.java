@@ -12,6 +12,7 @@ import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.ConfChange;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.replica.Sessions.Verdict;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -43,6 +44,16 @@ class AppliedStateTest {
         }
     }
 
+    private static class Stateless implements ReplicatedState<Long> {
+        @Override
+        public Iterable<Bytes> snapshot() {
+            return List.of();
+        }
+
+        @Override
+        public void restore(Iterator<Bytes> pieces) {}
+    }
+
     private static final Bytes A = Bytes.utf8("a");
 
     private Journal journal = new Journal();
@@ -63,7 +74,7 @@ class AppliedStateTest {
 
     @Test
     void format_1_unwraps_a_command_that_resembles_an_envelope_only_once() {
-        raiseFormat();
+        raiseFormat(Formats.SESSIONS);
         Bytes lookalike = envelope(new RequestId("c", 1, 1), A, 9);
         apply(A);
         apply(new Envelope(null, lookalike).encode());
@@ -74,7 +85,7 @@ class AppliedStateTest {
 
     @Test
     void no_request_is_applied_twice_despite_evictions_restarts_and_wrong_clocks() {
-        raiseFormat();
+        raiseFormat(Formats.SESSIONS);
         Random random = new Random(1);
         List<RequestId> issued = new ArrayList<>();
         Set<Verdict> seen = EnumSet.noneOf(Verdict.class);
@@ -99,7 +110,7 @@ class AppliedStateTest {
 
     @Test
     void oldest_results_are_dropped_above_the_size_limit_but_their_requests_are_remembered() {
-        raiseFormat();
+        raiseFormat(Formats.SESSIONS);
         Bytes large = Bytes.wrap(new byte[Sessions.RESULT_BYTES_MAX - 1]);
         int kept = Sessions.ALL_RESULTS_BYTES_MAX / Sessions.RESULT_BYTES_MAX;
         for (int i = 0; i <= kept; i++) {
@@ -111,6 +122,97 @@ class AppliedStateTest {
         assertThat(state.sessions().result("c1")).isNotNull();
         assertThat(state.sessions().result("huge")).isNull();
         assertThat(apply(envelope(new RequestId("c0", 1, 1), large, 99))).isEqualTo(Verdict.DUPLICATE);
+    }
+
+    @Test
+    void flood_from_a_fast_host_leaves_other_clients_their_sessions_and_space() {
+        raiseFormat(Formats.PROTECTED_SESSIONS);
+        long now = 1_000_000;
+        long fast = now + 600_000;
+        Bytes earlier = envelope(new RequestId("earlier", 1, now), A, 4);
+        apply(earlier);
+        reportTime(1, now);
+        reportTime(2, fast + 2 * Sessions.RETENTION_MILLIS);
+        assertThat(flood("fast", fast)).isEqualTo(3 + Sessions.OVERFLOW_MAX / 2);
+        assertThat(apply(earlier)).isEqualTo(Verdict.DUPLICATE);
+        assertThat(flood("correct", now - 1)).isEqualTo(Sessions.OVERFLOW_MAX / 2);
+        assertThat(apply(envelope(new RequestId("earlier", 2, now), A, 4))).isEqualTo(Verdict.NEW);
+
+        reportTime(1, now + Sessions.RETENTION_MILLIS);
+        assertThat(apply(earlier)).isEqualTo(Verdict.FORGOTTEN);
+        assertThat(apply(envelope(new RequestId("later", 1, now + 1), A, 4))).isEqualTo(Verdict.NEW);
+    }
+
+    /** Adds clients until the table is full, and returns their number. */
+    private int flood(String prefix, long millis) {
+        for (int clients = 0; clients <= Sessions.OVERFLOW_MAX; clients++) {
+            if (apply(envelope(new RequestId(prefix + clients, 1, millis), A, 4)) == Verdict.FULL) {
+                return clients;
+            }
+        }
+        throw new AssertionError("the table has no limit");
+    }
+
+    @Test
+    void restarts_change_nothing_before_or_after_the_switch_to_protected_sessions() {
+        List<List<Bytes>> snapshots = new ArrayList<>();
+        for (int restartEvery : List.of(7, 9999)) {
+            journal = new Journal();
+            state = new AppliedState<>(journal);
+            Random random = new Random(1);
+            List<RequestId> issued = new ArrayList<>();
+            for (int step = 1; step <= 1000; step++) {
+                raiseFormat(step < 100 ? Formats.SESSIONS : Formats.PROTECTED_SESSIONS);
+                issued.add(new RequestId("c" + random.nextInt(30), step, 10_000L * (step + random.nextInt(20))));
+                RequestId id = issued.get(Math.max(0, step - 1 - random.nextInt(30)));
+                apply(envelope(id, Bytes.utf8(id.toString()), 4));
+                if (step >= 100) {
+                    reportTime(1 + random.nextInt(3), 10_000L * (step + random.nextInt(5)));
+                }
+                if (step % restartEvery == 0) {
+                    restart();
+                }
+                snapshots.add(Lists.newArrayList(state.sessions().snapshot()));
+            }
+            assertThat(journal.commands).hasSizeGreaterThan(200).doesNotHaveDuplicates();
+        }
+        assertThat(snapshots.subList(0, 1000)).isEqualTo(snapshots.subList(1000, 2000));
+    }
+
+    @Test
+    void large_results_do_not_displace_a_small_result() {
+        raiseFormat(Formats.PROTECTED_SESSIONS);
+        apply(envelope(new RequestId("small", 1, 1), A, 99));
+        Bytes large = Bytes.wrap(new byte[Sessions.RESULT_BYTES_MAX - 1]);
+        for (int i = 0; i < 20; i++) {
+            apply(envelope(new RequestId("c" + i, 1, 99 - i), large, 99));
+        }
+        assertThat(state.sessions().result("small")).isNotNull();
+        assertThat(state.sessions().result("c0")).isNull();
+        assertThat(state.sessions().result("c19")).isNotNull();
+    }
+
+    @Test
+    void id_that_is_reused_for_a_command_with_the_same_hash_code_is_a_conflict() {
+        raiseFormat(Formats.PROTECTED_SESSIONS);
+        RequestId id = new RequestId("c", 1, 1);
+        apply(envelope(id, Bytes.utf8("Aa"), 9));
+        restart();
+        assertThat(apply(envelope(id, Bytes.utf8("BB"), 9))).isEqualTo(Verdict.CONFLICT);
+        assertThat(apply(envelope(id, Bytes.utf8("Aa"), 9))).isEqualTo(Verdict.DUPLICATE);
+    }
+
+    @Test
+    void state_machine_needs_only_one_of_the_apply_methods() {
+        assertThatThrownBy(() -> Replica.builder(new Stateless(), Path.of("data"), 1, List.of("a:1")))
+                .hasMessageContaining("must override one of the apply methods");
+        Stateless indexed = new Stateless() {
+            @Override
+            public Long apply(long entry, Bytes command) {
+                return entry;
+            }
+        };
+        assertThat(Replica.builder(indexed, Path.of("data"), 1, List.of("a:1"))).isNotNull();
     }
 
     @Test
@@ -139,10 +241,14 @@ class AppliedStateTest {
         return state.apply(Entry.normal(1, ++index, data)).verdict();
     }
 
-    private void raiseFormat() {
-        Bytes context = RecordCodec.encode(new AddressBook(AddressBook.EMPTY.contacts(), FormatUpgrade.SESSIONS));
+    private void raiseFormat(int format) {
+        Bytes context = RecordCodec.encode(new AddressBook(AddressBook.EMPTY.contacts(), format));
         ConfChange change = new ConfChange.V2(ConfChange.Transition.AUTO, List.of(), context.buffer());
         state.apply(new Entry(new EntryId(1, ++index), Bytes.EMPTY, change));
+    }
+
+    private void reportTime(int member, long millis) {
+        apply(new ClusterClock.Report(member, millis, false, 4).encode());
     }
 
     private void restart() {

@@ -70,6 +70,10 @@ class ReplicaExecuteTest {
         assertThat(only.<Integer>get(node -> node.execute(unkept, Tally.UNKEPT)))
                 .isEqualTo(-4);
         only.fails(Reason.RESULT_UNAVAILABLE, true, only.call(node -> node.execute(unkept, Tally.UNKEPT)));
+        assertThat(only.execute(id))
+                .as("a recent session is kept above the limit")
+                .isEqualTo(2);
+        sim.runFor(ofSeconds(62));
         only.fails(Reason.EXPIRED, true, only.call(node -> node.execute(id, Tally.ONE)));
         assertThat(only.count()).isEqualTo(4);
     }
@@ -89,17 +93,13 @@ class ReplicaExecuteTest {
 
     @Tag("live")
     @SimTest(seeds = 1)
-    void first_command_needs_to_know_the_version_of_a_stopped_member(Sim sim) {
+    void first_command_of_a_new_cluster_needs_only_a_majority(Sim sim) {
         List<ReplicaMachine> nodes = ReplicaMachine.cluster(sim, 3);
         ReplicaMachine restarted = nodes.get(1);
         nodes.get(2).close();
         restarted.close();
         restarted.start(3, builder -> builder);
-        assertThat(restarted.rejects(Reason.UPGRADE_REQUIRED, node -> node.execute(Tally.ONE)))
-                .hasMessageContaining("node " + nodes.get(2).id + " is unreachable");
-        assertThat(nodes.get(0).<Integer>get(node -> node.execute(Tally.ONE)))
-                .as("the leader has queried the member before it stopped")
-                .isOne();
+        assertThat(restarted.<Integer>get(node -> node.execute(Tally.ONE))).isOne();
     }
 
     @Tag("live")

@@ -65,6 +65,9 @@ public final class HttpApi {
             return readHere(read);
         }
 
+        /** Raises the cluster's format if all members permit it, and returns whether the cluster has the current format. */
+        CompletableFuture<Boolean> raiseFormat();
+
         /** Returns the node's state for metrics and health checks, or empty if the node does not respond. */
         CompletableFuture<Optional<NodeSample>> sample();
 

@@ -2,6 +2,9 @@ package dev.ariadne.kvstore.internal.http;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.kvstore.command.KvOperation.IfRevision;
+import dev.ariadne.kvstore.command.KvOperation.IfRevisionIn;
+import dev.ariadne.kvstore.command.KvOperation.Update;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import java.util.ArrayList;
@@ -89,6 +92,21 @@ record TagConditions(@Nullable Tags ifMatch, @Nullable Tags ifNoneMatch) {
         List<Long> candidates = new ArrayList<>(ifMatch == null ? List.of() : ifMatch.revisions());
         candidates.addAll(List.of(0L, UNNAMED));
         return candidates.stream().distinct().filter(this::holdFor).toList();
+    }
+
+    /** Returns the update under these conditions, as an {@link IfRevision} if they permit at most one revision. */
+    Update guard(Update update) {
+        List<Long> permitted = permitted();
+        if (permitted.contains(UNNAMED)) {
+            List<Long> forbidden = new ArrayList<>(ifNoneMatch == null ? List.of() : ifNoneMatch.revisions());
+            if (!holdFor(0)) {
+                forbidden.add(0L);
+            }
+            return new IfRevisionIn(forbidden, true, update);
+        }
+        return permitted.size() > 1
+                ? new IfRevisionIn(permitted, false, update)
+                : new IfRevision(permitted.isEmpty() ? UNNAMED : permitted.get(0), update);
     }
 
     /** Applies the conditions to the response to a GET request. An error response takes precedence over them. */

@@ -7,6 +7,7 @@ import dev.ariadne.kvstore.command.Command.InSession;
 import dev.ariadne.kvstore.command.KvOperation.Delete;
 import dev.ariadne.kvstore.command.KvOperation.Get;
 import dev.ariadne.kvstore.command.KvOperation.IfRevision;
+import dev.ariadne.kvstore.command.KvOperation.IfRevisionIn;
 import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.kvstore.internal.http.AccessControl.AccessLevel;
@@ -24,6 +25,12 @@ class ConditionalRequestTest implements EmptyBackend {
     private long revision;
     private int updates;
     private boolean isContended;
+    private boolean hasOldMember;
+
+    @Override
+    public CompletableFuture<Boolean> raiseFormat() {
+        return CompletableFuture.completedFuture(!hasOldMember);
+    }
 
     @Override
     public CompletableFuture<Outcome> execute(Operation operation) {
@@ -38,6 +45,9 @@ class ConditionalRequestTest implements EmptyBackend {
             return new Result.Value(revision == 0 ? null : Bytes.utf8("blue"), revision);
         } else if (operation instanceof IfRevision condition) {
             return condition.revision() == revision ? apply(condition.then()) : new Result.RevisionDiffers(revision);
+        } else if (operation instanceof IfRevisionIn condition) {
+            assertThat(hasOldMember).isFalse();
+            return condition.permits(revision) ? apply(condition.then()) : new Result.RevisionDiffers(revision);
         } else if (operation instanceof Delete && revision == 0) {
             return new Result.Deleted(false);
         }
@@ -68,21 +78,28 @@ class ConditionalRequestTest implements EmptyBackend {
     void key_routes_evaluate_the_conditions(
             long current, @Nullable String match, @Nullable String noneMatch, int get, int put, int delete) {
         revision = current;
-        for (String target : new String[] {"/v1/kv/a", "/a"}) {
-            assertThat(status("GET", target, match, noneMatch)).isEqualTo(get);
-            assertThat(status("PUT", target, match, noneMatch)).isEqualTo(put);
+        for (boolean isMixed : new boolean[] {false, true}) {
+            hasOldMember = isMixed;
+            updates = 0;
+            for (String target : new String[] {"/v1/kv/a", "/a"}) {
+                assertThat(status("GET", target, match, noneMatch)).isEqualTo(get);
+                assertThat(status("PUT", target, match, noneMatch)).isEqualTo(put);
+            }
+            assertThat(status("DELETE", "/v1/kv/a", match, noneMatch)).isEqualTo(delete);
+            assertThat(updates).isEqualTo((put == 204 ? 2 : 0) + (delete == 204 ? 1 : 0));
         }
-        assertThat(status("DELETE", "/v1/kv/a", match, noneMatch)).isEqualTo(delete);
-        assertThat(updates).isEqualTo((put == 204 ? 2 : 0) + (delete == 204 ? 1 : 0));
     }
 
     @Test
-    void session_accepts_only_conditions_that_permit_one_revision() {
+    void session_needs_current_members_for_conditions_that_permit_several_revisions() {
+        hasOldMember = true;
         String target = "/v1/kv/a?session=1&sequence=1";
         assertThat(status("PUT", target, null, "*")).isEqualTo(204);
         assertThat(status("PUT", target, "\"7\"", null)).isEqualTo(412);
-        assertThat(status("PUT", target, "*", null)).isEqualTo(400);
-        assertThat(status("PUT", target, "\"7\", \"8\"", null)).isEqualTo(400);
+        assertThat(status("PUT", target, "*", null)).isEqualTo(503);
+        assertThat(status("PUT", target, "\"7\", \"8\"", null)).isEqualTo(503);
+        hasOldMember = false;
+        assertThat(status("PUT", target, "*", null)).isEqualTo(412);
         assertThat(updates).isOne();
     }
 
@@ -96,10 +113,13 @@ class ConditionalRequestTest implements EmptyBackend {
     }
 
     @Test
-    void update_gives_up_without_effect_if_the_key_keeps_changing() {
+    void contention_fails_an_update_only_while_a_member_is_old() {
         isContended = true;
+        hasOldMember = true;
         assertThat(status("PUT", "/v1/kv/a", "*", null)).isEqualTo(503);
         assertThat(updates).isZero();
+        hasOldMember = false;
+        assertThat(status("PUT", "/v1/kv/a", "*", null)).isEqualTo(204);
     }
 
     private int status(String method, String target, @Nullable String match, @Nullable String noneMatch) {

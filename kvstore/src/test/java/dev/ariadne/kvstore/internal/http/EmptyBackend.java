@@ -34,6 +34,11 @@ interface EmptyBackend extends HttpApi.Backend {
     }
 
     @Override
+    default CompletableFuture<Boolean> raiseFormat() {
+        return CompletableFuture.completedFuture(false);
+    }
+
+    @Override
     default CompletableFuture<Optional<NodeSample>> sample() {
         return CompletableFuture.completedFuture(Optional.empty());
     }

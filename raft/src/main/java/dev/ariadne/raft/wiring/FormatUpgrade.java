@@ -1,4 +1,4 @@
-package dev.ariadne.raft.replica;
+package dev.ariadne.raft.wiring;
 
 import dev.ariadne.raft.codec.RecordCodec;
 import dev.ariadne.raft.core.Message;
@@ -24,8 +24,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Raises the cluster's {@linkplain AddressBook#format format} when the first request needs sessions. Until then, the log
- * and the snapshots stay readable for versions without sessions, so a rolling upgrade can be reverted.
+ * Raises the cluster's {@linkplain AddressBook#format format} when a service needs it, to the highest format that
+ * all members understand. Until then, the log and the snapshots stay readable for older versions, so a rolling upgrade
+ * can be reverted.
  *
  * <p>Safety does not depend on this class, because an older version stops at the entry that raises the format. To avoid
  * stopping a member, this class first queries all members for their formats. For a member that is down, it uses an
@@ -33,13 +34,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only the node loop may call the methods.
  */
-final class FormatUpgrade {
-    /** The first format that has sessions. */
-    static final int SESSIONS = 1;
+public final class FormatUpgrade {
+    /**
+     * A member that keeps the format from being raised.
+     *
+     * @param isUnreachable true if the member's version is unknown, and false if that version is too old
+     */
+    public record Obstacle(NodeId member, boolean isUnreachable) {}
 
     private static final int QUERY_MILLIS_MAX = 500;
     private static final List<Single> NO_CHANGE = List.of(new Single(Kind.UPDATE, null));
-    private static final AddressBook RAISED = new AddressBook(AddressBook.EMPTY.contacts(), SESSIONS);
 
     private final RaftNode node;
     private final Outbox outbox;
@@ -54,21 +58,33 @@ final class FormatUpgrade {
     /** Whether the members have been queried since the waiting requests arrived. */
     private boolean isFresh;
 
-    FormatUpgrade(RaftNode node, Outbox outbox, Wire wire, Executor background) {
+    private int blockedTicks;
+
+    public FormatUpgrade(RaftNode node, Outbox outbox, Wire wire, Executor background) {
         this.node = node;
         this.outbox = outbox;
         this.wire = wire;
         this.background = background;
     }
 
+    /** Returns whether a recent attempt met an obstacle. A service that can work without the format should not wait. */
+    public boolean isBlocked() {
+        return blockedTicks > 0;
+    }
+
     /**
-     * Takes the next step. Call this on each tick until the format has been raised.
+     * Takes the next step. Call this on each tick.
      *
-     * @param isNeeded whether requests are waiting for the new format
-     * @return the reason why the format cannot be raised, or null if the requests should continue to wait
+     * @param needed the format for which the service is waiting, or 0
+     * @return the reason why the format cannot be raised, or null if the service should continue to wait
      */
-    @Nullable
-    String tick(long now, boolean isNeeded) {
+    public @Nullable Obstacle tick(long now, int needed) {
+        blockedTicks = Math.max(0, blockedTicks - 1);
+        int current = node.addresses().format();
+        if (current == AddressBook.FORMAT_MAX) {
+            return null;
+        }
+        boolean isNeeded = needed > current;
         NodeId leader = node.leader();
         isFresh &= isNeeded;
         pauseTicks = Math.max(0, pauseTicks - 1);
@@ -77,20 +93,23 @@ final class FormatUpgrade {
             return null;
         }
         if (!isFresh) {
-            if (isNeeded || (pauseTicks == 0 && !others().stream().allMatch(this::hasSessions))) {
+            if (isNeeded || (pauseTicks == 0 && !others().stream().allMatch(this::isCurrent))) {
                 isFresh = isNeeded;
                 queryMembers();
             }
             return null;
         }
+        int common = AddressBook.FORMAT_MAX;
         for (NodeId member : others()) {
-            String objection = objection(member);
-            if (objection != null) {
+            FormatQuery.Response response = response(member);
+            if (response == null ? incarnation(member) != 0 : response.format() < needed) {
                 isFresh = false;
-                return objection;
+                blockedTicks = 2 * node.electionTicks();
+                return new Obstacle(member, response == null);
             }
+            common = response == null ? common : Math.min(common, response.format());
         }
-        propose(now, leader);
+        propose(now, leader, new AddressBook(AddressBook.EMPTY.contacts(), common));
         return null;
     }
 
@@ -104,7 +123,7 @@ final class FormatUpgrade {
         pauseTicks = 2 * node.electionTicks();
         long clusterId = node.identity().clusterId();
         node.addresses().contacts().forEach((member, contact) -> {
-            if (!member.equals(node.id())) {
+            if (!member.equals(node.id()) && Address.isOne(contact.address())) {
                 runningQueries.incrementAndGet();
                 background.execute(() -> query(clusterId, member, contact.address()));
             }
@@ -137,31 +156,19 @@ final class FormatUpgrade {
         return response != null && (expected == 0 || expected == response.from().incarnation()) ? response : null;
     }
 
-    private boolean hasSessions(NodeId member) {
+    private boolean isCurrent(NodeId member) {
         FormatQuery.Response response = response(member);
-        return response != null && response.format() >= SESSIONS;
-    }
-
-    private @Nullable String objection(NodeId member) {
-        if (response(member) != null) {
-            return hasSessions(member)
-                    ? null
-                    : "node " + member + " runs a version without execute, so upgrade or remove it, or use submit";
-        }
-        return incarnation(member) == 0
-                ? null
-                : "the first call of execute must know that every member supports it, but node " + member
-                        + " is unreachable, so start or remove it";
+        return response != null && response.format() >= AddressBook.FORMAT_MAX;
     }
 
     /** Proposes the new format. The leader ignores the proposal during another membership change. */
-    private void propose(long now, NodeId leader) {
+    private void propose(long now, NodeId leader, AddressBook raised) {
         if (!node.isLeader()) {
             ConfChange change = new ConfChange.V2(
-                    Transition.AUTO, NO_CHANGE, RecordCodec.encode(RAISED).buffer());
+                    Transition.AUTO, NO_CHANGE, RecordCodec.encode(raised).buffer());
             outbox.send(new Message.Propose(node.id(), leader, List.of(Proposal.of(change))));
         } else if (!node.isChanging()) {
-            node.propose(now, Transition.AUTO, NO_CHANGE, RAISED);
+            node.propose(now, Transition.AUTO, NO_CHANGE, raised);
         }
     }
 }
