@@ -185,11 +185,28 @@ paths:
   /v1/members/{id}:
     parameters:
       - $ref: '#/components/parameters/id'
+    get:
+      summary: Read one member linearizably.
+      responses:
+        "200":
+          description: The member.
+          headers:
+            ETag:
+              description: A tag that changes when the member joins, moves or is replaced.
+              schema: {type: string}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Member'}
+        "404": {$ref: '#/components/responses/Error'}
+        "503": {$ref: '#/components/responses/NotDone'}
+        default: {$ref: '#/components/responses/Error'}
     put:
       summary: Add a node, or change the address of an existing member.
       description: A new node starts as a learner. It becomes a voter once it has caught up, unless the learner parameter is set.
       parameters:
         - $ref: '#/components/parameters/learner'
+        - $ref: '#/components/parameters/ifMatch'
+        - $ref: '#/components/parameters/ifNoneMatch'
       requestBody:
         required: true
         content:
@@ -199,15 +216,65 @@ paths:
         "204": {description: The node is a member.}
         "400": {$ref: '#/components/responses/Error'}
         "409": {$ref: '#/components/responses/Error'}
+        "412": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/NotDone'}
         "504": {$ref: '#/components/responses/Error'}
         default: {$ref: '#/components/responses/Error'}
     delete:
       summary: Remove a node from the cluster. The removed node exits.
+      parameters:
+        - $ref: '#/components/parameters/ifMatch'
+        - $ref: '#/components/parameters/ifNoneMatch'
       responses:
         "204": {description: The node is no longer a member.}
         "404": {$ref: '#/components/responses/Error'}
         "409": {$ref: '#/components/responses/Error'}
+        "412": {$ref: '#/components/responses/Error'}
+        "503": {$ref: '#/components/responses/NotDone'}
+        "504": {$ref: '#/components/responses/Error'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/members/{id}/add:
+    parameters:
+      - $ref: '#/components/parameters/id'
+    post:
+      summary: Add a node. The request never changes the address of a member.
+      parameters:
+        - $ref: '#/components/parameters/learner'
+        - $ref: '#/components/parameters/ifMatch'
+        - $ref: '#/components/parameters/ifNoneMatch'
+      requestBody:
+        required: true
+        content:
+          text/plain:
+            schema: {type: string, example: '127.0.0.1:9024', description: The address at which the node listens for other nodes.}
+      responses:
+        "204": {description: The node is a member.}
+        "400": {$ref: '#/components/responses/Error'}
+        "409": {$ref: '#/components/responses/Error'}
+        "412": {$ref: '#/components/responses/Error'}
+        "503": {$ref: '#/components/responses/NotDone'}
+        "504": {$ref: '#/components/responses/Error'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/members/{id}/move:
+    parameters:
+      - $ref: '#/components/parameters/id'
+    post:
+      summary: Change the address of a member, if the voters have a responsive majority without it.
+      parameters:
+        - $ref: '#/components/parameters/force'
+        - $ref: '#/components/parameters/ifMatch'
+        - $ref: '#/components/parameters/ifNoneMatch'
+      requestBody:
+        required: true
+        content:
+          text/plain:
+            schema: {type: string, example: '127.0.0.1:9024', description: The address at which the node listens for other nodes.}
+      responses:
+        "204": {description: The member has the new address.}
+        "400": {$ref: '#/components/responses/Error'}
+        "404": {$ref: '#/components/responses/Error'}
+        "409": {$ref: '#/components/responses/Error'}
+        "412": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/NotDone'}
         "504": {$ref: '#/components/responses/Error'}
         default: {$ref: '#/components/responses/Error'}
@@ -260,7 +327,7 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [id, role, term, leader, commit, applied, diskFull, dropped, log, diskHung, store]
+                required: [id, role, term, leader, commit, applied, diskFull, dropped, log, diskHung, store, caughtUp, leaderCommit, disk, abandoned]
                 properties:
                   id: {type: integer}
                   role: {type: string, enum: [FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER]}
@@ -294,6 +361,19 @@ paths:
                       quota: {type: integer, format: int64, description: The smallest known quota of the members in bytes.}
                       quotaNode: {type: integer, description: The member that has this quota.}
                       rejected: {type: integer, format: int64, description: The number of writes that this node has rejected as leader because the store was full.}
+                  caughtUp: {type: boolean, description: Whether the node has applied the entries that the leader had recently committed.}
+                  leaderCommit: {type: integer, format: int64, description: The highest commit index that a leader has reported.}
+                  disk:
+                    type: object
+                    required: [free, needed, low]
+                    properties:
+                      free: {type: integer, format: int64, description: The free bytes on the volume of the data directory.}
+                      needed: {type: integer, format: int64, description: The bytes for the next snapshot and a reserve.}
+                      low: {type: boolean, description: Whether the node has less free space than it needs.}
+                  abandoned:
+                    type: object
+                    description: The number of background jobs that the node has abandoned, by kind.
+                    additionalProperties: {type: integer, format: int64}
         "503": {$ref: '#/components/responses/NotDone'}
         default: {$ref: '#/components/responses/Error'}
   /v1/rpc:
@@ -336,7 +416,7 @@ paths:
         "503": {description: The node is unhealthy. The body gives the reason in one line.}
   /ready:
     get:
-      summary: Readiness check. The node is ready if it is healthy, has free disk space, knows a leader and has applied nearly all entries known to be committed.
+      summary: Readiness check. The node is ready if it is healthy, has free disk space, knows a leader and has applied the entries that the leader had recently committed.
       responses:
         "200": {description: The node is ready.}
         "503": {description: The node is not ready. The body gives the reason in one line.}
@@ -400,12 +480,12 @@ components:
     ifMatch:
       name: If-Match
       in: header
-      description: Proceed only if the key has one of these entity tags, or with * if it exists. A session permits only one tag.
+      description: Proceed only if the key or member has one of these entity tags, or with * if it exists.
       schema: {type: string}
     ifNoneMatch:
       name: If-None-Match
       in: header
-      description: Proceed only if the key has none of these entity tags, or with * if it is absent. A session permits only *.
+      description: Proceed only if the key or member has none of these entity tags, or with * if it is absent.
       schema: {type: string}
     session:
       name: session
@@ -441,6 +521,12 @@ components:
       in: query
       description: Seconds to wait for the first change. The node responds after at most 55 seconds, before common proxies time out.
       schema: {type: integer, minimum: 0, maximum: 60, default: 30}
+    force:
+      name: force
+      in: query
+      description: Move the member even if the cluster then stops until the member runs at the new address.
+      allowEmptyValue: true
+      schema: {type: boolean}
     learner:
       name: learner
       in: query

@@ -6,6 +6,7 @@ import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.ConfChange.Single;
 import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.MemberChange;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
@@ -27,6 +28,16 @@ public sealed interface Administration extends Operation, KvRequest.Body {
             return "ChangeMembers[" + transition + " " + Single.toString(changes) + "]";
         }
     }
+
+    /**
+     * Adds, moves or removes one member. The leader checks the request against its current members, and the result may
+     * be {@link Result.ChangeRejected}.
+     *
+     * @param forced whether to skip the check for a responsive majority
+     * @param fallback the request to send instead to a leader whose version does not know this request
+     */
+    @Internal
+    record ChangeMember(MemberChange change, boolean forced, ChangeMembers fallback) implements Administration {}
 
     /** Promotes a learner to voter, but only if it has caught up. A lagging voter could block commits. */
     record Promote(NodeId learner) implements Administration {}

@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.command;
 
+import dev.ariadne.kvstore.command.Administration.ChangeMember;
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.kvstore.command.Administration.ExchangeQuotas;
 import dev.ariadne.kvstore.command.Administration.Promote;
@@ -131,8 +132,7 @@ public final class KvCodec {
             write(out, inSession.update());
         } else if (body instanceof ChangeMembers change) {
             out.int8(3);
-            ByteBuffer contacts = RecordCodec.encode(change.contacts()).buffer();
-            RecordCodec.write(out, new ConfChange.V2(change.transition(), change.changes(), contacts));
+            writeChangeMembers(out, change);
         } else if (body instanceof TransferLeadership transfer) {
             out.int8(4);
             out.int64(transfer.to().value());
@@ -143,6 +143,9 @@ public final class KvCodec {
             out.int8(6);
             out.int64(exchange.sender().value());
             out.int64(exchange.bytes());
+        } else if (body instanceof ChangeMember one) {
+            MemberChangeCodec.write(out.int8(7), one.change());
+            writeChangeMembers(out.int8(one.forced() ? 1 : 0), one.fallback());
         } else {
             throw new AssertionError(body);
         }
@@ -158,8 +161,14 @@ public final class KvCodec {
             case 4 -> new TransferLeadership(NodeId.of(in.int64("node")));
             case 5 -> new Promote(NodeId.of(in.int64("node")));
             case 6 -> new ExchangeQuotas(NodeId.of(in.int64("node")), in.int64("quota"));
+            case 7 -> new ChangeMember(MemberChangeCodec.readChange(in), in.bool("forced"), readChangeMembers(in));
             default -> throw new CodecException("no request has tag " + tag);
         };
+    }
+
+    private static void writeChangeMembers(ByteWriter out, ChangeMembers change) {
+        ByteBuffer contacts = RecordCodec.encode(change.contacts()).buffer();
+        RecordCodec.write(out, new ConfChange.V2(change.transition(), change.changes(), contacts));
     }
 
     private static ChangeMembers readChangeMembers(ByteReader in) throws CodecException {
@@ -326,6 +335,8 @@ public final class KvCodec {
         } else if (result instanceof Result.Quota quota) {
             out.int8(16);
             out.int64(quota.bytes());
+        } else if (result instanceof Result.ChangeRejected rejected) {
+            MemberChangeCodec.write(out.int8(17), rejected.objection());
         } else {
             throw new AssertionError(result);
         }
@@ -357,6 +368,7 @@ public final class KvCodec {
             case 14 -> new Result.NotCaughtUp(in.natural("match"), in.natural("commit"));
             case 15 -> new Result.NoMajority(readList(in, "nodes", Long.BYTES, RecordCodec::readNodeId));
             case 16 -> new Result.Quota(in.int64("quota"));
+            case 17 -> new Result.ChangeRejected(MemberChangeCodec.readObjection(in));
             default -> throw new CodecException("no result has tag " + tag);
         };
     }

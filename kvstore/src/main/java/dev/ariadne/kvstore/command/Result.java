@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.MemberChange;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -151,6 +152,10 @@ public sealed interface Result {
             missing = List.copyOf(missing);
         }
     }
+
+    /** The request of an {@link Administration.ChangeMember} does not fit the current members. */
+    @Internal
+    record ChangeRejected(MemberChange.Objection objection) implements Result {}
 
     /** The leader has started the leadership transfer. */
     record TransferBegun() implements Result {}

@@ -68,11 +68,24 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
      * @throws IOException with a one-line message if formatting fails or the directory is not empty
      */
     public void restore(int id, List<Address> cluster, String name, Path directory) throws IOException {
-        BackupFiles.Origin origin = new BackupFiles.Origin(clusterId, snapshot, state.digest());
-        BackupFiles.restore(origin, start -> state.movedTo(start).pieces(), id, cluster, name, 0, directory);
+        restore(id, cluster, name, 0, directory);
     }
 
-    /** Returns the index after which the log of a restored cluster starts. */
+    /**
+     * Like {@link #restore(int, List, String, Path)}, but the new revisions also exceed those of another cluster.
+     *
+     * @param after any revision that the cluster to replace has issued, or 0; the same on all members
+     * @return the revision after which the new cluster starts
+     */
+    public long restore(int id, List<Address> cluster, String name, long after, Path directory) throws IOException {
+        BackupFiles.Origin origin = new BackupFiles.Origin(clusterId, snapshot, state.digest());
+        return BackupFiles.restore(origin, start -> state.movedTo(start).pieces(), id, cluster, name, after, directory);
+    }
+
+    /**
+     * Returns a revision beyond those of the backup's cluster. Each restore chooses its own start, which
+     * {@link #restore(int, List, String, long, Path)} returns.
+     */
     public long firstRevision() {
         return NewCluster.beginning(snapshot.last()).index();
     }

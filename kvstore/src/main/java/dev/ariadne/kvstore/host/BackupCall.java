@@ -5,6 +5,7 @@ import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.wiring.BackupFiles;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -12,7 +13,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 
 /** Downloads a {@link Backup} from a node. */
@@ -82,7 +82,9 @@ public final class BackupCall {
                 throw new IOException("node at " + node + " returned " + response.statusCode() + ": "
                         + new String(body.readNBytes(1000), StandardCharsets.UTF_8).strip());
             }
-            Files.copy(body, to, StandardCopyOption.REPLACE_EXISTING);
+            try (OutputStream out = Files.newOutputStream(to)) {
+                body.transferTo(out);
+            }
         } catch (IOException e) {
             // The JDK's stream reports every network error as "closed", with the error as its cause.
             throw e.getCause() == null

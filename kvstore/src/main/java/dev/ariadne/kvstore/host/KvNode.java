@@ -66,8 +66,6 @@ public final class KvNode implements Closeable {
     /** Used only on the node loop. */
     private final NodeView view;
 
-    private final StoreFormat format;
-
     /**
      * Starts a node and returns when it is accepting requests.
      *
@@ -134,10 +132,11 @@ public final class KvNode implements Closeable {
                 config.pollNanos(),
                 refusals));
         server = new KvServer(config.server(), machine -> host.recover(machine, pacing, this::happened, this::synced));
-        view = new NodeView(server, transport, loop);
+        view = new NodeView(server, host);
         outages = new OutageDetector(log, config.raft(), transport::trouble);
         log.recovered(server.node());
-        format = new StoreFormat(server.node(), transport, config.security().wire());
+        StoreFormat format =
+                new StoreFormat(server.node(), transport, config.security().wire());
         PeerCalls peers = new PeerCalls(
                 http.loops(), transport::clientAddress, config.security().accessTo(transport::clientAddress), refusals);
         NodeBackend backend = host.own(new NodeBackend(
@@ -145,6 +144,7 @@ public final class KvNode implements Closeable {
         host.start(new Service(backend, listener), http.port());
         http.start(new HttpApi(backend, metrics));
         log.started(server.node().identity(), clients(), config.listen(), config.data());
+        config.security().warnings(config.listen(), config.clients()).forEach(log::refused);
     }
 
     /** Returns the address at which the node serves clients. */
@@ -207,7 +207,7 @@ public final class KvNode implements Closeable {
             long tick = server.node().nextWake();
             server.wake(now);
             if (server.node().nextWake() != tick) {
-                format.tick(now);
+                backend.tick(now);
             }
             outbox.wake(now);
             if (outages.isDue(now)) {

@@ -7,11 +7,12 @@ import dev.ariadne.kvstore.internal.metrics.NodeSample;
 import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.kvstore.server.MemberQuotas;
 import dev.ariadne.raft.core.Status;
-import dev.ariadne.raft.host.NodeLoop;
-import dev.ariadne.raft.host.TcpTransport;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.raft.wiring.DiskSpace;
+import dev.ariadne.raft.wiring.NodeHost;
 import dev.ariadne.raft.wiring.RaftSample;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,16 +22,14 @@ final class NodeView {
     private static final int TERMS_MAX = 32;
 
     private final KvServer server;
-    private final TcpTransport transport;
-    private final NodeLoop loop;
+    private final NodeHost host;
 
     /** The number of messages dropped because the sender was not a recognized member. */
     private long strangersMessages;
 
-    NodeView(KvServer server, TcpTransport transport, NodeLoop loop) {
+    NodeView(KvServer server, NodeHost host) {
         this.server = server;
-        this.transport = transport;
-        this.loop = loop;
+        this.host = host;
     }
 
     void droppedMessageFromNonMember() {
@@ -55,22 +54,22 @@ final class NodeView {
                 inspection.waiting(),
                 server.waitingReads(),
                 server.waitingWatches(),
-                loop.queued(),
+                host.loop().queued(),
                 server.storedBytes(),
                 server.quotas().smallest().bytes(),
                 server.rejectedWrites());
     }
 
     private RaftSample raftSample() {
-        return RaftSample.of(server.node(), server.failure(), transport, strangersMessages);
+        return RaftSample.of(server.node(), server.failure(), host, strangersMessages);
     }
 
     JsonObject status() {
         RaftNode node = server.node();
-        Status status = node.status();
+        RaftSample sample = raftSample();
+        Status status = sample.status();
         NodeId leader = status.leader();
-        JsonObject dropped = new JsonObject();
-        raftSample().dropped().forEach(dropped::addProperty);
+
         JsonObject json = new JsonObject();
         json.addProperty("id", status.id().value());
         json.addProperty("role", status.role().toString());
@@ -79,10 +78,28 @@ final class NodeView {
         json.addProperty("commit", status.hardState().commit());
         json.addProperty("applied", status.applied());
         json.addProperty("diskFull", node.isDiskFull());
-        json.add("dropped", dropped);
+        json.add("dropped", counts(sample.dropped()));
         json.add("log", log(node, status));
         json.addProperty("diskHung", node.isDiskHung());
         json.add("store", store());
+        json.addProperty("caughtUp", sample.caughtUp());
+        json.addProperty("leaderCommit", sample.leaderCommit());
+        json.add("disk", disk(sample.space()));
+        json.add("abandoned", counts(sample.abandonedByName()));
+        return json;
+    }
+
+    private static JsonObject counts(Map<String, Long> counts) {
+        JsonObject json = new JsonObject();
+        counts.forEach(json::addProperty);
+        return json;
+    }
+
+    private static JsonObject disk(DiskSpace space) {
+        JsonObject json = new JsonObject();
+        json.addProperty("free", space.freeBytes());
+        json.addProperty("needed", space.neededBytes());
+        json.addProperty("low", space.isLow());
         return json;
     }
 

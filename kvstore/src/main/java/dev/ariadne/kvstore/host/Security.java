@@ -1,6 +1,7 @@
 package dev.ariadne.kvstore.host;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.nio.file.Files.getPosixFilePermissions;
 import static java.nio.file.Files.mismatch;
 
 import dev.ariadne.kvstore.internal.http.AccessControl;
@@ -13,6 +14,11 @@ import dev.ariadne.raft.membership.NodeId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -136,6 +142,38 @@ public final class Security {
             throw new IOException(
                     "listening at " + clientsAddress + " would let any host read and write: set --token-file, or"
                             + " --tls-cert, --tls-key and --client-ca, or pass --insecure");
+        }
+    }
+
+    /** Returns one line for each setting that is permitted, but unsafe. */
+    List<String> warnings(Address others, Address clientsAddress) {
+        List<String> lines = new ArrayList<>();
+        if (peers == null && !isLoopback(others)) {
+            lines.add("--insecure lets any host that reaches " + others + " act as a member; set --peer-cert");
+        }
+        if (!isLoopback(clientsAddress)) {
+            if (users.isEmpty() && !asksForCertificates()) {
+                lines.add("--insecure lets any host that reaches " + clientsAddress
+                        + " read and write; set --token-file");
+            }
+            if (clients == null && access.token() != null) {
+                lines.add("tokens cross the network without TLS; set --tls-cert and --tls-key");
+            }
+        }
+        for (Path secret : new LinkedHashSet<>(
+                Arrays.asList(files.peerKey(), files.tlsKey(), files.tokens(), files.adminTokens()))) {
+            if (secret != null && isReadableByAll(secret)) {
+                lines.add("the mode of " + secret + " lets all users read that secret; use chmod o-rw");
+            }
+        }
+        return lines;
+    }
+
+    private static boolean isReadableByAll(Path file) {
+        try {
+            return getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
+        } catch (IOException | UnsupportedOperationException unknown) {
+            return false;
         }
     }
 

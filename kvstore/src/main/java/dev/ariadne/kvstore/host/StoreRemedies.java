@@ -45,6 +45,6 @@ record StoreRemedies(KvNodeConfig config) implements Remedies {
 
     @Override
     public String changedAddress() {
-        return "register the new address (POST /" + config.id() + ")";
+        return "register the new address (POST /v1/members/" + config.id() + "/move)";
     }
 }

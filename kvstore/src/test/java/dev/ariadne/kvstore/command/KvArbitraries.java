@@ -7,7 +7,9 @@ import dev.ariadne.raft.membership.ConfChange.Single;
 import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.MemberChange;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -64,6 +66,9 @@ final class KvArbitraries {
                 Combinators.combine(Arbitraries.of(Transition.values()), changes, addressBooks())
                         .as(Administration.ChangeMembers::new),
                 nodes().map(Administration.Promote::new),
+                Combinators.combine(memberChanges(), Arbitraries.of(true, false), changes, addressBooks())
+                        .as((change, forced, singles, contacts) -> new Administration.ChangeMember(
+                                change, forced, new Administration.ChangeMembers(Transition.AUTO, singles, contacts))),
                 nodes().map(node -> new Administration.ExchangeQuotas(node, 1L << 40)),
                 nodes().map(Administration.TransferLeadership::new));
     }
@@ -96,6 +101,7 @@ final class KvArbitraries {
                         new Result.Superseded(),
                         new Result.MembersChanged(),
                         new Result.Quota(1L << 40),
+                        new Result.ChangeRejected(new MemberChange.Objection(MemberChange.Problem.ONLY_VOTER, "why")),
                         new Result.TransferBegun()),
                 Arbitraries.of(true, false).map(Result.Deleted::new),
                 bytes().injectNull(0.3).map(Result.NotSwapped::new),
@@ -139,5 +145,13 @@ final class KvArbitraries {
                 Combinators.combine(ids(), Arbitraries.of(KvReply.Reason.values()), leaders)
                         .as(KvReply.Refused::new),
                 ids().map(KvReply.Unknown::new));
+    }
+
+    private static Arbitrary<MemberChange> memberChanges() {
+        return nodes().flatMap(node -> Arbitraries.of(
+                new MemberChange.Add(node, new Contact("a:1", 0, true)),
+                new MemberChange.Move(node, "b:2"),
+                new MemberChange.Remove(node, OptionalLong.empty()),
+                new MemberChange.Remove(node, OptionalLong.of(7))));
     }
 }

@@ -56,7 +56,7 @@ public final class Backups {
     /**
      * Creates the data directory of one initial member of a new cluster. Restore every member from the same backup, with
      * the same list and name, and then start it with that list. The nodes of the new cluster reject those of the old
-     * cluster. New log indexes are far higher than any that the old cluster used, so fencing tokens keep increasing.
+     * cluster. New log indexes are far higher than any that the backup's cluster used.
      *
      * @param directory a missing or empty directory, whose parent must exist
      * @param id the position of the node in {@code members}, starting at 1
@@ -66,6 +66,18 @@ public final class Backups {
      */
     public static void restore(Path backup, Path directory, int id, List<String> members, String clusterName)
             throws IOException {
+        restore(backup, directory, id, members, clusterName, 0);
+    }
+
+    /**
+     * Like {@link #restore(Path, Path, int, List, String)}, for a backup that does not come from the cluster that it
+     * replaces. Fencing tokens then keep increasing too.
+     *
+     * @param after any log index of a command in the cluster to replace; the same on all members
+     */
+    public static void restore(
+            Path backup, Path directory, int id, List<String> members, String clusterName, long after)
+            throws IOException {
         List<Address> addresses = Replica.parse(members);
         checkArgument(id >= 1 && id <= members.size(), "node %s has no address in %s", id, members);
         BackupFiles.read(backup, contents -> {
@@ -74,7 +86,7 @@ public final class Backups {
                     .forEachRemaining(piece -> digest.putInt(piece.length()).putBytes(piece.buffer()));
             var origin = new BackupFiles.Origin(
                     contents.clusterId(), contents.meta(), digest.hash().asLong());
-            BackupFiles.restore(origin, start -> contents.pieces(), id, addresses, clusterName, 0, directory);
+            BackupFiles.restore(origin, start -> contents.pieces(), id, addresses, clusterName, after, directory);
             return origin;
         });
     }

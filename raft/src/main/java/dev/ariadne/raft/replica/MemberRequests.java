@@ -5,6 +5,8 @@ import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.membership.ConfChange.Kind;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.MemberChange;
+import dev.ariadne.raft.node.MemberChange.Objection;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.node.VoterChanges;
 import dev.ariadne.raft.node.VoterChanges.Change;
@@ -14,19 +16,16 @@ import dev.ariadne.raft.storage.Identity;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the requests to add and remove members, and passes them to {@link VoterChanges} one at a time. A new member
+ * Validates the requests to add, move and remove members, and passes them to {@link VoterChanges} one at a time. A new member
  * is a learner until it has caught up. Only the node loop may use this class.
  */
 final class MemberRequests implements VoterChanges.Owner<MemberRequests.Attempt> {
-    /** @param contact the contact of the member to add, or null to remove the member */
-    private record Queued(
-            Request<@Nullable Void> request,
-            NodeId member,
-            @Nullable Contact contact) {}
+    private record Queued(Request<@Nullable Void> request, MemberChange change, boolean forced) {}
 
     /** @param request null for an automatic promotion */
     record Attempt(Change change, @Nullable Request<@Nullable Void> request) {}
@@ -39,14 +38,16 @@ final class MemberRequests implements VoterChanges.Owner<MemberRequests.Attempt>
     /** The applied index at each tick of the last election timeout, oldest first. */
     private final Deque<Long> recentIndexes = new ArrayDeque<>(List.of(0L));
 
+    /** The IDs that this node has seen as members. A caller may repeat their removal if its outcome was unknown. */
+    private final Set<NodeId> everMembers = new TreeSet<>();
+
     MemberRequests(RaftNode node) {
         this.node = node;
         voters = new VoterChanges<>(node, this, node.electionTicks());
     }
 
-    /** @param contact the contact of the member to add, or null to remove the member */
-    void request(Request<@Nullable Void> request, NodeId member, @Nullable Contact contact) {
-        queue.add(new Queued(request, member, contact));
+    void request(Request<@Nullable Void> request, MemberChange change, boolean forced) {
+        queue.add(new Queued(request, change, forced));
     }
 
     void tick(long now) {
@@ -66,11 +67,13 @@ final class MemberRequests implements VoterChanges.Owner<MemberRequests.Attempt>
         return recentIndexes.element();
     }
 
-    /** Proposes the incarnation of a member that has none yet. The member repeats its request if this fails. */
+    /** Proposes the incarnation of a member that has none yet. The member repeats its request if this fails. A
+     * change that waits for its roll call has been validated already, so the members must not change before it.
+     */
     void register(long now, Identity member) {
         Contact contact = node.addresses().get(member.nodeId());
         boolean mayPropose = member.clusterId() == node.identity().clusterId() && node.isLeader() && !node.isChanging();
-        if (mayPropose && contact != null && contact.incarnation() == 0) {
+        if (mayPropose && voters.size() == 0 && contact != null && contact.incarnation() == 0) {
             propose(now, Change.of(Kind.UPDATE, member.nodeId(), contact.withIncarnation(member.incarnation())));
         }
     }
@@ -84,18 +87,14 @@ final class MemberRequests implements VoterChanges.Owner<MemberRequests.Attempt>
     }
 
     private void start(long now, Queued next) {
-        NodeId member = next.member();
-        Contact contact = next.contact();
-        String objection = contact == null ? objectionToRemoval(member) : objectionToAddition(member, contact);
+        Objection objection = objection(next.change());
         if (!node.isLeader()) {
             Proposals.reject(node, next.request(), ProposeResult.Reason.NOT_LEADER, node.leader());
         } else if (objection != null) {
-            next.request().reject(Reason.INVALID, objection, node.leader());
+            next.request().reject(Reason.INVALID, objection.message(), node.leader());
         } else if (next.request().isPending()) {
-            Kind addition = node.addresses().get(member) == null ? Kind.ADD_LEARNER : Kind.UPDATE;
-            start(
-                    now,
-                    new Attempt(Change.of(contact == null ? Kind.REMOVE : addition, member, contact), next.request()));
+            Change change = next.change().toChange(node.addresses());
+            start(now, new Attempt(next.forced() ? change.force() : change, next.request()));
         }
     }
 
@@ -108,22 +107,11 @@ final class MemberRequests implements VoterChanges.Owner<MemberRequests.Attempt>
         }
     }
 
-    private @Nullable String objectionToAddition(NodeId member, Contact contact) {
-        for (Map.Entry<NodeId, Contact> known : node.addresses().contacts().entrySet()) {
-            String address = known.getValue().address();
-            if (known.getKey().equals(member) != address.equals(contact.address())) {
-                return "node " + known.getKey() + " is already a member at " + address + ", so remove it first";
-            }
-        }
-        return node.configuration().isVoter(member) && !contact.toVote()
-                ? "node " + member + " is already a voter, so remove it first"
-                : null;
-    }
-
-    private @Nullable String objectionToRemoval(NodeId member) {
-        return node.configuration().voters().equals(List.of(member))
-                ? "node " + member + " is the only voter, so add another voter first"
-                : null;
+    private @Nullable Objection objection(MemberChange change) {
+        boolean isRepeatedRemoval = change instanceof MemberChange.Remove
+                && everMembers.contains(change.member())
+                && !node.configuration().members().contains(change.member());
+        return isRepeatedRemoval ? null : change.objection(node.configuration(), node.addresses());
     }
 
     @Override
@@ -142,9 +130,9 @@ final class MemberRequests implements VoterChanges.Owner<MemberRequests.Attempt>
     @Override
     public void rejectWithoutMajority(Attempt attempt, List<NodeId> missing) {
         if (attempt.request() != null) {
-            String detail = "no majority would remain without node "
-                    + attempt.change().changes().get(0).node() + ", so first start or remove the unresponsive voters "
-                    + missing;
+            boolean isMove = attempt.change().changes().get(0).kind() == Kind.UPDATE;
+            String detail = VoterChanges.noMajority(missing)
+                    + (isMove ? "; forceMoveMember accepts an outage until the node runs at its new address" : "");
             attempt.request().reject(Reason.INVALID, detail, node.leader());
         }
     }
@@ -157,9 +145,13 @@ final class MemberRequests implements VoterChanges.Owner<MemberRequests.Attempt>
     }
 
     void applied(Entry entry) {
+        everMembers.addAll(node.configuration().members());
         Request<@Nullable Void> request = proposals.take(entry.id());
         if (request != null && entry.change() == null) {
-            request.reject(Reason.INVALID, "the leader discarded the membership change", node.leader());
+            request.reject(
+                    Reason.INVALID,
+                    "the leader discarded the membership change, so check the members and retry",
+                    node.leader());
         } else if (request != null) {
             request.complete(null);
         }

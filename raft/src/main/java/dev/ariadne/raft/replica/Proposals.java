@@ -32,13 +32,23 @@ final class Proposals<T extends @Nullable Object> {
     static void reject(RaftNode node, Request<?> request, ProposeResult.Reason why, @Nullable NodeId leader) {
         String self = "node " + node.id();
         switch (why) {
-            case NOT_LEADER, NOT_A_MEMBER -> request.reject(Reason.NOT_LEADER, self + " is not the leader", leader);
-            case TRANSFERRING -> request.reject(Reason.NOT_LEADER, self + " is transferring its leadership", leader);
+            case NOT_LEADER, NOT_A_MEMBER ->
+                request.reject(Reason.NOT_LEADER, self + " is not the leader, so call the leader", leader);
+            case TRANSFERRING ->
+                request.reject(Reason.NOT_LEADER, self + " is transferring its leadership, so retry later", leader);
             case TOO_MUCH_UNCOMMITTED ->
                 request.reject(Reason.BUSY, self + " has too much uncommitted data, so retry later", leader);
             case TOO_LARGE -> request.reject(Reason.TOO_LARGE, "the request does not fit into a message", leader);
-            case DISK_FULL -> request.reject(Reason.DISK_UNAVAILABLE, "the disk of " + self + " is full", leader);
-            case DISK_HUNG -> request.reject(Reason.DISK_UNAVAILABLE, "the disk of " + self + " is hung", leader);
+            case DISK_FULL ->
+                request.reject(
+                        Reason.DISK_UNAVAILABLE,
+                        "the disk of " + self + " is full, so free some space, or use another node",
+                        leader);
+            case DISK_HUNG ->
+                request.reject(
+                        Reason.DISK_UNAVAILABLE,
+                        "the disk of " + self + " is hung, so check the device, or use another node",
+                        leader);
             case STOPPED -> request.reject(Reason.STOPPED, self + " has failed: " + node.failure(), null);
         }
     }

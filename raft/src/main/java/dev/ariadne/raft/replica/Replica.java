@@ -8,6 +8,7 @@ import dev.ariadne.raft.host.Wire;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.MemberChange;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.replica.ReplicaException.Reason;
@@ -16,12 +17,14 @@ import dev.ariadne.raft.wiring.NodeHost;
 import dev.ariadne.raft.wiring.NodeLog;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -114,6 +117,7 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
             throw e;
         }
         log.started(service.identity(), null, config.listen(), config.data());
+        warnIfExposed();
         callbacks.execute(requests::enforceTimeouts);
         if (settings.closesOnExit) {
             Runtime.getRuntime().addShutdownHook(new Thread(this::closeBeforeExit, "close-replica-" + config.id()));
@@ -121,6 +125,14 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         if (settings.exitsOnStop) {
             var unused = stopped()
                     .whenComplete((none, cause) -> sink.afterPendingLines(() -> System.exit(cause == null ? 0 : 1)));
+        }
+    }
+
+    private void warnIfExposed() {
+        InetAddress own = config.listen().resolve().getAddress();
+        if (Wire.PLAIN.equals(config.wire()) && own != null && !own.isLoopbackAddress()) {
+            log.refused("any host that reaches " + config.listen()
+                    + " can act as a member; use Wire.tls unless the network is trusted");
         }
     }
 
@@ -200,22 +212,59 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
      * @throws IllegalArgumentException if the ID is not positive or the address is malformed
      */
     public CompletableFuture<@Nullable Void> addVoter(int id, String address) {
-        return service.change(NodeId.of(id), new Contact(parse(address).toString(), 0, true));
+        return service.change(
+                new MemberChange.Add(NodeId.of(id), new Contact(parse(address).toString(), 0, true)));
     }
 
     /** Like {@link #addVoter}, for a member that receives the log and serves reads, but does not vote. */
     public CompletableFuture<@Nullable Void> addLearner(int id, String address) {
-        return service.change(NodeId.of(id), new Contact(parse(address).toString(), 0, false));
+        return service.change(
+                new MemberChange.Add(NodeId.of(id), new Contact(parse(address).toString(), 0, false)));
     }
 
     /**
      * Removes a member, if a majority of the remaining voters responds. Call this on the leader. The removed replica
-     * stops by itself when the cluster no longer needs it.
+     * stops by itself when the cluster no longer needs it. An ID that the leader has never seen as a member is rejected.
      *
      * @throws IllegalArgumentException if the ID is not positive
      */
     public CompletableFuture<@Nullable Void> removeMember(int id) {
-        return service.change(NodeId.of(id), null);
+        return service.change(new MemberChange.Remove(NodeId.of(id), OptionalLong.empty()));
+    }
+
+    /**
+     * Like {@link #removeMember(int)}, but fails with {@link Reason#INVALID} if the member has another
+     * {@link #incarnation}. A delayed or repeated call therefore cannot remove a replacement with the same ID.
+     */
+    public CompletableFuture<@Nullable Void> removeMember(int id, long incarnation) {
+        return service.change(new MemberChange.Remove(NodeId.of(id), OptionalLong.of(incarnation)));
+    }
+
+    /**
+     * Reads a member's incarnation linearizably, on any member. The incarnation is a number that identifies the member's
+     * data directory. The result is 0 if the member has not joined yet, and -1 if the ID is not a member.
+     */
+    public CompletableFuture<Long> incarnation(int id) {
+        return service.incarnation(NodeId.of(id));
+    }
+
+    /**
+     * Changes the address of a member, if the voters have a responsive majority without it. Call this on the leader,
+     * and then restart the member with its directory and {@link Builder#listen}.
+     *
+     * @throws IllegalArgumentException if the ID is not positive or the address is malformed
+     */
+    public CompletableFuture<@Nullable Void> moveMember(int id, String address) {
+        return service.change(
+                new MemberChange.Move(NodeId.of(id), parse(address).toString()));
+    }
+
+    /**
+     * Like {@link #moveMember}, even if the majority needs the member, as with two voters. The cluster then stops until
+     * the member runs at the new address, and no request can correct a wrong address.
+     */
+    public CompletableFuture<@Nullable Void> forceMoveMember(int id, String address) {
+        return service.force(new MemberChange.Move(NodeId.of(id), parse(address).toString()));
     }
 
     /** Returns the ID of the leader, if this node knows it. The result may be out of date. */

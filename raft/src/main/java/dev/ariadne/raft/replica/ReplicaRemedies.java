@@ -39,6 +39,6 @@ record ReplicaRemedies(int id, Address listen) implements Remedies {
 
     @Override
     public String changedAddress() {
-        return "listen at the expected address, or remove the node and add it again";
+        return "listen at the expected address, or call moveMember(" + id + ", \"" + listen + "\") on the leader";
     }
 }

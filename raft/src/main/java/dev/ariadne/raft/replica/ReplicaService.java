@@ -12,6 +12,7 @@ import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.MemberChange;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.node.StateMachine;
 import dev.ariadne.raft.replica.ReplicaException.Reason;
@@ -102,8 +103,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         transfers = new Transfers(host, node);
         snapshots = new SnapshotRequests(node);
         outages = new OutageDetector(log, config.raft(), host.transport()::trouble);
-        publisher =
-                new StatusPublisher(node, host.transport(), state, listeners.onLeaderChange(), listeners.callbacks());
+        publisher = new StatusPublisher(node, host, state, listeners.onLeaderChange(), listeners.callbacks());
     }
 
     private void happened(RaftEvent event) {
@@ -169,8 +169,19 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         return read(() -> state.backup(identity().clusterId(), node.configuration(), node.addresses()));
     }
 
-    CompletableFuture<@Nullable Void> change(NodeId member, @Nullable Contact contact) {
-        return add(0, (request, now) -> changes.request(request, member, contact));
+    CompletableFuture<Long> incarnation(NodeId member) {
+        return read(() -> {
+            Contact contact = node.addresses().get(member);
+            return contact == null ? -1L : contact.incarnation();
+        });
+    }
+
+    CompletableFuture<@Nullable Void> change(MemberChange change) {
+        return add(0, (request, now) -> changes.request(request, change, false));
+    }
+
+    CompletableFuture<@Nullable Void> force(MemberChange change) {
+        return add(0, (request, now) -> changes.request(request, change, true));
     }
 
     /** A leader with a hung disk may transfer its leadership too. */

@@ -27,6 +27,8 @@ final class Requests {
     /** New commands are rejected while the pending commands have at least this size. */
     private static final long BYTES_MAX = 64 << 20;
 
+    private static final String USE_ANOTHER_NODE = "; use another node";
+
     private record Stop(String detail, @Nullable Throwable cause) {}
 
     private final NodeId self;
@@ -86,7 +88,7 @@ final class Requests {
     private synchronized <T extends @Nullable Object> CompletableFuture<T> add(
             Map<Request<?>, LongConsumer> queue, int bytes, ObjLongConsumer<Request<T>> start) {
         if (stop != null) {
-            return rejected(Reason.STOPPED, stop.detail(), stop.cause());
+            return rejected(Reason.STOPPED, stop.detail() + USE_ANOTHER_NODE, stop.cause());
         }
         if (pending.size() >= countMax || (bytes > 0 && pendingBytes >= BYTES_MAX)) {
             return rejected(
@@ -137,7 +139,11 @@ final class Requests {
                     TimeUnit.NANOSECONDS.convert(timeout) - (oldest == null ? 0 : System.nanoTime() - oldest.created);
             if (oldest != null && left <= 0) {
                 String missing = leader == null ? " found no leader" : " had no result";
-                oldest.fail(Reason.TIMEOUT, "node " + self + missing + " within " + timeout.toMillis() + " ms", null);
+                oldest.fail(
+                        Reason.TIMEOUT,
+                        "node " + self + missing + " within " + timeout.toMillis()
+                                + " ms, so check that a majority of the voters is running",
+                        null);
             } else {
                 await(left);
             }
@@ -153,7 +159,7 @@ final class Requests {
         for (long left = graceNanos; left > 0 && !pending.isEmpty(); left = end - System.nanoTime()) {
             await(left);
         }
-        List.copyOf(pending).forEach(request -> request.fail(Reason.STOPPED, detail, cause));
+        List.copyOf(pending).forEach(request -> request.fail(Reason.STOPPED, detail + USE_ANOTHER_NODE, cause));
         notifyAll();
     }
 

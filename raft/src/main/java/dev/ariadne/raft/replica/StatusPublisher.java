@@ -6,13 +6,13 @@ import dev.ariadne.raft.core.ProgressState;
 import dev.ariadne.raft.core.ProgressView;
 import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.core.Status;
-import dev.ariadne.raft.host.TcpTransport;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.replica.ReplicaStatus.Follower;
 import dev.ariadne.raft.wiring.MetricsText;
+import dev.ariadne.raft.wiring.NodeHost;
 import dev.ariadne.raft.wiring.RaftMetrics;
 import dev.ariadne.raft.wiring.RaftSample;
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class StatusPublisher {
     private record Sample(RaftSample raft, AddressBook addresses, int sessions) {}
 
     private final RaftNode node;
-    private final TcpTransport transport;
+    private final NodeHost host;
     private final AppliedState<?> state;
     private final Consumer<LeaderChange> listener;
     private final Executor inOrder;
@@ -47,13 +47,9 @@ final class StatusPublisher {
     private long fromNonMembers;
 
     StatusPublisher(
-            RaftNode node,
-            TcpTransport transport,
-            AppliedState<?> state,
-            Consumer<LeaderChange> listener,
-            Executor callbacks) {
+            RaftNode node, NodeHost host, AppliedState<?> state, Consumer<LeaderChange> listener, Executor callbacks) {
         this.node = node;
-        this.transport = transport;
+        this.host = host;
         this.state = state;
         this.listener = listener;
         inOrder = MoreExecutors.newSequentialExecutor(callbacks);
@@ -62,7 +58,7 @@ final class StatusPublisher {
 
     private Sample sample(@Nullable String failure) {
         return new Sample(
-                RaftSample.of(node, failure, transport, fromNonMembers),
+                RaftSample.of(node, failure, host, fromNonMembers),
                 node.addresses(),
                 state.sessions().size());
     }

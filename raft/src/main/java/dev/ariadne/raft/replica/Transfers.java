@@ -43,11 +43,15 @@ final class Transfers {
         if (!node.isLeader()) {
             Proposals.reject(node, request, ProposeResult.Reason.NOT_LEADER, node.leader());
         } else if (current != null && current.request.isPending()) {
-            request.reject(Reason.BUSY, "another leadership transfer is in progress", node.leader());
+            request.reject(Reason.BUSY, "another leadership transfer is in progress, so retry later", node.leader());
         } else if (to != null && !node.configuration().isVoter(to)) {
-            request.reject(Reason.INVALID, "node " + to + " is not a voter", node.leader());
+            request.reject(
+                    Reason.INVALID, "node " + to + " is not a voter, so choose one from members()", node.leader());
         } else if (to == null && node.configuration().voters().size() == 1) {
-            request.reject(Reason.INVALID, "node " + node.id() + " is the only voter", node.leader());
+            request.reject(
+                    Reason.INVALID,
+                    "node " + node.id() + " is the only voter, so add another voter first",
+                    node.leader());
         } else if (node.id().equals(to)) {
             request.complete((int) node.id().value());
         } else {
@@ -80,10 +84,12 @@ final class Transfers {
         } else if (!node.isLeader() && (transfer.wanted == null || transfer.wanted.equals(leader))) {
             transfer.request.complete((int) leader.value());
         } else if (node.term() != transfer.term) {
-            transfer.request.reject(Reason.TRANSFER_FAILED, "node " + leader + " won the election", leader);
+            transfer.request.reject(
+                    Reason.TRANSFER_FAILED, "node " + leader + " won the election, so retry there", leader);
         } else if (transfer.target != null
                 && !transfer.target.equals(node.status().transferee())) {
-            String detail = "node " + transfer.target + " did not take over within an election timeout";
+            String detail = "node " + transfer.target
+                    + " did not take over within an election timeout, so check that it is ready";
             transfer.request.fail(Reason.TRANSFER_FAILED, detail, null);
         }
     }

@@ -79,6 +79,22 @@ public final class RaftMetrics {
         out.gauge("ariadne_up", "1 if the node is running and has not failed.", node.failure() == null ? 1 : 0);
         out.gauge("ariadne_disk_full", "1 if the node's disk is full.", node.diskFull() ? 1 : 0);
         out.gauge("ariadne_disk_hung", "1 if the node's disk is hung.", node.diskHung() ? 1 : 0);
+        DiskSpace space = node.space();
+        out.gauge("ariadne_disk_free_bytes", "Free space on the volume of the data directory.", space.freeBytes());
+        out.gauge(
+                "ariadne_disk_needed_bytes",
+                "Free space that the next snapshot needs, with a reserve.",
+                space.neededBytes());
+        out.gauge("ariadne_disk_low", "1 if the node has less free space than it needs.", space.isLow() ? 1 : 0);
+        out.gauge(
+                "ariadne_raft_caught_up",
+                "1 if the node has applied the entries that the leader had recently committed.",
+                node.caughtUp() ? 1 : 0);
+        out.counters(
+                "ariadne_raft_abandoned_jobs",
+                "Background jobs that this node has abandoned, by kind.",
+                "kind",
+                node.abandonedByName());
         out.counters(
                 "ariadne_raft_dropped_messages",
                 "Messages between nodes that this node has dropped, by reason.",
@@ -110,6 +126,10 @@ public final class RaftMetrics {
                 "ariadne_raft_commit_index",
                 "Index of the last entry known to be committed.",
                 status.hardState().commit());
+        out.gauge(
+                "ariadne_raft_leader_commit_index",
+                "Highest commit index that a leader has reported.",
+                node.leaderCommit());
         out.gauge("ariadne_raft_applied_index", "Index of the last applied entry.", status.applied());
         out.gauge("ariadne_raft_last_index", "Index of the last entry in the node's log.", last);
         out.gauge("ariadne_raft_first_index", "Index of the first entry in the node's log.", status.firstIndex());

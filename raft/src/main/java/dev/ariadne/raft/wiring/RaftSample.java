@@ -2,8 +2,11 @@ package dev.ariadne.raft.wiring;
 
 import dev.ariadne.raft.core.Status;
 import dev.ariadne.raft.host.TcpTransport;
+import dev.ariadne.raft.node.BackgroundJob;
 import dev.ariadne.raft.node.RaftNode;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failure the reason why the node has stopped serving, or null while it is running
  * @param snapshotIndex the last index in the node's newest snapshot
+ * @param caughtUp see {@link RaftNode#isCaughtUp}
+ * @param leaderCommit the highest commit index that a leader has reported
+ * @param abandoned the number of abandoned background jobs, by kind
  * @param dropped the number of dropped messages between nodes, by kind
  */
 public record RaftSample(
@@ -20,6 +26,10 @@ public record RaftSample(
         boolean diskFull,
         boolean diskHung,
         long snapshotIndex,
+        boolean caughtUp,
+        long leaderCommit,
+        DiskSpace space,
+        Map<BackgroundJob, Long> abandoned,
         Map<String, Long> dropped) {
 
     /**
@@ -27,7 +37,12 @@ public record RaftSample(
      *
      * @param fromNonMembers the number of calls of {@link HostedService#droppedMessage}
      */
-    public static RaftSample of(RaftNode node, @Nullable String failure, TcpTransport transport, long fromNonMembers) {
+    public static RaftSample of(RaftNode node, @Nullable String failure, NodeHost host, long fromNonMembers) {
+        Map<BackgroundJob, Long> abandoned = new EnumMap<>(BackgroundJob.class);
+        for (BackgroundJob job : BackgroundJob.values()) {
+            abandoned.put(job, node.abandoned(job));
+        }
+        TcpTransport transport = host.transport();
         Map<String, Long> dropped = new LinkedHashMap<>();
         dropped.put("damaged", transport.damagedFrames());
         dropped.put("stale", node.staleMessages());
@@ -36,11 +51,27 @@ public record RaftSample(
         dropped.put("unwritable", node.unwritableMessages());
         dropped.put("overflow", transport.droppedMessages());
         return new RaftSample(
-                node.status(), failure, node.isDiskFull(), node.isDiskHung(), node.snapshotIndex(), dropped);
+                node.status(),
+                failure,
+                node.isDiskFull(),
+                node.isDiskHung(),
+                node.snapshotIndex(),
+                failure == null && node.isCaughtUp(),
+                node.leaderCommit(),
+                host.diskSpace(),
+                abandoned,
+                dropped);
+    }
+
+    /** Returns the numbers of abandoned jobs by their names in the status and the metrics. */
+    public Map<String, Long> abandonedByName() {
+        Map<String, Long> named = new LinkedHashMap<>();
+        abandoned.forEach((job, count) -> named.put(job.name().toLowerCase(Locale.ROOT), count));
+        return named;
     }
 
     /** Returns the number of entries that are known to be committed but are not applied yet. */
     public long behind() {
-        return status.hardState().commit() - status.applied();
+        return leaderCommit - status.applied();
     }
 }

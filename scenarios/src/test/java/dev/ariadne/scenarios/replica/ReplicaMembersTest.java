@@ -52,17 +52,47 @@ class ReplicaMembersTest {
         assertThat(catchThrowable(() -> follower.start(3, builder -> builder)))
                 .hasMessageContaining("Call removeMember(" + follower.id + ")");
         assertThat(leader.rejects(Reason.INVALID, node -> node.removeMember(nodes.get(2).id)))
-                .hasMessageContaining("unresponsive voters [" + follower.id + "]");
+                .hasMessageContaining("voters [" + follower.id + "]");
 
         String address = "n" + follower.id + ":7000";
-        leader.get(
-                node -> CompletableFuture.allOf(node.removeMember(follower.id), node.addLearner(follower.id, address)));
+        long lost = leader.get(node -> node.incarnation(follower.id));
+        leader.rejects(Reason.INVALID, node -> node.removeMember(77));
+        leader.get(node -> CompletableFuture.allOf(
+                node.removeMember(follower.id, lost),
+                node.removeMember(follower.id),
+                node.addLearner(follower.id, address)));
+        leader.rejects(Reason.INVALID, node -> node.removeMember(follower.id, lost));
         assertThat(follower.start(3, Replica.Builder::join).count()).isOne();
         sim.runFor(ofSeconds(3));
         assertThat(follower.members()).contains(new Member(follower.id, address, false));
         leader.get(node -> node.addVoter(follower.id, address));
         sim.runFor(ofSeconds(3));
         assertThat(follower.members()).hasSize(3).allMatch(Member::voter);
+    }
+
+    @SimTest(seeds = 1)
+    void member_moves_only_if_the_majority_remains_or_the_move_is_forced(Sim sim) {
+        List<ReplicaMachine> nodes = ReplicaMachine.cluster(sim, 3);
+        ReplicaMachine leader = nodes.get(0);
+        ReplicaMachine needed = nodes.get(1);
+        ReplicaMachine moved = nodes.get(2);
+        String address = "n" + moved.id + ":7001";
+        moved.close();
+        assertThat(moved.call(Replica::metrics)).contains("ariadne_up 0.0");
+
+        leader.rejects(Reason.INVALID, node -> node.moveMember(needed.id, address));
+        leader.get(node -> node.moveMember(moved.id, address));
+        leader.add();
+        moved.start(3, builder -> builder.listen(address)).get(Replica::ready);
+        assertThat(moved.status().appliedIndex()).isEqualTo(leader.status().appliedIndex());
+        assertThat(moved.log.text()).contains("use Wire.tls");
+
+        moved.close();
+        leader.get(node -> node.forceMoveMember(needed.id, "n" + needed.id + ":7001"));
+        needed.close();
+        assertThat(needed.start(3, builder -> builder.listen("n" + needed.id + ":7001"))
+                        .count())
+                .isOne();
     }
 
     @SimTest(seeds = 1)

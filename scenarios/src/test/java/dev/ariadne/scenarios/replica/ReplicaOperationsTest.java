@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.replica;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -61,6 +62,7 @@ class ReplicaOperationsTest {
         ReplicaMachine survivor = new ReplicaMachine(sim, 1).start(2, builder -> builder);
         ReplicaMachine lost = new ReplicaMachine(sim, 2).start(2, builder -> builder);
         survivor.count();
+        sim.runFor(ofSeconds(2)); // the members commit their incarnations
         (survivor.leader() == 1 ? survivor : lost).get(node -> node.transferLeadership(1));
         survivor.add();
         long backedUp = survivor.get(node -> node.backup(Path.of("/first")));

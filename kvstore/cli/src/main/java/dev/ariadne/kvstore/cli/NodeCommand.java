@@ -150,7 +150,7 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             description = "Configuration file with one 'name = value' per line. Each name is the name of an option of"
-                    + " this command.")
+                    + " this command. Default: the file that ARIADNE_CONFIG names.")
     private @Nullable Path configFile;
 
     @Option(names = "--print-config", description = "Print the settings, without computed defaults, and exit.")
@@ -194,7 +194,11 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
     public Integer call() {
         KvNodeConfig config;
         try {
-            new Settings(() -> new NodeCommand(Map.of()), environment).apply(spec, configFile);
+            Settings settings = new Settings(() -> new NodeCommand(Map.of()), environment);
+            settings.apply(spec, configFile);
+            settings.ignoredVariables(spec)
+                    .forEach(name ->
+                            warn(name + " is not a setting, and has no effect; --print-config lists the settings"));
             config = config();
         } catch (IOException e) {
             return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);

@@ -64,6 +64,13 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
     private String name;
 
     @Option(
+            names = "--after",
+            paramLabel = "REVISION",
+            description = "Any revision that the cluster to replace has issued. New revisions then exceed all of its"
+                    + " revisions. Use it on all nodes if FILE does not come from that cluster.")
+    private long after;
+
+    @Option(
             names = "--sessions",
             defaultValue = "10000",
             description = "The --sessions setting of the source node, if FILE is a data directory. A backup file"
@@ -85,11 +92,18 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
         Path directory = data == null ? Path.of("ariadne-" + id) : data;
         try {
             Backup backup = Files.isDirectory(file) ? Backup.ofNode(file, sessions) : Backup.read(file);
-            backup.restore(id, addresses, name, directory);
+            long revision = backup.restore(id, addresses, name, after, directory);
             out().println("node " + id + " is restored in " + directory + ": keys "
                     + backup.state().map().size() + ", revision "
-                    + backup.firstRevision());
+                    + revision);
+            if (addresses.size() > 1 && name.isEmpty() && after == 0) {
+                warn(
+                        "if this backup has been restored to these addresses before, revisions and session IDs will repeat;"
+                                + " in that case, restore all nodes again with a new --name");
+            }
             return CommandLine.ExitCode.OK;
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);
         }

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,6 +24,12 @@ import picocli.CommandLine.ParameterException;
  */
 final class Settings {
     private static final String PREFIX = "ARIADNE_";
+
+    private static final String CONFIG = PREFIX + "CONFIG";
+
+    /** The variables of the launchers, and those that Kubernetes sets for services whose names start with ariadne. */
+    private static final Pattern OTHER_VARIABLES =
+            Pattern.compile(PREFIX + "(HOME|CLASSPATH|REPOSITORY|START|(.*_)?(SERVICE_(HOST|PORT)|PORT_[0-9]).*)");
 
     /** Options that cannot be used as settings. */
     private static final List<String> ELSEWHERE = List.of("help", "version", "config", "print-config");
@@ -47,20 +54,36 @@ final class Settings {
      * Sets the options that are absent from the command line.
      *
      * @param spec the parsed command
-     * @param file null if there is no settings file
+     * @param named the settings file from the command line, or null to take it from the environment
      * @throws UsageException if the file cannot be read, or a setting in the file or the environment is invalid
      */
-    void apply(CommandSpec spec, @Nullable Path file) {
+    void apply(CommandSpec spec, @Nullable Path named) {
+        String fromEnvironment = environment.getOrDefault(CONFIG, "");
+        Path file = named == null && !fromEnvironment.isEmpty() ? Path.of(fromEnvironment) : named;
         Map<String, Found> inFile = file == null ? Map.of() : read(file, spec);
         for (OptionSpec option : settings(spec)) {
             String name = name(option);
-            String variable = PREFIX + name.toUpperCase(Locale.ROOT).replace('-', '_');
+            String variable = variable(option);
             String inEnvironment = ofService(variable) ? null : environment.get(variable);
             Found found = inEnvironment == null ? inFile.get(name) : new Found(inEnvironment, variable);
             if (found != null && !spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 option.setValue(parse(option, found));
             }
         }
+    }
+
+    private static String variable(OptionSpec option) {
+        return PREFIX + name(option).toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    /** Returns the environment variables that look like settings, but have no effect. */
+    List<String> ignoredVariables(CommandSpec spec) {
+        List<String> known = settings(spec).stream().map(Settings::variable).toList();
+        return environment.keySet().stream()
+                .filter(name -> name.startsWith(PREFIX) && !name.equals(CONFIG) && !known.contains(name))
+                .filter(name ->
+                        !ofService(name) && !OTHER_VARIABLES.matcher(name).matches())
+                .toList();
     }
 
     /**

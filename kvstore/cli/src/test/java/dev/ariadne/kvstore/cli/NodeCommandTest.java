@@ -85,7 +85,24 @@ class NodeCommandTest {
                 .contains("cluster = 127.0.0.1:1,127.0.0.1:2,127.0.0.1:3", "id = 3", "join = true", "data = d")
                 .contains("port = 2003", "waiting = 99", "sessions = 10000", "# listen =")
                 .noneMatch(line -> line.contains("config"));
+        assertThat(printed(Map.of("ARIADNE_CONFIG", file.toString()))).contains("port = 1003");
         assertThat(printed(Map.of())).contains("port = 9121", "join = false", "id = 1");
+    }
+
+    @Test
+    void misspelled_variable_is_reported() {
+        Map<String, String> environment = Map.of(
+                "ARIADNE_TOKENFILE",
+                "t",
+                "ARIADNE_TOKEN_FILE",
+                "t",
+                "ARIADNE_HOME",
+                "h",
+                "ARIADNE_1_SERVICE_HOST",
+                "h");
+        assertThat(new Settings(NodeCommand::new, environment)
+                        .ignoredVariables(new CommandLine(new NodeCommand()).getCommandSpec()))
+                .containsExactly("ARIADNE_TOKENFILE");
     }
 
     @Test

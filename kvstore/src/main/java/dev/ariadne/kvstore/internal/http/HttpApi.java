@@ -177,8 +177,8 @@ public final class HttpApi {
         boolean isV1 = path.startsWith(V1Api.V1);
         boolean isForKey = isV1 ? path.startsWith(V1Api.KV + "/") : method.equals("PUT");
         checkArgument(
-                conditions.isEmpty() || isForKey || method.equals("GET"),
-                "If-Match and If-None-Match apply only to keys; remove the header");
+                conditions.isEmpty() || isForKey || method.equals("GET") || path.startsWith(V1Api.MEMBERS + "/"),
+                TagConditions.NOT_APPLICABLE);
         if (isForKey && method.equals("PUT") && body.length() > KvOperation.VALUE_BYTES_MAX) {
             return ApiResponse.line(
                             413, "a value of " + body.length() + " bytes exceeds " + KvOperation.VALUE_BYTES_MAX)
@@ -216,12 +216,12 @@ public final class HttpApi {
             case "PUT" -> ConditionalUpdates.execute(backend, conditions, new Put(key, body));
             case "POST" ->
                 isNode
-                        ? members.add(MembersApi.id(target.substring(1)), body, true)
+                        ? members.addOrMove(MembersApi.id(target.substring(1)), body, true, conditions)
                         : ApiResponse.line(400, "POST adds a node, as in POST /4, but " + target + " is not a node ID")
                                 .atOnce();
             case "DELETE" ->
                 isNode
-                        ? members.remove(MembersApi.id(target.substring(1)))
+                        ? members.remove(MembersApi.id(target.substring(1)), conditions)
                         : ApiResponse.line(
                                         400,
                                         "DELETE removes a node, as in DELETE /4; to delete a key, use DELETE"

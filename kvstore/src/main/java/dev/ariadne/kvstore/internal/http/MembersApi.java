@@ -2,24 +2,28 @@ package dev.ariadne.kvstore.internal.http;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.hash.Hashing;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.Administration.ChangeMember;
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.kvstore.command.Administration.Promote;
 import dev.ariadne.kvstore.command.Administration.TransferLeadership;
 import dev.ariadne.kvstore.command.KvOperation.Get;
+import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.raft.membership.AddressBook;
-import dev.ariadne.raft.membership.ConfChange.Kind;
-import dev.ariadne.raft.membership.ConfChange.Single;
-import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
-import java.util.List;
-import java.util.Map;
+import dev.ariadne.raft.node.MemberChange;
+import dev.ariadne.raft.node.MemberChange.Add;
+import dev.ariadne.raft.node.MemberChange.Move;
+import dev.ariadne.raft.node.MemberChange.Objection;
+import dev.ariadne.raft.node.MemberChange.Remove;
+import dev.ariadne.raft.node.VoterChanges;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembersApi {
     private static final long ID_MAX = Integer.MAX_VALUE;
+
+    /** An entity tag has at most 18 digits, like a revision. */
+    private static final long TAG_MAX = 999_999_999_999_999_999L;
+
     private static final int READ_ATTEMPTS = 3;
     private static final Get ANY_KEY = new Get(Bytes.EMPTY);
 
@@ -54,44 +62,79 @@ final class MembersApi {
     }
 
     /**
-     * Adds a node, or updates the address of an existing member. A new node always starts as a learner, because a voter
-     * that never starts could block commits.
+     * Adds a node. A new node always starts as a learner, because a voter that never starts could block commits.
      *
      * @param toVote whether the leader promotes the new node automatically once it has caught up
      */
-    CompletableFuture<ApiResponse> add(NodeId id, Bytes body, boolean toVote) {
-        Address address = Address.parse(body.toUtf8().strip());
+    CompletableFuture<ApiResponse> add(NodeId id, Bytes body, boolean toVote, TagConditions conditions) {
+        MemberChange addition = new Add(id, new Contact(address(body), 0, toVote));
+        return knowing(now -> change(now, addition, conditions, false));
+    }
+
+    /** Changes the address of a member. A forced move may end the quorum until the member runs at that address. */
+    CompletableFuture<ApiResponse> move(NodeId id, Bytes body, boolean forced, TagConditions conditions) {
+        MemberChange move = new Move(id, address(body));
+        return knowing(now -> change(now, move, conditions, forced));
+    }
+
+    /** Adds a node, or moves it if it is a member. */
+    CompletableFuture<ApiResponse> addOrMove(NodeId id, Bytes body, boolean toVote, TagConditions conditions) {
+        String address = address(body);
+        return knowing(now -> change(
+                now,
+                isMember(now, id) ? new Move(id, address) : new Add(id, new Contact(address, 0, toVote)),
+                conditions,
+                false));
+    }
+
+    /** Removes the incarnation that this node sees, so that a delay on the way to the leader cannot affect its replacement. */
+    CompletableFuture<ApiResponse> remove(NodeId id, TagConditions conditions) {
         return knowing(now -> {
-            for (Map.Entry<NodeId, Contact> other : now.addresses().contacts().entrySet()) {
-                if (!other.getKey().equals(id) && other.getValue().address().equals(address.toString())) {
-                    return ApiResponse.line(409, "node " + other.getKey() + " already has the address " + address)
-                            .atOnce();
-                }
-            }
-            boolean isMember = now.configuration().members().contains(id);
-            Contact known = now.addresses().get(id);
-            boolean votesLater = isMember ? known != null && known.toVote() : toVote;
+            Contact contact = now.addresses().get(id);
+            long seen = contact == null ? 0 : contact.incarnation();
+            boolean mayStillJoin = seen == 0 && conditions.isEmpty();
             return change(
-                    isMember ? Kind.UPDATE : Kind.ADD_LEARNER, id, new Contact(address.toString(), 0, votesLater));
+                    now,
+                    new Remove(id, mayStillJoin ? OptionalLong.empty() : OptionalLong.of(seen)),
+                    conditions,
+                    false);
         });
     }
 
-    CompletableFuture<ApiResponse> remove(NodeId id) {
-        return knowing(now -> {
-            if (!now.configuration().members().contains(id)) {
-                return notMember(id);
-            } else if (now.configuration().voters().equals(List.of(id))) {
-                return ApiResponse.line(409, "node " + id + " is the last voter and cannot be removed")
-                        .atOnce();
-            }
-            return change(Kind.REMOVE, id, null);
-        });
+    CompletableFuture<ApiResponse> get(NodeId id) {
+        return knowing(now -> isMember(now, id)
+                ? ApiResponse.json(describe(
+                                id, now.configuration(), now.addresses().get(id)))
+                        .with(TagConditions.ETAG, TagConditions.tag(tag(now, id)))
+                        .atOnce()
+                : notMember(id));
+    }
+
+    private static String address(Bytes body) {
+        Address address = Address.parse(body.toUtf8().strip());
+        checkArgument(address.port() != 0, "other nodes cannot connect to %s; choose a port other than 0", address);
+        return address.toString();
+    }
+
+    private static boolean isMember(Membership now, NodeId id) {
+        return now.configuration().members().contains(id);
+    }
+
+    /** Returns the entity tag of a member, which changes with its incarnation and its address, or 0 for a non-member. */
+    private static long tag(Membership now, NodeId id) {
+        Contact contact = now.addresses().get(id);
+        String identity = contact == null ? "" : contact.incarnation() + " " + contact.address();
+        return isMember(now, id)
+                ? 1
+                        + Math.floorMod(
+                                Hashing.sha256().hashUnencodedChars(identity).asLong(), TAG_MAX)
+                : 0;
     }
 
     /** Promotes a learner, if the leader finds that it has caught up. */
     CompletableFuture<ApiResponse> promote(NodeId id) {
         return knowing(now -> {
-            if (!now.configuration().members().contains(id)) {
+            if (!isMember(now, id)) {
                 return notMember(id);
             }
             return now.configuration().isVoter(id)
@@ -104,7 +147,10 @@ final class MembersApi {
     CompletableFuture<ApiResponse> lead(NodeId id) {
         return knowing(now -> now.configuration().isVoter(id)
                 ? OutcomeResponses.execute(backend, new TransferLeadership(id))
-                : ApiResponse.line(409, "node " + id + " is not a voter, so it cannot become the leader")
+                : ApiResponse.line(
+                                409,
+                                "node " + id
+                                        + " is not a voter, so it cannot become the leader; choose a voter from /v1/members")
                         .atOnce());
     }
 
@@ -143,7 +189,7 @@ final class MembersApi {
         return backend.membership()
                 .thenCompose(known -> known.map(answer)
                         .orElseGet(() -> ApiResponse.unavailable(
-                                        "this node does not currently know the cluster membership")
+                                        "this node does not currently know the cluster membership; use another node")
                                 .atOnce()));
     }
 
@@ -170,13 +216,40 @@ final class MembersApi {
         return json;
     }
 
-    private CompletableFuture<ApiResponse> change(Kind kind, NodeId id, @Nullable Contact contact) {
-        AddressBook contacts = contact == null ? AddressBook.EMPTY : AddressBook.of(id, contact);
-        return OutcomeResponses.execute(
-                backend, new ChangeMembers(Transition.AUTO, List.of(new Single(kind, id)), contacts));
+    private CompletableFuture<ApiResponse> change(
+            Membership now, MemberChange request, TagConditions conditions, boolean forced) {
+        NodeId id = request.member();
+        Objection objection = request.objection(now.configuration(), now.addresses());
+        if (objection != null) {
+            return OutcomeResponses.ofObjection(objection).atOnce();
+        } else if (!conditions.holdFor(tag(now, id))) {
+            return ApiResponse.line(
+                            412,
+                            "nothing was changed: the condition does not hold for node " + id
+                                    + "; check with GET /v1/members/" + id
+                                    + " whether it has been added, moved or replaced")
+                    .atOnce();
+        }
+        VoterChanges.Change change = request.toChange(now.addresses());
+        var operation = new ChangeMember(
+                request, forced, new ChangeMembers(change.transition(), change.changes(), change.contacts()));
+        return backend.execute(operation).thenApply(outcome -> {
+            if (request instanceof Move
+                    && outcome instanceof Outcome.Done done
+                    && done.result() instanceof Result.NoMajority none) {
+                return ApiResponse.line(
+                        409,
+                        "node " + id + " is already a member, and was not moved: "
+                                + VoterChanges.noMajority(none.missing())
+                                + ". To accept an outage until the node runs at the new address, use POST /v1/members/"
+                                + id + "/move?force");
+            }
+            return OutcomeResponses.of(operation, outcome);
+        });
     }
 
     private static CompletableFuture<ApiResponse> notMember(NodeId id) {
-        return ApiResponse.line(404, "node " + id + " is not a member").atOnce();
+        return ApiResponse.line(404, "node " + id + " is not a member; check the ID against /v1/members")
+                .atOnce();
     }
 }

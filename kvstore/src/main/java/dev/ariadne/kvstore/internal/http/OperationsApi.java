@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
  * <pre>
  * GET /health    200 if the node responds, has not failed, and its disk is not hung; otherwise 503
  * GET /ready     200 if the node is healthy, has free disk space, knows a leader, trusts the leader's certificate,
- *                and has applied nearly all entries known to be committed; otherwise 503
+ *                and has applied the entries that the leader had recently committed; otherwise 503
  * GET /metrics   Prometheus metrics
  * </pre>
  */
@@ -79,6 +79,10 @@ final class OperationsApi {
         } else if (sample.get().behind() > BEHIND_MAX) {
             return ApiResponse.unavailable(
                             "this node still has to apply " + sample.get().behind() + " entries")
+                    .atOnce();
+        } else if (!sample.get().caughtUp()) {
+            return ApiResponse.unavailable(
+                            "this node has not caught up with the leader; wait before you stop another node")
                     .atOnce();
         }
         return backend.distrust(leader)

@@ -1,6 +1,7 @@
 package dev.ariadne.kvstore.internal.http;
 
 import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.Administration;
 import dev.ariadne.kvstore.command.Command;
 import dev.ariadne.kvstore.command.KvOperation.Read;
 import dev.ariadne.kvstore.command.KvReply;
@@ -8,6 +9,7 @@ import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.MemberChange.Objection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -46,7 +48,8 @@ final class OutcomeResponses {
         } else if (refused.last() == KvReply.Reason.VALUE_DIFFERS && !mayBeRetry) {
             return ApiResponse.line(412, "nothing was changed: the key has another value");
         }
-        return ApiResponse.unavailable("nothing was done: " + refused.message());
+        String nextStep = operation instanceof Administration ? "; check /ready on the nodes, and retry" : "";
+        return ApiResponse.unavailable("nothing was done: " + refused.message() + nextStep);
     }
 
     private static ApiResponse of(Result result) {
@@ -66,6 +69,15 @@ final class OutcomeResponses {
         } else {
             return ofFailure(result);
         }
+    }
+
+    static ApiResponse ofObjection(Objection objection) {
+        int status = switch (objection.problem()) {
+            case NOT_A_MEMBER -> 404;
+            case OTHER_INCARNATION -> 412;
+            case ALREADY_A_MEMBER, ADDRESS_IN_USE, ONLY_VOTER -> 409;
+        };
+        return ApiResponse.line(status, objection.message());
     }
 
     private static String names(List<NodeId> nodes) {
@@ -96,7 +108,9 @@ final class OutcomeResponses {
                     409,
                     "nothing was changed: without " + names(none.missing())
                             + " the new configuration has no responsive majority, and the cluster would stop permanently;"
-                            + " restart the missing nodes, wait for them to catch up, or remove them first");
+                            + " check the ID, then restart the missing nodes and wait for them to catch up, or first remove those that are permanently lost");
+        } else if (result instanceof Result.ChangeRejected rejected) {
+            return ofObjection(rejected.objection());
         } else if (result instanceof Result.SessionExpired) {
             return ApiResponse.line(
                     409,

@@ -9,6 +9,7 @@ import dev.ariadne.kvstore.command.KvOperation.Range;
 import dev.ariadne.kvstore.command.KvOperation.Read;
 import dev.ariadne.kvstore.command.KvOperation.Stale;
 import dev.ariadne.kvstore.command.KvOperation.Watch;
+import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.log.Bytes;
 import java.time.Duration;
@@ -74,11 +75,16 @@ final class ScanApi {
             json.add("changes", changes);
             return ApiResponse.json(json);
         } else if (outcome instanceof Outcome.Done done && done.result() instanceof Result.Forgotten forgotten) {
+            String problem = watch.after() > forgotten.oldest()
+                    ? "revision " + watch.after() + " does not belong to this cluster"
+                    : "changes up to revision " + forgotten.oldest() + " are no longer retained";
             return ApiResponse.line(
                     410,
-                    "changes up to revision " + forgotten.oldest()
-                            + " are no longer retained: read the current keys (GET"
-                            + " /v1/kv?prefix=PREFIX) and watch after the revision of that response");
+                    problem
+                            + ": read the current keys (GET /v1/kv?prefix=PREFIX) and watch after the revision of that response");
+        } else if (outcome instanceof Outcome.Refused refused && refused.last() == KvReply.Reason.NOT_LEADER) {
+            return ApiResponse.unavailable(
+                    "this node has not caught up with a leader, so it may lack changes; retry on another node");
         }
         return OutcomeResponses.of(watch, outcome);
     }

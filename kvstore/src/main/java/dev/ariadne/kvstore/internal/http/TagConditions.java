@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 record TagConditions(@Nullable Tags ifMatch, @Nullable Tags ifNoneMatch) {
     static final TagConditions NONE = new TagConditions(null, null);
     static final String ETAG = "ETag";
+    static final String NOT_APPLICABLE = "If-Match and If-None-Match do not apply to this request; remove the header";
 
     /** Stands for any existing revision that no header names. No key has this revision. */
     static final long UNNAMED = Long.MAX_VALUE;

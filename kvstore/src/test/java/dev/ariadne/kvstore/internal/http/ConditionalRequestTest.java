@@ -106,7 +106,7 @@ class ConditionalRequestTest implements EmptyBackend {
     @Test
     void conditions_that_cannot_be_evaluated_are_rejected() {
         assertThat(status("PUT", "/v1/kv/a?absent", null, "*")).isEqualTo(400);
-        assertThat(status("DELETE", "/v1/members/2", "*", null)).isEqualTo(400);
+        assertThat(status("POST", "/v1/members/2/lead", "*", null)).isEqualTo(400);
         assertThat(status("DELETE", "/2", "*", null)).isEqualTo(400);
         assertThat(status("GET", "/v1/status", "\"7\"", null)).isEqualTo(412);
         assertThat(updates).isZero();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.client.Outcome.Done;
+import dev.ariadne.kvstore.command.Administration.ChangeMember;
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.kvstore.command.Administration.Promote;
 import dev.ariadne.kvstore.command.Administration.TransferLeadership;
@@ -42,12 +43,15 @@ import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.BackgroundJob;
+import dev.ariadne.raft.wiring.DiskSpace;
 import dev.ariadne.raft.wiring.RaftSample;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Checks the operation that each request produces, and the response for each outcome. */
@@ -349,6 +353,8 @@ class HttpApiTest implements EmptyBackend {
         operations("200 ok\n", "200 ready\n");
         sample = sample(null, null, 5_000, 4_990);
         operations("200 ok\n", "503 this node has no leader\n");
+        sample = sample(leader, null, 5_000, 4_980);
+        operations("200 ok\n", "503 this node has not caught up with the leader; wait before you stop another node\n");
         sample = sample(leader, null, 5_000, 100);
         operations("200 ok\n", "503 this node still has to apply 4900 entries\n");
         sample = sample(leader, "the disk failed", 5_000, 5_000);
@@ -360,12 +366,12 @@ class HttpApiTest implements EmptyBackend {
     @Test
     void hung_disk_fails_both_checks_and_full_disk_fails_readiness() {
         Status status = sample(NodeId.of(2), null, 5_000, 5_000).raft().status();
-        sample = new NodeSample(new RaftSample(status, null, false, true, 0, Map.of()), 0, 0, 0, 0, 0, 0, 0, 1, 0);
+        sample = new NodeSample(raft(status, null, false, true), 0, 0, 0, 0, 0, 0, 0, 1, 0);
         String hung =
                 "503 this node's disk is hung: an operation has exceeded --disk-timeout-millis; check the device\n";
         operations(hung, hung);
         assertThat(text(ask("GET", "/metrics"))).contains("ariadne_disk_hung 1.0\n");
-        sample = new NodeSample(new RaftSample(status, null, true, false, 0, Map.of()), 0, 0, 0, 0, 0, 0, 0, 1, 0);
+        sample = new NodeSample(raft(status, null, true, false), 0, 0, 0, 0, 0, 0, 0, 1, 0);
         operations("200 ok\n", "503 this node's disk is full; free some space\n");
     }
 
@@ -401,6 +407,7 @@ class HttpApiTest implements EmptyBackend {
                 .contains("ariadne_store_bytes 11.0\n", "ariadne_store_quota_bytes 12.0\n")
                 .contains("ariadne_store_rejected_writes_total 13.0\n")
                 .contains("ariadne_raft_leader 2.0\n")
+                .contains("ariadne_disk_low 1.0\n", "ariadne_raft_abandoned_jobs_total{kind=\"snapshot\"} 3.0\n")
                 .contains("ariadne_raft_role{role=\"leader\"} 1.0\n")
                 .contains("ariadne_raft_role{role=\"follower\"} 0.0\n")
                 .contains("ariadne_raft_peer_lag_entries{peer=\"3\"} 120.0\n")
@@ -427,25 +434,15 @@ class HttpApiTest implements EmptyBackend {
                 Configuration.of(1, 2, 3),
                 null,
                 new TreeMap<>(Map.of(NodeId.of(3), lags)));
-        return new NodeSample(
-                new RaftSample(status, failure, false, false, 0, new TreeMap<>(Map.of("stale", 4L))),
-                5,
-                6,
-                7,
-                8,
-                9,
-                10,
-                11,
-                12,
-                13);
+        return new NodeSample(raft(status, failure, false, false), 5, 6, 7, 8, 9, 10, 11, 12, 13);
     }
 
     @Test
     void invalid_membership_changes_are_rejected_locally() {
         assertThat(text(api.answer("POST", "/4", Bytes.utf8("127.0.0.1:9022"), AccessLevel.ADMINISTER)
                         .join()))
-                .isEqualTo("409 node 2 already has the address 127.0.0.1:9022\n");
-        String notFound = "404 {\"error\":\"not-found\",\"message\":\"node 4 is not a member\"}";
+                .startsWith("409 node 2 is already a member at 127.0.0.1:9022; choose");
+        String notFound = "404 {\"error\":\"not-found\",\"message\":\"node 4 is not a member; check";
         wrong("DELETE", "/v1/members/4", notFound);
         wrong("POST", "/v1/members/4/promote", notFound);
         wrong("POST", "/v1/members/4/lead", "409 {\"error\":\"conflict\",\"message\":\"node 4 is not a voter");
@@ -455,11 +452,11 @@ class HttpApiTest implements EmptyBackend {
                 "PUT",
                 "/v1/members/3?voter",
                 "400 {\"error\":\"malformed\",\"message\":\"unknown parameter 'voter'; this route accepts learner");
-        wrong("GET", "/v1/members/3", "405 ");
+        wrong("POST", "/v1/members/3", "405 ");
         wrong("POST", "/v1/members/3/x", "404 ");
         wrong("GET", "/v1/members/3/lead", "405 ");
         membership = new Membership(Configuration.of(1), ADDRESSES, NodeId.of(1));
-        wrong("DELETE", "/1", "409 node 1 is the last voter");
+        wrong("DELETE", "/1", "409 node 1 is the only voter");
         membership = null;
         wrong("DELETE", "/3", "503 this node does not currently know the cluster membership");
         wrong("GET", "/v1/members", "503 ");
@@ -498,7 +495,8 @@ class HttpApiTest implements EmptyBackend {
         AddressBook contacts =
                 address == null ? AddressBook.EMPTY : AddressBook.of(node, new Contact(address, 0, toVote));
         Single change = new Single(toVote ? Kind.ADD_LEARNER : kind, node);
-        assertThat(asked).isEqualTo(new ChangeMembers(Transition.AUTO, List.of(change), contacts));
+        assertThat(((ChangeMember) asked).fallback())
+                .isEqualTo(new ChangeMembers(Transition.AUTO, List.of(change), contacts));
     }
 
     private void asks(String method, String target, Operation operation) {
@@ -524,5 +522,20 @@ class HttpApiTest implements EmptyBackend {
 
     private static String text(ApiResponse answer) {
         return answer.status() + " " + answer.body().toUtf8();
+    }
+
+    private static RaftSample raft(Status status, @Nullable String failure, boolean isFull, boolean isHung) {
+        long commit = status.hardState().commit();
+        return new RaftSample(
+                status,
+                failure,
+                isFull,
+                isHung,
+                0,
+                commit - status.applied() <= 10,
+                commit,
+                new DiskSpace(1, 2),
+                Map.of(BackgroundJob.SNAPSHOT, 3L),
+                Map.of("stale", 4L));
     }
 }
