@@ -83,6 +83,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/checks/simulated-tests | .ci/nightly
                     CONTRIBUTING.md | .ci/checks/workflows | .ci/nightly
                     CONTRIBUTING.md | .ci/checks/resumption | .ci/nightly
+                    CONTRIBUTING.md | .ci/site/pictures | by hand
                     CONTRIBUTING.md | .ci/site | .ci/nightly
                     CONTRIBUTING.md | .ci/release | .ci/nightly
                     CONTRIBUTING.md | .ci | .ci/run
