@@ -5,13 +5,14 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.catalog.MachineRun;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.cluster.KvCluster;
+import dev.ariadne.scenarios.machines.CheckedWorkload;
+import dev.ariadne.scenarios.machines.MachineRun;
+import dev.ariadne.scenarios.machines.Polling;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
-import dev.ariadne.scenarios.oracle.HistoryCheck;
 import dev.ariadne.scenarios.workload.PlannedOperation;
 import dev.ariadne.scenarios.workload.PlannedOperation.Kind;
 import dev.ariadne.scenarios.workload.Workload;
@@ -23,14 +24,13 @@ import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
  * One run of an etcd cluster. The history is checked continuously while clients and faults run. After the faults end, all servers must
  * converge on the same keys, and the clients must be able to write and to read every key.
  */
-public final class EtcdRun {
+public final class EtcdRun implements CheckedWorkload.Phases {
     /** The time that each step of the recovery may take. It allows for TCP's growing pauses between retransmissions. */
     private static final Duration RECOVERY = Duration.ofMinutes(1);
 
@@ -41,9 +41,9 @@ public final class EtcdRun {
     private final Sim sim;
     private final Plan plan;
     private final EtcdSettings settings;
-    private final Counts counts;
+    private final Polling recovery;
     private final EtcdServers servers;
-    private final HistoryCheck historyCheck;
+    private final CheckedWorkload clients;
     private final Workload workload;
 
     /** One client for each server, which reads that server's local state. */
@@ -53,20 +53,18 @@ public final class EtcdRun {
         this.sim = sim;
         this.plan = plan;
         this.settings = settings;
-        this.counts = counts;
+        recovery = new Polling(sim, RECOVERY, RETRY_PAUSE);
         sim.diskModel(settings.diskModel());
         Simulator.of(sim).schedule().use(settings.scheduling());
         servers = new EtcdServers(sim, settings);
-        historyCheck = new HistoryCheck(counts, what -> sim.always("Linearizability", false, () -> what));
-        workload = new Workload(
-                sim.world(),
+        clients = new CheckedWorkload(
+                sim,
+                counts,
                 Knobs.USUAL
                         .with(Knob.CLIENTS, settings.clients())
                         .with(Knob.OPERATION_MILLIS, EtcdClient.TIMEOUT_MILLIS),
-                historyCheck.perKey(),
-                historyCheck.allKeys(),
-                what -> sim.always("Reply", false, () -> what),
                 number -> new EtcdClient(sim, number, EtcdServers.IDS, settings.serializableReads()));
+        workload = clients.workload();
         inspectors = IntStream.range(0, EtcdServers.IDS.size())
                 .mapToObj(i -> new EtcdClient(sim, settings.clients() + i, List.of(EtcdServers.IDS.get(i)), true))
                 .toList();
@@ -84,7 +82,7 @@ public final class EtcdRun {
         return MachineRun.of(plan, trace, until, (sim, counts) -> {
             EtcdRun run = new EtcdRun(sim, plan, settings, counts);
             sim.atEnd(() -> counts.add(Count.TERMS_WITH_LEADER, run.servers.termsWithLeader()));
-            return new MachineRun.Prepared(run.workload, run::perform);
+            return run;
         });
     }
 
@@ -103,33 +101,37 @@ public final class EtcdRun {
                 settings.clients() - 1);
     }
 
-    private void perform() {
+    @Override
+    public CheckedWorkload clients() {
+        return clients;
+    }
+
+    @Override
+    public void runPlan() {
         sim.nemesis().resolveWith(word -> word.equals(KvCluster.LEADER) ? servers.leader() : OptionalInt.empty());
         sim.faults(plan.faults());
         workload.schedule(plan.operations());
-        sim.afterEveryEvent(this::checkHistorySoFar);
+        sim.afterEveryEvent(clients::checkSoFar);
         sim.timeout(RECOVERY);
         sim.awaitReady(); // from now on, a server that exits is restarted
         long end = EtcdSettings.BEGIN_NANOS + settings.durationNanos();
         sim.runFor(Duration.ofNanos(Math.max(0, end - sim.world().now())));
-        counts.add(Count.DONE_UNDER_FAULTS, workload.done());
+        }
+
+    @Override
+    public void recover() {
         Simulator.of(sim).heal();
         sim.awaitReady();
+        }
+
+    @Override
+    public void checkState() {
         awaitAgreement();
         sim.always(
                 "Answers",
-                retry(this::readBack),
+                recovery.until(() -> clients.allSucceed(this::readBack)),
                 () -> "clients still fail " + RECOVERY.toSeconds() + " s after the servers agreed");
-        historyCheck.checkKeys(workload.history());
-    }
-
-    private void checkHistorySoFar() {
-        if (sim.violation() == null && historyCheck.isKeyViolated()) {
-            historyCheck.checkKeys(workload.history());
-        }
-        if (sim.violation() == null) {
-            historyCheck.checkRanges();
-        }
+        
     }
 
     /** Waits until the clients are idle, and all servers have the same revision, keys and values. */
@@ -139,7 +141,7 @@ public final class EtcdRun {
                 Simulator.of(sim).runUntil(workload::isIdle, RECOVERY),
                 () -> "clients still have queued operations " + RECOVERY.toSeconds() + " s after the last fault");
         Outcome[] states = new Outcome[inspectors.size()];
-        boolean agree = retry(() -> {
+        boolean agree = recovery.until(() -> {
             for (int i = 0; i < states.length; i++) {
                 int server = i;
                 inspectors.get(server).start(LOCAL_KEYS, state -> states[server] = state);
@@ -153,24 +155,10 @@ public final class EtcdRun {
                 () -> "the servers' states still differ after " + RECOVERY.toSeconds() + " s: " + List.of(states));
     }
 
-    /** Makes every client write, and reads the current key of every slot, so that the history shows a lost write. Returns whether all succeeded. */
-    private boolean readBack() {
-        long failures = workload.refused() + workload.unknown();
+    /** Makes every client write, and reads the current key of every slot, so that the history shows a lost write. */
+    private void readBack() {
         workload.readBack(plan.operations());
         workload.probe();
-        return Simulator.of(sim).runUntil(workload::isIdle, RECOVERY)
-                && failures == workload.refused() + workload.unknown();
-    }
-
-    /** Repeats an attempt until it succeeds or {@link #RECOVERY} has passed. */
-    private boolean retry(BooleanSupplier attempt) {
-        long deadline = sim.world().now() + RECOVERY.toNanos();
-        while (!attempt.getAsBoolean()) {
-            if (sim.world().now() >= deadline) {
-                return false;
-            }
-            sim.runFor(RETRY_PAUSE);
-        }
-        return true;
+        Simulator.of(sim).runUntil(workload::isIdle, RECOVERY);
     }
 }

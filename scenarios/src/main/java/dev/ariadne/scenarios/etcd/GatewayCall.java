@@ -1,12 +1,11 @@
 package dev.ariadne.scenarios.etcd;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.ariadne.checker.edn.JsonParser;
 import dev.ariadne.checker.edn.TextSource;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.machines.HttpMessage;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -72,10 +71,8 @@ record GatewayCall(String method, String body, Function<Json, Result> decoder) {
     }
 
     /** Returns the HTTP request. */
-    byte[] request() {
-        return ("POST /v3/kv/" + method + " HTTP/1.1\r\nHost: etcd\r\nContent-Length: " + body.length() + "\r\n\r\n"
-                        + body)
-                .getBytes(US_ASCII);
+    HttpMessage request() {
+        return new HttpMessage("POST /v3/kv/" + method + " HTTP/1.1\r\nHost: etcd\r\n", Bytes.utf8(body));
     }
 
     /** Decodes the body of a successful response. */

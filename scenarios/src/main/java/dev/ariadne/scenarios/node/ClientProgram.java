@@ -18,6 +18,8 @@ import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.scenarios.machines.store.NodeServers;
+import dev.ariadne.scenarios.machines.store.Response;
 import dev.ariadne.sim.machine.Task;
 import java.io.EOFException;
 import java.io.IOException;

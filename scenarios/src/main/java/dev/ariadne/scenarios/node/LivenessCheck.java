@@ -1,6 +1,8 @@
 package dev.ariadne.scenarios.node;
 
 import com.google.common.collect.Sets;
+import dev.ariadne.scenarios.machines.store.FaultTimeline;
+import dev.ariadne.scenarios.machines.store.NodeServers;
 import dev.ariadne.scenarios.oracle.ReplicaTrace;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Fault;

@@ -2,50 +2,49 @@ package dev.ariadne.scenarios.node;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.machines.store.NodeServers;
+import dev.ariadne.scenarios.machines.store.Operator;
+import dev.ariadne.scenarios.machines.store.Operator.Step;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Objects;
 import java.util.Queue;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Transfers leadership and replaces nodes through the HTTP API, as the manual describes. The operator replaces one node at a time. */
+/** Performs the operator's lines of a plan, one at a time: transfers of the leadership, and replacements of nodes. */
 final class NodeOperator {
     static final String PREFIX = "operator ";
 
     private static final Pattern REQUEST = Pattern.compile(PREFIX + "(lead|replace|replace-with-new-id) (\\d)");
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
-    /** Longer than the node's own timeout, so that few requests are abandoned. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    
 
     private final Sim sim;
     private final NodeServers servers;
     private final int machines;
     private final Counts counts;
-    private final ClientMachine.Caller caller;
+    private final Operator operator;
     private final Queue<Runnable> queue = new ArrayDeque<>();
     private int lastId;
     private int receiver;
 
-    /** Whether a removal has ended with an unknown outcome. It may still arrive, and would then remove a replacement with the same ID. */
-    private boolean hasPendingRemoval;
-
-    /** Describes the current step, or is null while the operator is idle. */
+    /** The plan line in progress, or null while the operator is idle. */
     private @Nullable String activity;
 
     NodeOperator(Sim sim, NodeServers servers, int machines, ClientMachine.Caller caller, Counts counts) {
         this.sim = sim;
         this.servers = servers;
         this.machines = machines;
-        this.caller = caller;
+        operator = new Operator(
+                sim,
+                (machine, call, timeout, then) -> caller.http(machine, call.method(), call.target(), call.body(), timeout, then),
+                RETRY_PAUSE);
         this.counts = counts;
         lastId = machines;
     }
@@ -70,12 +69,15 @@ final class NodeOperator {
                 machines);
         int machine = Integer.parseInt(request.group(2));
         Runnable task = request.group(1).equals("lead")
-                ? () -> request(machine, "POST", member(machine) + "/lead", "", response -> true, this::next)
+                ? () -> request(machine, Step.lead(servers.on(machine).id()).or(response -> true), this::next)
                 : () -> remove(
                         machine,
                         request.group(1).equals("replace") ? servers.on(machine).id() : ++lastId);
         sim.world().schedule(timed.at(), () -> {
-            queue.add(task);
+            queue.add(() -> {
+                activity = timed.operation();
+                task.run();
+            });
             if (activity == null) {
                 next();
             }
@@ -84,7 +86,7 @@ final class NodeOperator {
 
     @Nullable
     String activity() {
-        return activity;
+        return activity == null ? null : "in '" + activity + "', " + operator.lastExchange();
     }
 
     private void next() {
@@ -94,24 +96,18 @@ final class NodeOperator {
         }
     }
 
-    private String member(int machine) {
-        return "/v1/members/" + servers.on(machine).id();
-    }
+    
 
     private void remove(int machine, int newId) {
         servers.on(machine).become(NodeServers.Membership.LEAVING);
         request(
                 machine,
-                "DELETE",
-                member(machine),
-                "",
-                response -> response.status() == 204 || servers.on(machine).knowsRemoval(),
+                Step.remove(servers.on(machine).id()).or(response -> servers.on(machine).knowsRemoval()),
                 () -> {
                     counts.add(Count.MEMBERSHIP_CHANGES, 1);
-                    activity = "waiting for " + NodeServers.host(machine) + " to notice its removal";
                     awaitExit(
                             machine,
-                            hasPendingRemoval && newId == servers.on(machine).id() ? ++lastId : newId);
+                            operator.hasPendingRemoval() && newId == servers.on(machine).id() ? ++lastId : newId);
                 });
     }
 
@@ -125,10 +121,7 @@ final class NodeOperator {
         servers.on(machine).replaceDirectory(id);
         request(
                 machine,
-                "PUT",
-                "/v1/members/" + id,
-                NodeServers.peerAddress(machine),
-                response -> response.status() == 204,
+                Step.add(id, NodeServers.peerAddress(machine)),
                 () -> {
                     counts.add(Count.MEMBERSHIP_CHANGES, 1);
                     servers.on(machine).rejoin();
@@ -137,7 +130,7 @@ final class NodeOperator {
     }
 
     private void awaitPromotion(int machine, int id) {
-        request(machine, "GET", "/v1/members", "", response -> response.listsVoter(id), () -> {
+        request(machine, Step.awaitPromotion(id), () -> {
             counts.add(Count.MEMBERSHIP_CHANGES, 1);
             counts.add(Count.MACHINES_REPLACED, 1);
             servers.on(machine).become(NodeServers.Membership.VOTER);
@@ -146,23 +139,14 @@ final class NodeOperator {
     }
 
     /** Repeats a request about a machine until it succeeds. The machine itself receives queries, and the other machines receive changes in turn. */
-    private void request(
-            int machine, String method, String target, String body, Predicate<Response> succeeds, Runnable then) {
+    private void request(int machine, Step step, Runnable then) {
+        operator.perform(step, () -> nextReceiver(machine, step), response -> then.run());
+    }
+
+    private int nextReceiver(int machine, Step step) {
         do {
             receiver = receiver % machines + 1;
-        } while (method.equals("GET") != (receiver == machine));
-        String request = method + " " + target + " on " + NodeServers.host(receiver);
-        activity = Objects.requireNonNullElse(activity, request);
-        caller.http(receiver, method, target, Bytes.utf8(body), TIMEOUT, response -> {
-            activity = request + " got " + response;
-            sim.world().trace().record(sim.world().now(), "operator", 0, 0, 0, activity);
-            hasPendingRemoval |=
-                    method.equals("DELETE") && (response.status() == Response.NONE || response.status() == 504);
-            if (succeeds.test(response)) {
-                then.run();
-            } else {
-                sim.after(RETRY_PAUSE, () -> request(machine, method, target, body, succeeds, then));
-            }
-        });
+        } while (step.call().method().equals("GET") != (receiver == machine));
+        return receiver;
     }
 }

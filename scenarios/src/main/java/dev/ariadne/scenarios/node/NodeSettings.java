@@ -1,6 +1,6 @@
 package dev.ariadne.scenarios.node;
 
-import dev.ariadne.scenarios.catalog.PlanKnobs;
+import dev.ariadne.scenarios.machines.PlanKnobs;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.schedule.Scheduling;
 import java.util.List;

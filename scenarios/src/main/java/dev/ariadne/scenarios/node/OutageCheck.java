@@ -2,6 +2,8 @@ package dev.ariadne.scenarios.node;
 
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.machines.store.KeepAliveClient;
+import dev.ariadne.scenarios.machines.store.PacedWriter;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.workload.Outcomes;
 import java.time.Duration;

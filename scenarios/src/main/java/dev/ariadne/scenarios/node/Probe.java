@@ -5,6 +5,7 @@ import com.google.common.collect.Multiset;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.machines.store.Response;
 import dev.ariadne.scenarios.oracle.ReplicaTrace;
 import dev.ariadne.sim.harness.Sim;
 import java.time.Duration;

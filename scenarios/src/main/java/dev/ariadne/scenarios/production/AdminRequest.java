@@ -1,8 +1,9 @@
 package dev.ariadne.scenarios.production;
 
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.node.HttpCall;
-import dev.ariadne.scenarios.node.Response;
+import dev.ariadne.scenarios.machines.store.HttpCall;
+import dev.ariadne.scenarios.machines.store.Operator;
+import dev.ariadne.scenarios.machines.store.Response;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ record AdminRequest(Verb verb, int id, String address) {
     }
 
     HttpCall call() {
-        String path = "/v1/members/" + id;
+        String path = Operator.path(id);
         return switch (verb) {
             case ADD -> new HttpCall("PUT", path, Bytes.utf8(address));
             case ADD_LEARNER -> new HttpCall("PUT", path + "?learner", Bytes.utf8(address));

@@ -1,11 +1,12 @@
 package dev.ariadne.scenarios.production;
 
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.node.HttpCall;
-import dev.ariadne.scenarios.node.NodeServers.Membership;
-import dev.ariadne.scenarios.node.NodeServers.Server;
-import dev.ariadne.scenarios.node.PacedWriter;
-import dev.ariadne.scenarios.node.Response;
+import dev.ariadne.scenarios.machines.store.HttpCall;
+import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Operator;
+import dev.ariadne.scenarios.machines.store.PacedWriter;
+import dev.ariadne.scenarios.machines.store.Response;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.sim.harness.Simulator;
 import java.time.Duration;
@@ -68,7 +69,7 @@ final class Administration {
     /** Returns a removal that applies only to the current incarnation of a member. */
     Message conditionalRemoval(Server node) {
         AdminRequest request = new AdminRequest(AdminRequest.Verb.REMOVE, node.id(), "");
-        String tag = cluster.request("GET", Recipes.path(node), Bytes.EMPTY, response -> response.status() >= 200 && response.status() < 500).tag();
+        String tag = cluster.request("GET", Operator.path(node.id()), Bytes.EMPTY, response -> response.status() >= 200 && response.status() < 500).tag();
         return new Message(request, tag.isEmpty() ? request.call() : request.call().withHeader("If-Match", tag), identity(node));
     }
 
@@ -87,7 +88,7 @@ final class Administration {
             if (message.request.verb() == AdminRequest.Verb.REMOVE) {
                 member(message.request.id()).filter(Server::isUp).ifPresent(node -> node.become(Membership.LEAVING));
             }
-            cluster.send(receiver(), message.call, Deployment.REQUEST_TIMEOUT, response -> exchanges.add(new Exchange(message, response)));
+            cluster.send(receiver(), message.call, Operator.TIMEOUT, response -> exchanges.add(new Exchange(message, response)));
         }
         Simulator.of(cluster.sim).runUntil(() -> exchanges.size() == messages.size(), Deployment.STEP_MAX);
         exchanges.forEach(this::checkResponse);

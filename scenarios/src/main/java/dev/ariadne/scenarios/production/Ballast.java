@@ -1,8 +1,8 @@
 package dev.ariadne.scenarios.production;
 
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.node.LargeValues;
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.LargeValues;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.node.HttpCall;
-import dev.ariadne.scenarios.node.NodeServers;
-import dev.ariadne.scenarios.node.NodeServers.Membership;
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.HttpCall;
+import dev.ariadne.scenarios.machines.store.NodeServers;
+import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Operator.Step;
 import dev.ariadne.scenarios.production.AdminRequest.Verb;
 import dev.ariadne.scenarios.production.Administration.Message;
 import dev.ariadne.sim.nemesis.Fault;
@@ -76,7 +76,7 @@ final class CarelessOperator implements Situation {
                 cluster.reached(Condition.LATE_REMOVAL, !copy.meant().isEmpty());
             }
             undoMistakes();
-            cluster.request("GET", "/v1/snapshot", Bytes.EMPTY, backup -> backup.status() == 200);
+            cluster.perform(Step.backUp());
         }
 
         private void startTrouble() {

@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.scenarios.node.NodeServers.Membership;
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.nemesis.Fault;

@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.scenarios.node.HttpMessage;
-import dev.ariadne.scenarios.node.NodeServers;
+import dev.ariadne.scenarios.machines.HttpMessage;
+import dev.ariadne.scenarios.machines.store.NodeServers;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.ServerSocket;

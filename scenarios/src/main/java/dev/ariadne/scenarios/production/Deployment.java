@@ -5,13 +5,16 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.kvstore.cli.StoreMain;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.scenarios.cluster.KvCluster;
-import dev.ariadne.scenarios.node.FaultTimeline;
-import dev.ariadne.scenarios.node.HttpCall;
-import dev.ariadne.scenarios.node.KeepAliveClient;
-import dev.ariadne.scenarios.node.NodeServers;
-import dev.ariadne.scenarios.node.NodeServers.Membership;
-import dev.ariadne.scenarios.node.NodeServers.Server;
-import dev.ariadne.scenarios.node.Response;
+import dev.ariadne.scenarios.machines.Polling;
+import dev.ariadne.scenarios.machines.store.FaultTimeline;
+import dev.ariadne.scenarios.machines.store.HttpCall;
+import dev.ariadne.scenarios.machines.store.KeepAliveClient;
+import dev.ariadne.scenarios.machines.store.NodeServers;
+import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Operator;
+import dev.ariadne.scenarios.machines.store.Operator.Step;
+import dev.ariadne.scenarios.machines.store.Response;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.sim.disk.Crash;
@@ -46,8 +49,7 @@ final class Deployment {
 
     static final Duration RETRY_PAUSE = Duration.ofMillis(200);
 
-    /** Longer than the node's own timeout, so that few requests are abandoned. */
-    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    
 
     /** The number of the operator's first client. The load's clients have lower numbers. */
     private static final int OPERATOR = 50;
@@ -64,6 +66,7 @@ final class Deployment {
     final ProductionSettings settings;
     final NodeServers servers;
     final Load load;
+    final Operator operator;
     final Recipes recipes = new Recipes(this);
     final Ballast ballast = new Ballast(this);
     final Truth truth = new Truth(this);
@@ -109,6 +112,7 @@ final class Deployment {
         for (int i = 0; i < OPERATOR_CLIENTS; i++) {
             clients.add(new KeepAliveClient(sim, OPERATOR + i, "operator"));
         }
+        operator = new Operator(sim, (machine, call, timeout, then) -> send(servers.on(machine), call, timeout, then), RETRY_PAUSE);
         sim.nemesis().resolveWith(word -> word.equals(KvCluster.LEADER) ? servers.leader() : OptionalInt.empty());
         supervise();
     }
@@ -120,7 +124,7 @@ final class Deployment {
     private void supervise() {
         servers.supervise();
         truth.sample();
-        load.check();
+        load.checked().checkSoFar();
         sim.after(NodeServers.POLL, this::supervise);
     }
 
@@ -150,11 +154,7 @@ final class Deployment {
 
     /** Evaluates a condition at short intervals until it holds, and fails the run after {@link #STEP_MAX}. */
     void await(BooleanSupplier condition, Supplier<String> failure) {
-        long start = now();
-        while (!condition.getAsBoolean()) {
-            check("Liveness", since(start).compareTo(STEP_MAX) < 0, failure);
-            sim.runFor(RETRY_PAUSE);
-        }
+        check("Liveness", new Polling(sim, STEP_MAX, RETRY_PAUSE).until(condition), failure);
     }
 
     /** Fails the run unless the condition holds. The message ends with the last log line of each member. */
@@ -208,7 +208,7 @@ final class Deployment {
 
     /** Sends a request once, and waits for the response. */
     Response send(Server node, String method, String target, Bytes body) {
-        return send(node, method, target, body, REQUEST_TIMEOUT);
+        return send(node, method, target, body, Operator.TIMEOUT);
     }
 
     Response send(Server node, String method, String target, Bytes body, Duration timeout) {
@@ -235,17 +235,23 @@ final class Deployment {
         return send(node, "GET", target, Bytes.EMPTY);
     }
 
-    /** Repeats a request until it succeeds. It goes to the leader first, and then to the other members in turn. */
     Response request(String method, String target, Bytes body, Predicate<Response> succeeds) {
+        return perform(new Step(new HttpCall(method, target, body), succeeds));
+    }
+
+    /** Repeats a request until it succeeds. It goes to the leader first, and then to the other members in turn. */
+    Response perform(Step step) {
+        int[] turn = {members.indexOf(leader())};
+        return perform(step, () -> members.get(turn[0]++ % members.size()));
+    }
+
+    Response perform(Step step, Supplier<Server> receivers) {
         List<Response> responses = new ArrayList<>();
-        int first = members.indexOf(leader());
-        await(
-                () -> {
-                    Server receiver = members.get((first + responses.size()) % members.size());
-                    responses.add(0, send(receiver, method, target, body));
-                    return succeeds.test(responses.get(0));
-                },
-                () -> "the operator is stuck: " + method + " " + target + " got " + responses.get(0));
+        operator.perform(step, () -> receivers.get().machine().id(), responses::add);
+        check(
+                "Liveness",
+                Simulator.of(sim).runUntil(() -> !responses.isEmpty(), STEP_MAX),
+                () -> "the operator is stuck: " + operator.lastExchange());
         return responses.get(0);
     }
 

@@ -1,9 +1,9 @@
 package dev.ariadne.scenarios.production;
 
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.node.LargeValues;
-import dev.ariadne.scenarios.node.NodeServers.Membership;
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.LargeValues;
+import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import dev.ariadne.scenarios.oracle.Count;
 import java.time.Duration;
 import java.util.List;

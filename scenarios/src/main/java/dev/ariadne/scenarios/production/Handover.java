@@ -1,8 +1,9 @@
 package dev.ariadne.scenarios.production;
 
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.node.NodeServers.Membership;
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Operator.Step;
 import java.time.Duration;
 import java.util.List;
 
@@ -36,8 +37,7 @@ final class Handover implements Situation {
             case TRANSFER -> {
                 Server next = cluster.anyFollower();
                 cluster.record("transfers the leadership to " + next.machine());
-                cluster.request(
-                        "POST", Recipes.path(next) + "/lead", Bytes.EMPTY, response -> response.status() == 204);
+                cluster.perform(Step.lead(next.id()));
             }
             case REMOVAL -> cluster.recipes.remove(leader);
             case SHUTDOWN -> cluster.stop(leader);

@@ -3,9 +3,10 @@ package dev.ariadne.scenarios.production;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.replica.ReplicaException;
 import dev.ariadne.raft.replica.RequestId;
-import dev.ariadne.scenarios.node.HttpCall;
-import dev.ariadne.scenarios.node.NodeServers.Server;
-import dev.ariadne.scenarios.node.Response;
+import dev.ariadne.scenarios.machines.store.HttpCall;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Operator;
+import dev.ariadne.scenarios.machines.store.Response;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,7 +123,7 @@ final class Identifiers {
     private void checkOldToken(long token) {
         Server node = cluster.any(cluster.members);
         HttpCall call = new HttpCall("PUT", "/v1/kv/" + LOCK, VALUE).withHeader("If-Match", "\"" + token + "\"");
-        Response write = cluster.send(node, call, Deployment.REQUEST_TIMEOUT);
+        Response write = cluster.send(node, call, Operator.TIMEOUT);
         require(write.status() != 204, () -> "the ETag " + token + " of an earlier cluster matches a new value");
         Response watch = cluster.get(node, "/v1/watch?wait=1&prefix=" + LOCK + "&after=" + token);
         require(watch.status() != 200, () -> "a watch after revision " + token + " of an earlier cluster does not show the restore: " + watch);

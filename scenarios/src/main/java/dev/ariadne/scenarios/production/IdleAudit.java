@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.scenarios.node.NodeServers.Server;
-import dev.ariadne.scenarios.node.Response;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.ariadne.scenarios.production;
 
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.node.NodeServers.Server;
-import dev.ariadne.scenarios.node.Response;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Response;
 import java.time.Duration;
 
 /** Checks a node that runs by mistake, with a directory that does not belong to a current member. */

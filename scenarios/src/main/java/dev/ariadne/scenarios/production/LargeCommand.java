@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.production;
 
 import dev.ariadne.kvstore.command.KvOperation;
-import dev.ariadne.scenarios.node.Response;
+import dev.ariadne.scenarios.machines.store.Response;
 import java.time.Duration;
 
 /**

@@ -7,15 +7,14 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.replica.RequestId;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
-import dev.ariadne.scenarios.node.KeepAliveClient;
-import dev.ariadne.scenarios.node.PacedWriter;
-import dev.ariadne.scenarios.node.RevisionCheck;
+import dev.ariadne.scenarios.machines.CheckedWorkload;
+import dev.ariadne.scenarios.machines.store.KeepAliveClient;
+import dev.ariadne.scenarios.machines.store.PacedWriter;
+import dev.ariadne.scenarios.machines.store.RevisionCheck;
 import dev.ariadne.scenarios.oracle.Counts;
-import dev.ariadne.scenarios.oracle.HistoryCheck;
 import dev.ariadne.scenarios.workload.PlannedOperation;
 import dev.ariadne.scenarios.workload.PlannedOperation.Kind;
 import dev.ariadne.scenarios.workload.StoreClient;
-import dev.ariadne.scenarios.workload.Workload;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.workload.Outcomes;
@@ -76,8 +75,7 @@ final class Load {
     private final Draws draws;
     private final LongConsumer written;
     private final Outcomes throughput = new Outcomes();
-    private final HistoryCheck historyCheck;
-    private final Workload workload;
+    private final CheckedWorkload checked;
     private final List<Client> clients;
     private final SortedSet<Bytes> keys = new TreeSet<>();
     private RevisionCheck revisions;
@@ -99,26 +97,15 @@ final class Load {
         this.usesRequestIds = usesRequestIds;
         this.machines = machines;
         draws = sim.draws("production.load");
-        revisions = new RevisionCheck(violation("Revisions"));
-        historyCheck = new HistoryCheck(counts, violation("Linearizability"));
+        revisions = new RevisionCheck(CheckedWorkload.violation(sim, "Revisions"));
         clients = IntStream.range(0, CLIENTS)
                 .mapToObj(number -> number < WRITERS ? new Writer(number) : new Reader(number))
                 .toList();
-        workload = new Workload(
-                sim.world(),
-                Knobs.USUAL.with(Knob.CLIENTS, clients.size()),
-                historyCheck.perKey(),
-                historyCheck.allKeys(),
-                violation("Reply"),
-                clients::get);
+        checked = new CheckedWorkload(sim, counts, Knobs.USUAL.with(Knob.CLIENTS, CLIENTS), clients::get);
     }
 
-    private Consumer<String> violation(String oracle) {
-        return message -> sim.always(oracle, false, () -> message);
-    }
-
-    Workload workload() {
-        return workload;
+    CheckedWorkload checked() {
+        return checked;
     }
 
     Outcomes throughput() {
@@ -164,7 +151,7 @@ final class Load {
     void startOver() {
         useNewKeys();
         keys.clear();
-        revisions = new RevisionCheck(violation("Revisions"));
+        revisions = new RevisionCheck(CheckedWorkload.violation(sim, "Revisions"));
     }
 
     /** Starts to read the keys of a generation, so that the history shows a lost write. */
@@ -183,19 +170,10 @@ final class Load {
     }
 
     private void invoke(PlannedOperation operation) {
-        workload.schedule(List.of(new TimedOperation(sim.world().now(), operation.toText())));
+        checked.workload().schedule(List.of(new TimedOperation(sim.world().now(), operation.toText())));
     }
 
-    /** Reports a history that the online checker has rejected. The run calls this method periodically. */
-    void check() {
-        if (historyCheck.isKeyViolated()) {
-            checkHistory();
-        }
-    }
-
-    void checkHistory() {
-        historyCheck.checkKeys(workload.history());
-    }
+    
 
     /** A client that generates its next operation when the previous one has ended. */
     private abstract class Client implements StoreClient {

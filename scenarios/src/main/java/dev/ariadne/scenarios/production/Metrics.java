@@ -1,6 +1,6 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.scenarios.node.Response;
+import dev.ariadne.scenarios.machines.store.Response;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

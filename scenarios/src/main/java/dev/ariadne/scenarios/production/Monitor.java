@@ -1,8 +1,8 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.scenarios.node.HttpCall;
-import dev.ariadne.scenarios.node.NodeServers.Server;
-import dev.ariadne.scenarios.node.Response;
+import dev.ariadne.scenarios.machines.store.HttpCall;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Response;
 import dev.ariadne.sim.harness.Simulator;
 import java.time.Duration;
 import java.util.ArrayDeque;

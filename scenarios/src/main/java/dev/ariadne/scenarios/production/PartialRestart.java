@@ -1,8 +1,8 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.node.NodeServers.Membership;
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Operator.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +27,7 @@ final class PartialRestart implements Situation {
         int majority = order.size() / 2 + 1;
         order.subList(0, majority).forEach(node -> cluster.start(node, Membership.VOTER));
         cluster.identifiers.useNewClient();
-        cluster.request("GET", "/v1/snapshot", Bytes.EMPTY, backup -> backup.status() == 200);
+        cluster.perform(Step.backUp());
         cluster.reached(Condition.BARE_MAJORITY_RESTARTED, true);
         order.subList(majority, order.size()).forEach(node -> cluster.start(node, Membership.VOTER));
     }

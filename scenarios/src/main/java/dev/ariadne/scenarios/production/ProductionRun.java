@@ -3,13 +3,12 @@ package dev.ariadne.scenarios.production;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.catalog.MachineRun;
-import dev.ariadne.scenarios.node.FaultTimeline;
-import dev.ariadne.scenarios.node.NodeServers.Server;
-import dev.ariadne.scenarios.node.Response;
-import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.machines.CheckedWorkload;
+import dev.ariadne.scenarios.machines.MachineRun;
+import dev.ariadne.scenarios.machines.store.FaultTimeline;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Response;
 import dev.ariadne.scenarios.production.Load.Intensity;
-import dev.ariadne.scenarios.workload.Workload;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
@@ -21,7 +20,7 @@ import java.util.List;
  * One run of a production scenario. The plan's faults come first. Its situations follow in order, each no earlier than its planned time. Finally,
  * the cluster must be healthy, the clients read their keys back, and all members must have the same state.
  */
-public final class ProductionRun {
+public final class ProductionRun implements CheckedWorkload.Phases {
     private final Plan plan;
     private final FaultTimeline faults;
     private final Deployment cluster;
@@ -64,13 +63,22 @@ public final class ProductionRun {
                     .map(machine -> cluster.newMachine())
                     .toList());
             sim.faults(plan.faults());
-            return new MachineRun.Prepared(cluster.load.workload(), new ProductionRun(plan, faults, cluster)::perform);
+            return new ProductionRun(plan, faults, cluster);
         });
     }
 
-    private void perform() {
-        boolean isMonitored = cluster.settings.monitor() == ProductionSettings.Switch.ON;
-        if (isMonitored) {
+    private boolean isMonitored() {
+        return cluster.settings.monitor() == ProductionSettings.Switch.ON;
+    }
+
+    @Override
+    public CheckedWorkload clients() {
+        return cluster.load.checked();
+    }
+
+    @Override
+    public void runPlan() {
+        if (isMonitored()) {
             new Monitor(cluster).scheduleNext();
         }
         if (!plan.faults().isEmpty()) {
@@ -89,27 +97,31 @@ public final class ProductionRun {
             Situation.parse(timed.operation()).perform(cluster);
             cluster.load.use(Intensity.LIGHT);
         }
-        cluster.counts.add(Count.DONE_UNDER_FAULTS, cluster.load.workload().done());
+        }
+
+    @Override
+    public void recover() {
         ServiceLevel.whenHealthy(cluster);
         cluster.load.use(Intensity.PAUSED);
-        cluster.await(this::readBack, () -> "the clients cannot read their keys");
+        }
+
+    @Override
+    public void checkState() {
+        cluster.await(() -> clients().allSucceed(this::readBack), () -> "the clients cannot read their keys");
         checkAgreement();
-        if (isMonitored) {
+        if (isMonitored()) {
             new IdleAudit(cluster).check();
         }
-        cluster.load.checkHistory();
+        
     }
 
     
 
-    /** Reads the current keys, and returns whether all reads succeeded. */
-    private boolean readBack() {
-        Workload workload = cluster.load.workload();
-        long failures = workload.refused() + workload.unknown();
+    private void readBack() {
         cluster.load.readBack();
         cluster.sim.runFor(Deployment.RETRY_PAUSE);
-        cluster.await(workload::isIdle, () -> "the clients' operations do not end");
-        return failures == workload.refused() + workload.unknown();
+        cluster.await(clients().workload()::isIdle, () -> "the clients' operations do not end");
+        
     }
 
     private void checkAgreement() {

@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.production;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.ariadne.scenarios.catalog.PlanKnobs;
+import dev.ariadne.scenarios.machines.PlanKnobs;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.schedule.Scheduling;
 import java.util.List;

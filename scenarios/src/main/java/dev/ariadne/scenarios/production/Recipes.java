@@ -1,9 +1,9 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.node.NodeServers;
-import dev.ariadne.scenarios.node.NodeServers.Membership;
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.NodeServers;
+import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Operator.Step;
 import dev.ariadne.scenarios.oracle.Count;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -90,15 +90,13 @@ final class Recipes {
 
     private void register(Server node) {
         cluster.record("registers node " + node.id() + " at " + address(node));
-        cluster.request("PUT", path(node), Bytes.utf8(address(node)), response -> response.status() == 204);
+        cluster.perform(Step.add(node.id(), address(node)));
         cluster.counts.add(Count.MEMBERSHIP_CHANGES, 1);
     }
 
     /** Waits until a joining node reports that it is a voter, and then sends clients to it. */
     void awaitPromotion(Server node) {
-        cluster.await(
-                () -> cluster.get(node, "/v1/members").listsVoter(node.id()),
-                () -> node.machine() + " does not become a voter: " + node.lastLine());
+        cluster.perform(Step.awaitPromotion(node.id()), () -> node);
         cluster.counts.add(Count.MEMBERSHIP_CHANGES, 1);
         node.become(Membership.VOTER);
         cluster.members.add(node);
@@ -110,8 +108,7 @@ final class Recipes {
         if (node.isUp()) {
             node.become(Membership.LEAVING);
         }
-        cluster.request(
-                "DELETE", path(node), Bytes.EMPTY, response -> response.status() == 204 || response.status() == 404);
+        cluster.perform(Step.remove(node.id()).or(response -> response.status() == 404));
         cluster.counts.add(Count.MEMBERSHIP_CHANGES, 1);
         cluster.members.remove(node);
         cluster.await(
@@ -128,7 +125,5 @@ final class Recipes {
         cluster.start(node, Membership.VOTER);
     }
 
-    static String path(Server node) {
-        return "/v1/members/" + node.id();
-    }
+    
 }

@@ -6,7 +6,7 @@ import dev.ariadne.raft.replica.Replica;
 import dev.ariadne.raft.replica.ReplicaException;
 import dev.ariadne.raft.replica.ReplicaStatus;
 import dev.ariadne.raft.replica.RequestId;
-import dev.ariadne.scenarios.node.HttpMessage;
+import dev.ariadne.scenarios.machines.HttpMessage;
 import dev.ariadne.scenarios.production.ProductionSettings.Commands;
 import dev.ariadne.scenarios.production.Registers.Register;
 import dev.ariadne.scenarios.production.Registers.Stamp;

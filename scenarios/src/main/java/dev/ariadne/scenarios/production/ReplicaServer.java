@@ -3,7 +3,7 @@ package dev.ariadne.scenarios.production;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.replica.Backups;
 import dev.ariadne.raft.replica.Replica;
-import dev.ariadne.scenarios.node.NodeServers;
+import dev.ariadne.scenarios.machines.store.NodeServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.ariadne.scenarios.production;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.node.NodeServers.Membership;
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import dev.ariadne.scenarios.oracle.Count;
 import java.util.ArrayList;
 import java.util.List;

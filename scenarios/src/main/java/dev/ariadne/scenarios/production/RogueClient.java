@@ -1,7 +1,8 @@
 package dev.ariadne.scenarios.production;
 
 import dev.ariadne.raft.log.Bytes;
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.Operator.Step;
 import java.time.Duration;
 import java.util.List;
 
@@ -48,7 +49,7 @@ final class RogueClient implements Situation {
         cluster.sim.runFor(Deployment.RETRY_PAUSE);
         cluster.identifiers.useNewClient();
         node.machine().setClock(nodeError.negated());
-        cluster.request("POST", Recipes.path(cluster.anyFollower()) + "/lead", Bytes.EMPTY, response -> response.status() == 204);
+        cluster.perform(Step.lead(cluster.anyFollower().id()));
         cluster.identifiers.useNewClient();
         cluster.reached(Condition.SESSIONS_OVERFLOWED, requests > cluster.settings.sessions());
     }

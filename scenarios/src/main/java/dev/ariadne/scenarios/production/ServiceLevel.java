@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.scenarios.node.NodeServers.Server;
-import dev.ariadne.scenarios.node.PacedWriter;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.PacedWriter;
 import dev.ariadne.sim.workload.Outcomes;
 import java.time.Duration;
 

@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.Polling;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,11 +54,7 @@ final class Signals {
 
     /** Waits for a signal that a situation has made due. */
     void expect(Server node, String signal, BooleanSupplier isGiven) {
-        long start = cluster.now();
-        while (!isGiven.getAsBoolean()) {
-            cluster.check("Signals", cluster.since(start).compareTo(NOTICE_MAX) < 0, () -> node.machine() + " does not " + signal);
-            cluster.sim.runFor(Deployment.RETRY_PAUSE);
-        }
+        cluster.check("Signals", new Polling(cluster.sim, NOTICE_MAX, Deployment.RETRY_PAUSE).until(isGiven), () -> node.machine() + " does not " + signal);
     }
 
     /** Waits until the status, the metrics, the readiness and the log of a node all show a problem, such as {@code disk full}. */

@@ -1,6 +1,6 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.sim.nemesis.Fault;
 import java.time.Duration;

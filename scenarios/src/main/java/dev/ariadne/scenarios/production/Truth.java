@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.scenarios.node.NodeServers;
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.NodeServers;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import dev.ariadne.sim.process.SimProcess;
 import java.util.LinkedHashMap;
 import java.util.Map;

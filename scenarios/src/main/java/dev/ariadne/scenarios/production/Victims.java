@@ -1,6 +1,6 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.production;
 
-import dev.ariadne.scenarios.node.NodeServers.Membership;
-import dev.ariadne.scenarios.node.NodeServers.Server;
+import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import java.time.Duration;
 import java.util.List;
 
@@ -84,6 +84,6 @@ final class WrongDirectory implements Situation {
         cluster.reached(Condition.WIPED_AND_ISOLATED, mistake == Mistake.WIPED_AND_ISOLATED);
         cluster.reached(Condition.OLD_COPY_STARTED, mistake == Mistake.OLD_COPY);
         cluster.recipes.remove(node);
-        cluster.recipes.join(node, cluster.draws.nextBoolean() ? node.id() : cluster.recipes.newId());
+        cluster.recipes.join(node, cluster.draws.nextBoolean() && !cluster.operator.hasPendingRemoval() ? node.id() : cluster.recipes.newId());
     }
 }

@@ -1,6 +1,6 @@
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.scenarios.catalog.MachineRun;
+import dev.ariadne.scenarios.machines.MachineRun;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.zookeeper.ZooKeeperRun;
 import dev.ariadne.sim.harness.Sim;

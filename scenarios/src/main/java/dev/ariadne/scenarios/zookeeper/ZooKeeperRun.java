@@ -6,17 +6,16 @@ import dev.ariadne.checker.search.Answer;
 import dev.ariadne.checker.search.Limits;
 import dev.ariadne.checker.search.LinearizabilityChecker;
 import dev.ariadne.checker.search.Verdict;
+import dev.ariadne.scenarios.machines.MachineRun;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.oracle.Violation;
 import dev.ariadne.scenarios.zookeeper.Caller.Due;
-import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.machine.TestClasses;
-import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.schedule.Scheduling;
@@ -44,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * repeated after all servers have been killed and restarted. Finally, the clients' history is checked.
  */
 public final class ZooKeeperRun {
-    private static final Budget BUDGET = new Budget(5_000_000, 3_600_000_000_000L);
+    private static final long EVENTS_MAX = 5_000_000;
     private static final long CHECKER_STEPS_MAX = 2_000_000;
 
     /**
@@ -54,11 +53,10 @@ public final class ZooKeeperRun {
 
     private final Plan plan;
     private final EnsembleSettings settings;
-    private final Counts counts = new Counts();
     private final List<Caller> callers = new ArrayList<>();
     private final List<TreeReader> readers = new ArrayList<>();
     private @Nullable Ledger ledger;
-    private @Nullable Sim sim;
+    private @Nullable MachineRun finished;
 
     /** Whether the faults have ended. */
     private boolean healed;
@@ -99,7 +97,10 @@ public final class ZooKeeperRun {
     /** Runs a plan without a warm-up run. The first run in a JVM may have a different trace than later ones. */
     static ZooKeeperRun once(Plan plan, Trace trace, long until) {
         ZooKeeperRun run = new ZooKeeperRun(plan);
-        run.play(trace, new Budget(BUDGET.events(), Math.min(until, BUDGET.nanos())));
+        Release release = release(run.settings.version());
+        List<List<Due>> calls = run.calls();
+        run.finished = MachineRun.of(plan, trace, until, EVENTS_MAX, (sim, counts) -> run.prepare(sim, counts, release, calls));
+        run.counts().add(Count.TERMS_WITH_LEADER, Objects.requireNonNull(run.ledger).epochs());
         return run;
     }
 
@@ -127,16 +128,7 @@ public final class ZooKeeperRun {
         return calls;
     }
 
-    private void play(Trace trace, Budget budget) {
-        Release release = release(settings.version());
-        List<List<Due>> calls = calls();
-        // The run schedules the plan's faults itself.
-        Branch branch = Branch.ofRandomness(plan);
-        sim = Simulator.play(playing -> play(playing, release, calls), branch, budget, trace);
-        count(sim);
-    }
-
-    private void play(Sim playing, Release release, List<List<Due>> calls) throws ReflectiveOperationException {
+    private MachineRun.Phases prepare(Sim playing, Counts counts, Release release, List<List<Due>> calls) throws ReflectiveOperationException {
         ClassLoader programs = release.programs();
         Class<?> type = programs.loadClass("zookeeper.Clients");
         TestClasses classes = TestClasses.of(type);
@@ -167,15 +159,44 @@ public final class ZooKeeperRun {
                         Collections.nCopies(callers.size(), ensemble.addresses()),
                         settings.sessionMillis(),
                         callers));
-        playing.runFor(Duration.ofNanos(settings.end()));
-        counts.add(Count.DONE_UNDER_FAULTS, done());
-        Simulator.of(playing).heal();
-        playing.runFor(Duration.ofSeconds(1)); // a server may still stop because of an earlier fault
-        healed = true;
-        demand(playing, ensemble, classes.find(type));
-        if (!ensemble.isLost()) {
-            judge(playing, seen.history());
-        }
+        return new MachineRun.Phases() {
+            @Override
+            public void runPlan() {
+                playing.runFor(Duration.ofNanos(settings.end()));
+            }
+
+            @Override
+            public void recover() {
+                Simulator.of(playing).heal();
+                playing.runFor(Duration.ofSeconds(1)); // a server may still stop because of an earlier fault
+                healed = true;
+            }
+
+            @Override
+            public void checkState() throws ReflectiveOperationException {
+                demand(playing, ensemble, classes.find(type));
+            }
+
+            @Override
+            public void checkHistory() {
+                if (!ensemble.isLost()) {
+                    checkLinearizability(playing, counts, seen.history());
+                }
+            }
+
+            @Override
+            public MachineRun.Operations operations() {
+                return new MachineRun.Operations(
+                        callers.stream().mapToLong(Caller::done).sum(),
+                        /* refused= */ 0,
+                        callers.stream().mapToLong(Caller::unknown).sum());
+            }
+
+            @Override
+            public History history() {
+                return seen.history();
+            }
+        };
     }
 
     /**
@@ -287,7 +308,7 @@ public final class ZooKeeperRun {
                 && readers.stream().map(TreeReader::tree).distinct().count() == 1;
     }
 
-    private void judge(Sim playing, History history) {
+    private static void checkLinearizability(Sim playing, Counts counts, History history) {
         Verdict verdict = LinearizabilityChecker.check(Models.keyValue(), history, Limits.steps(CHECKER_STEPS_MAX));
         counts.add(Count.CHECKER_STEPS, verdict.steps());
         counts.add(Count.UNDECIDED, verdict.answer() == Answer.UNKNOWN ? 1 : 0);
@@ -299,21 +320,11 @@ public final class ZooKeeperRun {
                         + verdict.event().getAsInt());
     }
 
-    private long done() {
-        return callers.stream().mapToLong(Caller::done).sum();
-    }
-
-    private void count(Sim played) {
-        counts.add(Count.OPERATIONS_DONE, done());
-        counts.add(
-                Count.OPERATIONS_UNKNOWN,
-                callers.stream().mapToLong(Caller::unknown).sum());
-        counts.add(Count.TERMS_WITH_LEADER, ledger == null ? 0 : ledger.epochs());
-        counts.add(Count.FAULTS, plan.faults().size());
-        counts.addTotalsOf(played);
-    }
-
     // Results.
+
+    private MachineRun finished() {
+        return Objects.requireNonNull(finished, "the run has not finished");
+    }
 
     /** Returns the first violation, or null. */
     public @Nullable Violation violation() {
@@ -321,7 +332,7 @@ public final class ZooKeeperRun {
     }
 
     public Counts counts() {
-        return counts;
+        return finished().counts();
     }
 
     /** Returns the known violations that occurred. */
@@ -336,10 +347,10 @@ public final class ZooKeeperRun {
     }
 
     public History history() {
-        return ledger == null ? new History(List.of()) : ledger.history();
+        return finished().history();
     }
 
     public Sim sim() {
-        return Objects.requireNonNull(sim, "not played yet");
+        return finished().sim();
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.machines.store.FaultTimeline;
+import dev.ariadne.scenarios.machines.store.LargeValues;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.world.Trace;

@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.catalog;
+package dev.ariadne.scenarios.machines;
 
 import static com.google.common.base.Preconditions.checkArgument;
 

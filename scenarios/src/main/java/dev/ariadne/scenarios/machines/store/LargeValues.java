@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.node;
+package dev.ariadne.scenarios.machines.store;
 
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.Result;
@@ -23,7 +23,7 @@ public final class LargeValues {
     }
 
     /** Replaces each name in an operation with its value. */
-    static KvOperation expand(KvOperation operation) {
+    public static KvOperation expand(KvOperation operation) {
         if (operation instanceof KvOperation.Put put) {
             return new KvOperation.Put(put.key(), expand(put.value()));
         } else if (operation instanceof KvOperation.CompareAndSet swap) {
@@ -51,7 +51,7 @@ public final class LargeValues {
     }
 
     /** Replaces each large value in a result with its name. */
-    static Result abbreviate(Result result) {
+    public static Result abbreviate(Result result) {
         if (result instanceof Result.Value read) {
             return new Result.Value(abbreviateNullable(read.value()), read.revision());
         } else if (result instanceof Result.NotSwapped miss) {
@@ -79,7 +79,7 @@ public final class LargeValues {
     }
 
     /** A corrupted value gets a name that no client has written, so that the history is not linearizable. */
-    static Bytes abbreviate(Bytes value) {
+    public static Bytes abbreviate(Bytes value) {
         Matcher large = NAME.matcher(Bytes.copyOf(value.buffer().limit(Math.min(value.length(), NAME_BYTES_MAX)))
                 .toUtf8());
         if (!large.lookingAt()) {

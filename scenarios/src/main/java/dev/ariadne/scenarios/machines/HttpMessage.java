@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.node;
+package dev.ariadne.scenarios.machines;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -22,8 +22,13 @@ public record HttpMessage(String head, Bytes body) {
         return List.of(head.substring(0, head.indexOf(LINE_END)).split(" ", 3));
     }
 
+    /** Returns the status of a response. */
+    public int status() {
+        return Integer.parseInt(startLine().get(1));
+    }
+
     /** Returns the value of a numeric header, or zero if the message lacks that header. */
-    long number(String lowerCaseName) {
+    public long number(String lowerCaseName) {
         String value = header(lowerCaseName);
         return value.isEmpty() ? 0 : Long.parseLong(value);
     }
@@ -60,7 +65,7 @@ public record HttpMessage(String head, Bytes body) {
                 headOnly = new HttpMessage(unparsed.substring(0, end + LINE_END.length()), Bytes.EMPTY);
                 unparsed.delete(0, end + 2 * LINE_END.length());
             }
-            boolean isComplete = headOnly.head.contains("transfer-encoding: chunked")
+            boolean isComplete = headOnly.header("transfer-encoding").equals("chunked")
                     ? takeChunks()
                     : take(0, (int) headOnly.number("content-length"), 0);
             return isComplete ? new HttpMessage(headOnly.head, Bytes.wrap(body.toByteArray())) : null;
@@ -70,9 +75,10 @@ public record HttpMessage(String head, Bytes body) {
         private boolean takeChunks() {
             for (int sizeEnd = unparsed.indexOf(LINE_END); sizeEnd >= 0; sizeEnd = unparsed.indexOf(LINE_END)) {
                 int size = Integer.parseInt(unparsed, 0, sizeEnd, 16);
-                boolean isTaken = take(sizeEnd + LINE_END.length(), size, LINE_END.length());
-                if (!isTaken || size == 0) {
-                    return isTaken;
+                if (size == 0) { // trailers may follow the last chunk
+                    return unparsed.indexOf(LINE_END + LINE_END, sizeEnd) >= 0;
+                } else if (!take(sizeEnd + LINE_END.length(), size, LINE_END.length())) {
+                    return false;
                 }
             }
             return false;

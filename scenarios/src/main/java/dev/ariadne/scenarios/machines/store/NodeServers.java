@@ -1,6 +1,5 @@
-package dev.ariadne.scenarios.node;
+package dev.ariadne.scenarios.machines.store;
 
-import dev.ariadne.kvstore.cli.StoreMain;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.sim.disk.Crash;
@@ -16,7 +15,6 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Runs the nodes of a cluster on machines, restarts a node that fails as a service manager would, and reads the nodes' logs. */
 public final class NodeServers {
@@ -54,31 +52,11 @@ public final class NodeServers {
         return server;
     }
 
-    /** Starts the nodes of the scenario {@code node} as {@code ./ariadne node} does. */
-    void startStore(NodeSettings settings) {
-        String cluster =
-                settings.machines().stream().map(NodeServers::peerAddress).collect(Collectors.joining(","));
-        for (int number : settings.machines()) {
-            Server server = add();
-            if (number == settings.nodes() && settings.quotaKib() > 0) {
-                server.machine.environment("ARIADNE_QUOTA_MIB", Double.toString(settings.quotaKib() / 1024.0));
-            }
-            server.machine.main(
-                    StoreMain.class.getName(),
-                    "node",
-                    "--cluster=" + cluster,
-                    "--listen=" + peerAddress(number),
-                    "--insecure",
-                    "--poll-micros=0", // busy polling is expensive to simulate
-                    "--snapshot-entries=" + settings.snapshotEntries());
-        }
-    }
-
-    static String host(int machine) {
+    public static String host(int machine) {
         return "n" + machine;
     }
 
-    static String peerAddress(int machine) {
+    public static String peerAddress(int machine) {
         return host(machine) + ":" + PEER_PORT;
     }
 
@@ -87,7 +65,7 @@ public final class NodeServers {
     }
 
     /** Returns the host of each node ID. */
-    Map<Integer, String> hostsById() {
+    public Map<Integer, String> hostsById() {
         Map<Integer, String> hosts = new TreeMap<>();
         servers.forEach(server -> hosts.put(server.id, server.machine.name()));
         return hosts;
@@ -171,12 +149,12 @@ public final class NodeServers {
         }
 
         /** Returns whether one process has run as a member since the given time. */
-        boolean runsSince(long time) {
+        public boolean runsSince(long time) {
             return interruptedAt < time;
         }
 
         /** Returns whether one process has run as a voter since the given time. */
-        boolean votesSince(long time) {
+        public boolean votesSince(long time) {
             return runsSince(time) && replacedAt < time;
         }
 

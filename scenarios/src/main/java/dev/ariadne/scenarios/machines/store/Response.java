@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.node;
+package dev.ariadne.scenarios.machines.store;
 
 import dev.ariadne.checker.edn.JsonParser;
 import dev.ariadne.checker.edn.TextSource;

@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.node;
+package dev.ariadne.scenarios.machines;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.raft.log.Bytes;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpMessageTest {
     /** Adds one byte at a time, and requires that only the last byte completes the message. */
@@ -27,10 +29,17 @@ class HttpMessageTest {
         assertThat(message.body()).isEqualTo(body);
     }
 
-    @Test
-    void chunks_are_joined() {
-        String stream = "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n2\r\nab\r\na\r\n0123456789\r\n0\r\n\r\n";
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Content-Length: 12\r\n\r\nhello, world",
+                "Transfer-Encoding: chunked\r\n\r\n2\r\nhe\r\na\r\nllo, world\r\n0\r\n\r\n",
+                "Transfer-Encoding: chunked\r\n\r\nc\r\nhello, world\r\n0\r\nGrpc-Trailer: x\r\n\r\n"
+            })
+    void response_is_complete_only_with_its_last_byte(String rest) {
+        HttpMessage response = parse(("HTTP/1.1 503 Service Unavailable\r\n" + rest).getBytes(ISO_8859_1));
 
-        assertThat(parse(stream.getBytes(ISO_8859_1)).body().toUtf8()).isEqualTo("ab0123456789");
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.body().toUtf8()).isEqualTo("hello, world");
     }
 }

@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.node;
+package dev.ariadne.scenarios.machines.store;
 
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation;

@@ -1,10 +1,7 @@
-package dev.ariadne.scenarios.node;
+package dev.ariadne.scenarios.machines;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import dev.ariadne.kvstore.client.Outcome;
-import dev.ariadne.kvstore.command.KvOperation;
-import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.process.SimProcess;
@@ -23,11 +20,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP client that sends one request at a time, and keeps a connection to each node. It is driven by events and has no threads, so a
+ * An HTTP client that sends one request at a time, and keeps a connection to each server. It is driven by events and has no threads, so a
  * continuous load costs little CPU time. Faults never target its process.
  */
-public final class KeepAliveClient {
+public final class HttpConnections {
+    /** Receives the reason why a request got no response. */
+    public interface Failure {
+        /** @param wasSent whether the server may have received the request */
+        void accept(String reason, boolean wasSent);
+    }
+
     private final Sim sim;
+    private final int port;
+    private final boolean noDelay;
     private final SimProcess process;
     private final Map<Integer, TcpConnection> connections = new TreeMap<>();
     private @Nullable Exchange exchange;
@@ -36,16 +41,17 @@ public final class KeepAliveClient {
     private final class Exchange {
         final int machine;
         final byte[] request;
-        final Consumer<Response> then;
+        final Consumer<HttpMessage> then;
+        final Failure failure;
         final Timer deadline;
         final HttpMessage.Parser response = new HttpMessage.Parser();
         int bytesSent;
 
-        Exchange(int machine, HttpCall call, Duration timeout, Consumer<Response> then) {
+        Exchange(int machine, HttpMessage message, Duration timeout, Consumer<HttpMessage> then, Failure failure) {
             this.machine = machine;
             this.then = then;
-            String head = call.method() + " " + call.target() + " HTTP/1.1\r\nHost: " + NodeServers.host(machine);
-            request = new HttpMessage(head + "\r\n" + call.headers(), call.body()).encode();
+            this.failure = failure;
+            request = message.encode();
             deadline = sim.world().scheduleTimer(sim.world().now() + timeout.toNanos(), () -> fail("timeout"));
         }
 
@@ -58,15 +64,15 @@ public final class KeepAliveClient {
                 byte[] bytes = new byte[Math.max(1, connection.available())];
                 int count = connection.read(bytes, 0, bytes.length);
                 if (count < 0) {
-                    throw new EOFException("the node closed the connection");
+                    throw new EOFException("the server closed the connection");
                 }
                 HttpMessage message = response.add(bytes, count);
                 if (message != null) {
-                    int status = Integer.parseInt(message.startLine().get(1));
-                    if (message.head().contains("connection: close")) {
+                    if (message.header("connection").equals("close")) {
                         disconnect(machine);
                     }
-                    finish(new Response(status, message.number("revision"), message.header("etag"), message.body()));
+                    finish();
+                    then.accept(message);
                     return;
                 }
             }
@@ -74,18 +80,25 @@ public final class KeepAliveClient {
 
         void fail(String reason) {
             disconnect(machine);
-            finish(new Response(bytesSent == 0 ? Response.NOT_SENT : Response.NONE, 0, Bytes.utf8(reason)));
+            finish();
+            failure.accept(reason, bytesSent > 0);
         }
 
-        void finish(Response result) {
+        void finish() {
             deadline.cancel();
             exchange = null;
-            then.accept(result);
         }
     }
 
-    /** @param number is unique among the clients of the run */
-    public KeepAliveClient(Sim sim, int number, String name) {
+    /**
+     * Adds the client's process.
+     *
+     * @param number is unique among the clients of the run
+     * @param noDelay the value of TCP_NODELAY
+     */
+    public HttpConnections(Sim sim, int number, String name, int port, boolean noDelay) {
+        this.port = port;
+        this.noDelay = noDelay;
         this.sim = sim;
         int id = KvCluster.CLIENTS_FROM + number;
         sim.world().trace().name(id, name);
@@ -97,28 +110,12 @@ public final class KeepAliveClient {
         return exchange == null;
     }
 
-    /** Sends an operation once, and reports its outcome. A response that the API does not allow fails the run. */
-    public void execute(int machine, KvOperation operation, Duration timeout, Consumer<Outcome> then) {
-        execute(machine, operation, HttpCall.of(operation), timeout, then);
-    }
-
-    /** Sends an operation as the given request, which may have further parameters. */
-    public void execute(int machine, KvOperation operation, HttpCall call, Duration timeout, Consumer<Outcome> then) {
-        send(machine, call, timeout, response -> {
-            Outcome outcome = HttpCall.outcome(operation, response);
-            sim.always("Reply", outcome != null, () -> call.method() + " " + call.target() + " got " + response);
-            // A read has no effect, and recording it as indeterminate would only slow the checker down.
-            boolean isFailedRead = operation instanceof KvOperation.Read && !(outcome instanceof Outcome.Done);
-            then.accept(outcome == null || isFailedRead ? new Outcome.Refused(null) : outcome);
-        });
-    }
-
     /** Sends a request once. */
-    public void send(int machine, HttpCall call, Duration timeout, Consumer<Response> then) {
+    public void send(int machine, HttpMessage request, Duration timeout, Consumer<HttpMessage> then, Failure failure) {
         checkState(isIdle(), "the client has a request in flight");
-        exchange = new Exchange(machine, call, timeout, then);
+        exchange = new Exchange(machine, request, timeout, then, failure);
         TcpConnection idle = connections.get(machine);
-        if (idle != null && idle.isReadable()) { // the node has closed the connection
+        if (idle != null && idle.isReadable()) { // the server has closed the connection
             disconnect(machine);
         }
         advance();
@@ -143,15 +140,16 @@ public final class KeepAliveClient {
         TcpConnection connection = connections.get(machine);
         if (connection == null) {
             NetworkStack stack = (NetworkStack) Objects.requireNonNull(process.booted());
-            connection = stack.connect(new HostPort(machine, NodeServers.CLIENT_PORT));
-            connection.noDelay(true);
+            connection = stack.connect(new HostPort(machine, port));
+            connection.noDelay(noDelay);
             connection.onChange(this::advance);
             connections.put(machine, connection);
         }
         return connection;
     }
 
-    private void disconnect(int machine) {
+    /** Resets the connection to a server, if there is one. */
+    public void disconnect(int machine) {
         TcpConnection connection = connections.remove(machine);
         if (connection != null) {
             connection.onChange(() -> {});

@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.node;
+package dev.ariadne.scenarios.machines.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.node;
+package dev.ariadne.scenarios.machines.store;
 
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultHistory;
@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 /** Determines from a plan which machines and links have a fault at a given time. It omits crashes, because a machine shows whether it is up. */
 public final class FaultTimeline {
     /** A fault with the machines and links that it affects. */
-    record Outage(Fault fault, long start, long end, List<Integer> machines, List<Fault.Direction> links) {
-        boolean affectsLinkWithin(Collection<Integer> group) {
+    public record Outage(Fault fault, long start, long end, List<Integer> machines, List<Fault.Direction> links) {
+        public boolean affectsLinkWithin(Collection<Integer> group) {
             return links.stream().anyMatch(link -> group.contains(link.from()) && group.contains(link.to()));
         }
 
         /** Returns whether the fault affects the machine or any of its links. */
-        boolean touches(int machine) {
+        public boolean touches(int machine) {
             return machines.contains(machine)
                     || links.stream().anyMatch(link -> link.from() == machine || link.to() == machine);
         }
@@ -40,7 +40,7 @@ public final class FaultTimeline {
     }
 
     /** Adds the fault of a line that has waited for a step, whose time the plan does not give. */
-    void begun(FaultHistory.Begun fault) {
+    public void begun(FaultHistory.Begun fault) {
         if (fault.line().fault() instanceof Fault.AtSite) {
             add(new TimedFault(fault.time(), fault.fault()));
         }
@@ -125,12 +125,12 @@ public final class FaultTimeline {
     }
 
     /** Returns the faults that are active at some time in the interval. */
-    Stream<Outage> during(long from, long to) {
+    public Stream<Outage> during(long from, long to) {
         return outages.stream().filter(outage -> outage.start <= to && outage.end >= from);
     }
 
     /** Returns the start of the first fault, including a crash, that lasts at least the given time. */
-    OptionalLong firstLasting(Duration time) {
+    public OptionalLong firstLasting(Duration time) {
         return LongStream.concat(
                         outages.stream()
                                 .filter(outage -> outage.end - outage.start >= time.toNanos())

@@ -1,4 +1,4 @@
-package dev.ariadne.scenarios.node;
+package dev.ariadne.scenarios.machines.store;
 
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.Result;
@@ -72,7 +72,7 @@ public final class RevisionCheck {
      *
      * @param newest the value of {@link #newest} when the operation started
      */
-    void rejected(KvOperation operation, long newest) {
+    public void rejected(KvOperation operation, long newest) {
         if (operation instanceof KvOperation.IfRevision condition) {
             rejected(condition.then(), newest);
         } else if (operation instanceof KvOperation.Put put) {
@@ -82,7 +82,7 @@ public final class RevisionCheck {
     }
 
     /** Returns the watches that would show the rejected writes. A read misses such a write if a later write has replaced its value. */
-    List<KvOperation.Watch> watchesForRejectedWrites() {
+    public List<KvOperation.Watch> watchesForRejectedWrites() {
         return rejectedAfter.entrySet().stream()
                 .map(key ->
                         new KvOperation.Watch(key.getKey(), key.getValue(), WATCHED_CHANGES_MAX, /* waitNanos= */ 0))
@@ -90,7 +90,7 @@ public final class RevisionCheck {
     }
 
     /** Checks that no response so far has shown a rejected write. */
-    void checkRejectedWrites() {
+    public void checkRejectedWrites() {
         rejected.stream()
                 .filter(revisions::containsKey)
                 .forEach(write -> report.accept(
