@@ -69,8 +69,8 @@ final class Administration {
     /** Returns a removal that applies only to the current incarnation of a member. */
     Message conditionalRemoval(Server node) {
         AdminRequest request = new AdminRequest(AdminRequest.Verb.REMOVE, node.id(), "");
-        String tag = cluster.request("GET", Operator.path(node.id()), Bytes.EMPTY, response -> response.status() >= 200 && response.status() < 500).tag();
-        return new Message(request, tag.isEmpty() ? request.call() : request.call().withHeader("If-Match", tag), identity(node));
+        Response member = cluster.request("GET", Operator.path(node.id()), Bytes.EMPTY, response -> response.status() == 200 || response.status() == 404);
+        return member.status() == 404 ? new Message(request) : new Message(request, request.call().withHeader("If-Match", member.tag()), identity(node));
     }
 
     private static String identity(Server node) {

@@ -11,6 +11,7 @@ import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +21,9 @@ import java.util.Optional;
  */
 final class CarelessOperator implements Situation {
     private static final Duration PAUSE_MAX = Duration.ofMillis(300);
+
+    /** The requests that must be safe in any state. */
+    private static final List<Verb> VERBS = List.copyOf(EnumSet.complementOf(EnumSet.of(Verb.FORCE_MOVE)));
 
     private enum Trouble {
         NONE,
@@ -99,6 +103,9 @@ final class CarelessOperator implements Situation {
                 cluster.record("abandons a backup");
                 cluster.send(cluster.any(nodes), HttpCall.get("/v1/snapshot"), Duration.ofMillis(1 + draws.nextInt(3)));
             }
+            if (draws.nextInt(10) == 0) {
+                forceMove();
+            }
             Message first = !delayed.isEmpty() && draws.nextInt(10) == 0 ? cluster.any(delayed) : generate();
             if (draws.nextInt(3) > 0) {
                 administration.deliver(List.of(first));
@@ -113,14 +120,26 @@ final class CarelessOperator implements Situation {
             }
         }
 
+        /** Forces the move of an ID that the quorum does not need. The request must still pass all other checks. */
+        private void forceMove() {
+            int id = anyId();
+            if (administration.working().stream().noneMatch(node -> node.id() == id)) {
+                administration.deliver(List.of(new Message(new AdminRequest(Verb.FORCE_MOVE, id, address(id)))));
+            }
+        }
+
+        private int anyId() {
+            return draws.nextInt(3) == 0 ? cluster.any(newIds) : cluster.any(nodes).id();
+        }
+
         private Message generate() {
-            Verb verb = cluster.any(List.of(Verb.values()));
-            int id = draws.nextInt(3) == 0 ? cluster.any(newIds) : cluster.any(nodes).id();
+            Verb verb = cluster.any(VERBS);
+            int id = anyId();
             Optional<Server> member = administration.member(id);
             if (verb == Verb.REMOVE && member.isPresent() && draws.nextInt(4) > 0) {
                 return administration.conditionalRemoval(member.get());
             }
-            return new Message(new AdminRequest(verb, id, verb == Verb.ADD || verb == Verb.ADD_LEARNER ? address(id) : ""));
+            return new Message(new AdminRequest(verb, id, verb.hasAddress() ? address(id) : ""));
         }
 
         /** Returns an address of a simulated machine, or a typing error in such an address. */
@@ -160,7 +179,7 @@ final class CarelessOperator implements Situation {
                 if (!listed.equals(intended)) {
                     administration.deliver(List.of(new Message(intended == null
                             ? new AdminRequest(Verb.REMOVE, id, "")
-                            : new AdminRequest(Verb.ADD, id, intended.address()))));
+                            : new AdminRequest(Verb.MOVE, id, intended.address()))));
                 }
             });
             return administration.listed().equals(MemberList.intended(cluster));

@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.production;
 
+import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
 import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import java.util.List;
@@ -9,7 +10,9 @@ final class Migration implements Situation {
     private enum Method {
         ADD_THEN_REMOVE,
         REMOVE_THEN_ADD,
-        MOVE
+        MOVE,
+        /** Each node moves while another node is down. */
+        FORCED_MOVE
     }
 
     private enum Restart {
@@ -48,14 +51,15 @@ final class Migration implements Situation {
             cluster.members.forEach(cluster::kill);
             cluster.members.forEach(node -> cluster.start(node, Membership.VOTER));
         }
-        if (restart == Restart.WITH_REMOVED_NODE && method != Method.MOVE) {
+        boolean hasMoved = cluster.members.equals(original);
+        if (restart == Restart.WITH_REMOVED_NODE && !hasMoved) {
             Server removed = original.get(cluster.draws.nextInt(original.size()));
             cluster.start(removed, Membership.IMPOSTOR);
             Impostor.checkAndStop(cluster, removed, "which was removed");
             cluster.reached(Condition.REMOVED_NODE_RESTARTED, true);
         }
         ServiceLevel.whenHealthy(cluster);
-        cluster.reached(method == Method.MOVE ? Condition.ALL_MEMBERS_MOVED : Condition.ALL_MEMBERS_REPLACED, true);
+        cluster.reached(hasMoved ? Condition.ALL_MEMBERS_MOVED : Condition.ALL_MEMBERS_REPLACED, true);
     }
 
     private void migrate(Deployment cluster, Server node) {
@@ -69,6 +73,13 @@ final class Migration implements Situation {
                 cluster.recipes.grow();
             }
             case MOVE -> cluster.recipes.move(node);
+            case FORCED_MOVE -> {
+                Server down = cluster.any(cluster.others(node));
+                cluster.stop(down);
+                cluster.recipes.forceMove(node);
+                cluster.write("moved", Bytes.utf8("written"));
+                cluster.start(down, Membership.VOTER);
+            }
         }
     }
 }

@@ -151,7 +151,7 @@ public record ProductionScenario(String text) implements PlanSource {
                         .limit(3)
                         .toList();
             case WRONG_DIRECTORY -> List.of(Kind.WRONG_DIRECTORY.generate("", draws));
-            case MIGRATE -> List.of(Kind.MIGRATE.generate(migration(draws), draws));
+            case MIGRATE -> List.of(Kind.MIGRATE.generate("", draws));
             case RESTORE -> restores(draws);
             case CARELESS, SECOND_CARELESS -> List.of(Kind.CARELESS.generate("", draws));
             case OUTAGE -> List.of(Kind.OUTAGE.generate("problem=cut-off", draws), Kind.OUTAGE.generate("", draws));
@@ -180,10 +180,7 @@ public record ProductionScenario(String text) implements PlanSource {
         return text.equals(REPLICA_NAME) && draws.nextBoolean() ? "by=abdication" : "";
     }
 
-    /** Replica has no recipe for moving a member. */
-    private String migration(Draws draws) {
-        return text.equals(STORE_NAME) ? "" : draws.nextBoolean() ? "by=add-then-remove" : "by=remove-then-add";
-    }
+    
 
     /** Returns short faults of the ordinary kinds. Some aim at the leader, whose pending requests are the hardest to get right. */
     private static List<TimedFault> burst(ProductionSettings settings, Draws draws) {

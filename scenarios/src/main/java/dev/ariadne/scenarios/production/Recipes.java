@@ -85,12 +85,12 @@ final class Recipes {
                 listed.stream().map(this::address).anyMatch(List.of(founderAddresses.split(","))::contains);
         listed.add(node);
         configure(node, reachesMember && cluster.draws.nextBoolean() ? founderAddresses : addresses(listed));
-        register(node);
+        register(node, Step.add(id, address(node)));
     }
 
-    private void register(Server node) {
+    private void register(Server node, Step step) {
         cluster.record("registers node " + node.id() + " at " + address(node));
-        cluster.perform(Step.add(node.id(), address(node)));
+        cluster.perform(step);
         cluster.counts.add(Count.MEMBERSHIP_CHANGES, 1);
     }
 
@@ -119,8 +119,23 @@ final class Recipes {
     /** Stops a node, registers a new address for it, and starts it there with its list of members unchanged. */
     void move(Server node) {
         cluster.stop(node);
+        register(node, Step.move(node.id(), nextAddress(node)));
+        startAtNewAddress(node);
+    }
+
+    /** Moves a node that the majority needs: registers its new address by force while it runs, and then restarts it there. */
+    void forceMove(Server node) {
+        register(node, Step.forceMove(node.id(), nextAddress(node)));
+        cluster.stop(node);
+        startAtNewAddress(node);
+    }
+
+    private String nextAddress(Server node) {
         ports.put(node, ports.getOrDefault(node, NodeServers.PEER_PORT) + 1);
-        register(node);
+        return address(node);
+    }
+
+    private void startAtNewAddress(Server node) {
         node.machine().environment("ARIADNE_LISTEN", address(node));
         cluster.start(node, Membership.VOTER);
     }

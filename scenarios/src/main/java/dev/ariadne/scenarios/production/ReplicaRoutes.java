@@ -128,7 +128,7 @@ final class ReplicaRoutes {
     }
 
     private HttpMessage members(String method, List<String> path, String query, HttpMessage request) {
-        if (method.equals("GET")) {
+        if (path.size() == 1) {
             return text(
                     200,
                     replica.members().join().stream()
@@ -136,11 +136,16 @@ final class ReplicaRoutes {
                             .collect(Collectors.joining(",", "{\"members\":[", "]}")));
         }
         int id = Integer.parseInt(path.get(1));
+        String tag = request.header("if-match");
         String address = request.body().toUtf8();
         try {
             switch (path.size() > 2 ? path.get(2) : method) {
-                case "PUT" -> (query.equals("learner") ? replica.addLearner(id, address) : replica.addVoter(id, address)).join();
-                case "DELETE" -> replica.removeMember(id).join();
+                case "GET" -> {
+                    return member(replica.incarnation(id).join());
+                }
+                case "PUT", "add" -> (query.equals("learner") ? replica.addLearner(id, address) : replica.addVoter(id, address)).join();
+                case "move" -> (query.equals("force") ? replica.forceMoveMember(id, address) : replica.moveMember(id, address)).join();
+                case "DELETE" -> (tag.isEmpty() ? replica.removeMember(id) : replica.removeMember(id, Long.parseLong(tag))).join();
                 case "lead" -> replica.transferLeadership(id).join();
                 default -> {
                     return promote(id);
@@ -150,6 +155,10 @@ final class ReplicaRoutes {
             return text(400, String.valueOf(e.getMessage()));
         }
         return text(204, "");
+    }
+
+    private static HttpMessage member(long incarnation) {
+        return incarnation == -1 ? text(404, "") : new HttpMessage("HTTP/1.1 200 -\r\nETag: " + incarnation + "\r\n", Bytes.EMPTY);
     }
 
     private HttpMessage promote(int id) {

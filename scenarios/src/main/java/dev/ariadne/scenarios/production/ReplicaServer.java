@@ -38,7 +38,7 @@ public final class ReplicaServer {
         }
     }
 
-    /** @param args the command, the source, and the options for the members, the ID, the directory and the name, in that order */
+    /** @param args the command, the source, and the options for the members, the ID, the directory, the name and the last token, in that order */
     private static void restore(String[] args) throws IOException {
         Path backup = Path.of(args[1]);
         if (Files.isDirectory(backup)) {
@@ -50,7 +50,8 @@ public final class ReplicaServer {
                 Path.of(value(args[4])),
                 Integer.parseInt(value(args[3])),
                 List.of(value(args[2]).split(",")),
-                value(args[5]));
+                value(args[5]),
+                Long.parseLong(value(args[6])));
     }
 
     private static String value(String option) {

@@ -84,15 +84,17 @@ final class Restore implements Situation {
         while (restored.size() < (founders == Founders.ONE ? 1 : old.size())) {
             restored.add(machines == Machines.SAME ? old.get(restored.size()) : cluster.newMachine());
         }
+        // Without this argument, the tokens exceed only those of the source's cluster.
+        long after = source == Source.EARLIER && cluster.draws.nextBoolean() ? token : 0;
         for (Server node : restored) {
-            restore(cluster, node, restored, saved);
+            restore(cluster, node, restored, saved, after);
         }
         cluster.recipes.found(restored);
         cluster.counts.add(Count.CLUSTERS_REPLACED, 1);
         cluster.recipes.grow();
         ServiceLevel.whenHealthy(cluster);
         cluster.load.readBack(saved.keys);
-        cluster.identifiers.checkOldClients(saved.token);
+        cluster.identifiers.checkOldClients(Math.max(saved.token, after));
         cluster.reached(Condition.BACKUP_RESTORED, source == Source.BACKUP);
         cluster.reached(Condition.MAJORITY_LOST, source == Source.SURVIVOR);
         cluster.reached(Condition.RESTORED_TWICE, source == Source.EARLIER);
@@ -118,7 +120,7 @@ final class Restore implements Situation {
         return new DirectoryCopy(Map.<String, Bytes>of(BACKUP, response.body()));
     }
 
-    private static void restore(Deployment cluster, Server node, List<Server> restored, Saved saved) {
+    private static void restore(Deployment cluster, Server node, List<Server> restored, Saved saved, long after) {
         node.machine().delete("/restore");
         saved.files.writeTo(node, COPY);
         node.replaceDirectory(1 + restored.indexOf(node));
@@ -130,6 +132,7 @@ final class Restore implements Situation {
                 "--id=" + node.id(),
                 "--data=" + node.directory(),
                 "--name=restore-" + cluster.backups.size(),
+                "--after=" + after,
                 "--sessions=" + cluster.settings.sessions());
     }
 }

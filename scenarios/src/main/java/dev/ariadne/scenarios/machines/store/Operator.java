@@ -23,6 +23,14 @@ public final class Operator {
             return change("PUT", path(id), address);
         }
 
+        public static Step move(int id, String address) {
+            return change("POST", path(id) + "/move", address);
+        }
+
+        public static Step forceMove(int id, String address) {
+            return change("POST", path(id) + "/move?force", address);
+        }
+
         public static Step remove(int id) {
             return change("DELETE", path(id), "");
         }
