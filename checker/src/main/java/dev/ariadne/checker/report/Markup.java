@@ -1,5 +1,6 @@
 package dev.ariadne.checker.report;
 
+import com.google.common.html.HtmlEscapers;
 import com.google.common.io.Resources;
 import dev.ariadne.checker.edn.JsonWriter;
 import java.io.IOException;
@@ -17,30 +18,15 @@ final class Markup {
     /** Escapes text for element content or a quoted attribute. Characters that XML forbids become Unicode escapes. */
     static String escape(String text) {
         StringBuilder out = new StringBuilder();
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '<' -> out.append("&lt;");
-                case '>' -> out.append("&gt;");
-                case '&' -> out.append("&amp;");
-                case '"' -> out.append("&quot;");
-                case '\'' -> out.append("&#39;");
-                default -> {
-                    boolean belongs = (c >= ' ' && c < 0x7f) || (c > 0x9f && c < 0xfffe);
-                    boolean pair = Character.isHighSurrogate(c)
-                            && i + 1 < text.length()
-                            && Character.isLowSurrogate(text.charAt(i + 1));
-                    if (pair) {
-                        out.append(c).append(text.charAt(++i));
-                    } else if (belongs && !Character.isSurrogate(c)) {
-                        out.append(c);
-                    } else {
-                        out.append(String.format("\\u%04x", (int) c));
-                    }
-                }
-            }
-        }
+        HtmlEscapers.htmlEscaper()
+                .escape(text)
+                .codePoints()
+                .forEach(c -> out.append(isPrintable(c) ? Character.toString(c) : String.format("\\u%04x", c)));
         return out.toString();
+    }
+
+    private static boolean isPrintable(int c) {
+        return !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE && c != 0xfffe && c != 0xffff;
     }
 
     /** Returns a value as JSON in ASCII without {@code <}, {@code >} or {@code &}, so it is safe inside a script element. */

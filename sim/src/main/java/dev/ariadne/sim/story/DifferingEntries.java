@@ -2,7 +2,7 @@ package dev.ariadne.sim.story;
 
 import dev.ariadne.sim.story.TimelineEntry.ActivityKey;
 import dev.ariadne.sim.story.TimelineEntry.EventKey;
-import dev.ariadne.sim.story.TimelineEntry.Key;
+import dev.ariadne.sim.story.TimelineEntry.EntryKey;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.Arrays;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Runs with machines are compared by their programs' activities, regardless of time, because the simulator's events differ as soon as a
  * packet is delayed.
  */
-record DifferingEntries(@Nullable Key first, @Nullable Key second) {
+record DifferingEntries(@Nullable EntryKey first, @Nullable EntryKey second) {
     static final DifferingEntries NONE = new DifferingEntries(null, null);
 
     static DifferingEntries of(Chronicle one, Chronicle other) {
@@ -48,7 +48,7 @@ record DifferingEntries(@Nullable Key first, @Nullable Key second) {
                 && one.origin().line().equals(other.origin().line());
     }
 
-    private static @Nullable Key keyAt(List<Activity> activities, int index) {
+    private static @Nullable EntryKey keyAt(List<Activity> activities, int index) {
         return index < activities.size() ? new ActivityKey(activities.get(index).number()) : null;
     }
 }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.html.HtmlEscapers;
 import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.cause.SideBySide;
@@ -303,7 +304,7 @@ public final class Page {
     }
 
     static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        return HtmlEscapers.htmlEscaper().escape(text);
     }
 
     private static String resource(String name) {

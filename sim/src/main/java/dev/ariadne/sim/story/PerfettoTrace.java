@@ -2,7 +2,7 @@ package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.story.TimelineEntry.ActivityKey;
-import dev.ariadne.sim.story.TimelineEntry.Key;
+import dev.ariadne.sim.story.TimelineEntry.EntryKey;
 import dev.ariadne.sim.story.TimelineEntry.OfEvent;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.world.Activity;
@@ -111,8 +111,8 @@ public final class PerfettoTrace {
 
     private void addEntries() {
         // A flow has one end, so it leads to the first read of a message that is read in parts.
-        Map<Key, Key> arrivals = new LinkedHashMap<>();
-        Map<Key, TimelineEntry> sends = new LinkedHashMap<>();
+        Map<EntryKey, EntryKey> arrivals = new LinkedHashMap<>();
+        Map<EntryKey, TimelineEntry> sends = new LinkedHashMap<>();
         for (TimelineEntry entry : entries) {
             TimelineEntry send = entry.isArrival() ? sends.get(entry.cause()) : null;
             if (send != null && send.subject() == entry.subject() && send.object() == entry.object()) {
@@ -139,7 +139,7 @@ public final class PerfettoTrace {
                 arguments.put("source", source);
             }
             slice.put("args", arguments);
-            Key cause = entry.cause();
+            EntryKey cause = entry.cause();
             if (arrivals.containsKey(entry.key())) {
                 slice.putAll(ImmutableMap.of("bind_id", flowId(entry.key()), "flow_out", true));
             } else if (cause != null && entry.key().equals(arrivals.get(cause))) {
@@ -150,7 +150,7 @@ public final class PerfettoTrace {
     }
 
     /** The flows of events and of activities share one range of IDs, so they count from its opposite ends. */
-    private static String flowId(Key key) {
+    private static String flowId(EntryKey key) {
         return "0x" + Integer.toHexString(key instanceof ActivityKey ? -key.number() : key.number());
     }
 

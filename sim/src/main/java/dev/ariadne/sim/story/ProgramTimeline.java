@@ -7,7 +7,7 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.story.TimelineEntry.ActivityKey;
 import dev.ariadne.sim.story.TimelineEntry.EventKey;
-import dev.ariadne.sim.story.TimelineEntry.Key;
+import dev.ariadne.sim.story.TimelineEntry.EntryKey;
 import dev.ariadne.sim.story.TimelineEntry.OfActivity;
 import dev.ariadne.sim.story.TimelineEntry.OfEvent;
 import dev.ariadne.sim.text.Abbreviation;
@@ -59,17 +59,17 @@ final class ProgramTimeline {
     }
 
     /** See {@link Timeline#of}. */
-    static Timeline of(Chronicle chronicle, List<Activity> reported, String title, @Nullable Key keptKey) {
+    static Timeline of(Chronicle chronicle, List<Activity> reported, String title, @Nullable EntryKey keptKey) {
         ProgramTimeline timeline = new ProgramTimeline(chronicle);
         List<Activity> key = timeline.keyActivities(reported);
-        Set<Key> kept = new LinkedHashSet<>(Stream.ofNullable(keptKey).toList());
+        Set<EntryKey> kept = new LinkedHashSet<>(Stream.ofNullable(keptKey).toList());
         key.forEach(activity -> kept.add(keyOf(activity)));
         List<Activity> shown = Timeline.limit(chronicle.activities(), activity -> kept.contains(keyOf(activity)));
         return timeline.build(shown, key, keptKey, title);
     }
 
     /** Returns the timeline of a run that is shown for comparison. It has only the activities around the first one that differs. */
-    static Timeline around(Chronicle chronicle, @Nullable Key differenceKey, String title) {
+    static Timeline around(Chronicle chronicle, @Nullable EntryKey differenceKey, String title) {
         List<Activity> all = chronicle.activities();
         int centre = differenceKey instanceof ActivityKey activity ? activity.number() - 1 : all.size();
         int from = Math.max(0, Math.min(centre - COMPARED_MAX / 2, all.size() - COMPARED_MAX));
@@ -77,13 +77,13 @@ final class ProgramTimeline {
         return new ProgramTimeline(chronicle).build(shown, List.of(), differenceKey, title);
     }
 
-    private Timeline build(List<Activity> activities, List<Activity> keyActivities, @Nullable Key keptKey, String title) {
+    private Timeline build(List<Activity> activities, List<Activity> keyActivities, @Nullable EntryKey keptKey, String title) {
         Sentences sentences = new Sentences(chronicle::nameOf);
         List<TimelineEntry> entries = new ArrayList<>();
-        Set<Key> keys = new LinkedHashSet<>();
+        Set<EntryKey> keys = new LinkedHashSet<>();
         keyActivities.forEach(activity -> keys.add(keyOf(activity)));
         for (Activity activity : activities) {
-            Key key = keyOf(activity);
+            EntryKey key = keyOf(activity);
             // A normal exit needs no entry, because the machine's lane already shows it.
             if (!activity.isNormalExit() || keys.contains(key) || key.equals(keptKey)) {
                 entries.add(entry(activity));
@@ -100,7 +100,7 @@ final class ProgramTimeline {
                     });
         }
         entries.sort(Comparator.comparingLong(TimelineEntry::time).thenComparingInt(ProgramTimeline::rank));
-        Map<Key, List<Key>> steps = new LinkedHashMap<>();
+        Map<EntryKey, List<EntryKey>> steps = new LinkedHashMap<>();
         entries.stream()
                 .filter(entry -> keys.contains(entry.key()))
                 .forEach(entry ->
@@ -108,7 +108,7 @@ final class ProgramTimeline {
         return new Timeline(entries, steps);
     }
 
-    private static Key keyOf(Activity activity) {
+    private static EntryKey keyOf(Activity activity) {
         return new ActivityKey(activity.number());
     }
 
@@ -192,7 +192,7 @@ final class ProgramTimeline {
         if (crash != null) {
             return new OfActivity(activity, null, crash.time(), "interrupted: " + text);
         }
-        Key cause = activity.kind() == Activity.Kind.RECEIVE ? sendOf(activity) : null;
+        EntryKey cause = activity.kind() == Activity.Kind.RECEIVE ? sendOf(activity) : null;
         TimelineEntry entry = new OfActivity(activity, cause, activity.time(), text);
         if (entry.isSend()) {
             sent.computeIfAbsent(new Sender(activity.machine(), activity.peer(), activity.id()), any -> new TreeMap<>())
@@ -202,7 +202,7 @@ final class ProgramTimeline {
     }
 
     /** Returns the activity that sent the first of the received bytes, or null if the timeline does not show it. */
-    private @Nullable Key sendOf(Activity received) {
+    private @Nullable EntryKey sendOf(Activity received) {
         TreeMap<Long, Activity> stream = sent.get(new Sender(received.peer(), received.machine(), received.id()));
         Map.Entry<Long, Activity> send = stream == null ? null : stream.floorEntry(received.position());
         return send == null ? null : keyOf(send.getValue());

@@ -2,8 +2,10 @@ package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.story.TimelineEntry.EventKey;
-import dev.ariadne.sim.story.TimelineEntry.Key;
+import dev.ariadne.sim.story.TimelineEntry.EntryKey;
+import dev.ariadne.sim.story.TimelineEntry.OfEvent;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.EventKind;
@@ -26,7 +28,7 @@ final class RunData {
     private final boolean hasPrograms;
 
     /** The index of each entry, by its key. */
-    private final Map<Key, Integer> indexes = new LinkedHashMap<>();
+    private final Map<EntryKey, Integer> indexes = new LinkedHashMap<>();
 
     private final Map<Long, Integer> lanes = new LinkedHashMap<>();
     private final Map<String, Integer> kinds = new LinkedHashMap<>();
@@ -54,7 +56,7 @@ final class RunData {
     }
 
     /** @param difference the key of the first entry in which another run differs, or null */
-    Map<String, Object> json(@Nullable Key difference) {
+    Map<String, Object> json(@Nullable EntryKey difference) {
         List<TimelineEntry> entries = timeline.entries();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("programs", hasPrograms);
@@ -71,8 +73,11 @@ final class RunData {
         json.put("c", column(entry -> index(entry.cause()) + 1));
         json.put("x", column(entry -> number(texts, entry.text())));
         json.put("f", hasPrograms ? column(entry -> number(texts, entry.source())) : List.of());
+        json.put("l", hasPrograms ? column(entry -> number(texts, entry.origin().line())) : List.of());
         json.put("kinds", List.copyOf(kinds.keySet()));
         json.put("texts", List.copyOf(texts.keySet()));
+        json.put("incarnations", valuesOf(EventKind.START, start -> start.lifecycle().incarnation()));
+        json.put("faultLabels", valuesOf(EventKind.NEMESIS, this::describeFault));
         json.put("faults", faults());
         json.put("replication", Replication.json(chronicle, lanes));
         json.put("slice", timeline.steps().keySet().stream().map(this::index).toList());
@@ -92,8 +97,25 @@ final class RunData {
         return timeline.entries().stream().map(value).toList();
     }
 
+    /** Returns a value for each shown event of one kind, by the position of its entry. */
+    private Map<Integer, Object> valuesOf(EventKind kind, Function<Event, Object> value) {
+        Map<Integer, Object> values = new LinkedHashMap<>();
+        for (TimelineEntry entry : timeline.entries()) {
+            if (entry instanceof OfEvent shown && shown.event().is(kind)) {
+                values.put(index(shown.key()), value.apply(shown.event()));
+            }
+        }
+        return values;
+    }
+
+    private String describeFault(Event event) {
+        return hasPrograms
+                ? ProgramTimeline.describeFault(event, chronicle)
+                : FaultDescription.of(event, fault -> FaultDescription.of(fault, chronicle::nameOf));
+    }
+
     /** Returns the position of an entry in the columns, or -1 if it is not shown. */
-    int index(@Nullable Key key) {
+    int index(@Nullable EntryKey key) {
         return indexes.getOrDefault(key, -1);
     }
 

@@ -3,7 +3,7 @@ package dev.ariadne.sim.story;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.story.TimelineEntry.EventKey;
-import dev.ariadne.sim.story.TimelineEntry.Key;
+import dev.ariadne.sim.story.TimelineEntry.EntryKey;
 import dev.ariadne.sim.story.TimelineEntry.OfEvent;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param entries in the order in which they were recorded
  * @param steps the keys of the entries that explain the failure, in order of time; each key maps to the keys of the steps that caused it
  */
-record Timeline(List<TimelineEntry> entries, Map<Key, List<Key>> steps) {
+record Timeline(List<TimelineEntry> entries, Map<EntryKey, List<EntryKey>> steps) {
     static final int STEPS_MAX = 30;
 
     /** The number of entries that a browser can render without noticeable delay. */
@@ -36,7 +36,7 @@ record Timeline(List<TimelineEntry> entries, Map<Key, List<Key>> steps) {
      * @param title describes the violation of a run with machines
      * @param keptKey the key of an entry that must not be omitted, or null
      */
-    static Timeline of(Chronicle chronicle, List<Activity> reported, String title, @Nullable Key keptKey) {
+    static Timeline of(Chronicle chronicle, List<Activity> reported, String title, @Nullable EntryKey keptKey) {
         return chronicle.activities().isEmpty()
                 ? ofEvents(chronicle)
                 : ProgramTimeline.of(chronicle, reported, title, keptKey);
@@ -44,13 +44,13 @@ record Timeline(List<TimelineEntry> entries, Map<Key, List<Key>> steps) {
 
     /** Returns a timeline of the simulator's own events. A run without machines has no other entries. */
     private static Timeline ofEvents(Chronicle chronicle) {
-        Map<Key, List<Key>> steps = new LinkedHashMap<>();
+        Map<EntryKey, List<EntryKey>> steps = new LinkedHashMap<>();
         chronicle.violation().ifPresent(end -> {
             Slice slice = Slice.of(chronicle.events(), end, STEPS_MAX);
             Map<Integer, List<Integer>> causes = slice.causes();
             for (Event event : slice.events()) {
                 List<Integer> numbers = causes.getOrDefault(event.number(), List.of());
-                steps.put(new EventKey(event.number()), numbers.stream().<Key>map(EventKey::new).toList());
+                steps.put(new EventKey(event.number()), numbers.stream().<EntryKey>map(EventKey::new).toList());
             }
         });
         Predicate<Event> isStep = event -> steps.containsKey(new EventKey(event.number()));

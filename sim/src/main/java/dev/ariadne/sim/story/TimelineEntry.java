@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
 /** An event of the simulator or an activity of a program, as a page or a Perfetto trace shows it. */
 sealed interface TimelineEntry {
     /** Identifies an entry within its run. Events and activities are numbered separately. */
-    sealed interface Key {
+    sealed interface EntryKey {
         int number();
     }
 
     /** Identifies an event by its number. */
-    record EventKey(int number) implements Key {}
+    record EventKey(int number) implements EntryKey {}
 
     /** Identifies an activity by its number. */
-    record ActivityKey(int number) implements Key {}
+    record ActivityKey(int number) implements EntryKey {}
 
-    Key key();
+    EntryKey key();
 
     /** Returns the key of the entry that caused this one, or null if no entry did. */
     @Nullable
-    Key cause();
+    EntryKey cause();
 
     long time();
 
@@ -61,12 +61,12 @@ sealed interface TimelineEntry {
     /** Shows an event of the simulator. */
     record OfEvent(Event event, String text) implements TimelineEntry {
         @Override
-        public Key key() {
+        public EntryKey key() {
             return new EventKey(event.number());
         }
 
         @Override
-        public @Nullable Key cause() {
+        public @Nullable EntryKey cause() {
             return event.cause() == 0 ? null : new EventKey(event.cause());
         }
 
@@ -112,9 +112,9 @@ sealed interface TimelineEntry {
      * @param cause the activity that sent the received data, or null
      * @param time the activity's own time, or the time of the crash that interrupted it
      */
-    record OfActivity(Activity activity, @Nullable Key cause, long time, String text) implements TimelineEntry {
+    record OfActivity(Activity activity, @Nullable EntryKey cause, long time, String text) implements TimelineEntry {
         @Override
-        public Key key() {
+        public EntryKey key() {
             return new ActivityKey(activity.number());
         }
 

@@ -76,7 +76,7 @@ public record Activity(
         LOST_DATA(Category.FILE, "lost unsynced data of"),
         /** A power loss discarded data of a file, and left that file empty. */
         LEFT_EMPTY(Category.FILE, "left empty"),
-        /** A power loss undid a change of a directory entry. The text is {@link #MISSING}, {@link #REVERTED} or {@link #REAPPEARED}. */
+        /** A power loss undid a change of a directory entry. The text is {@link Activity#MISSING}, {@link Activity#REVERTED} or {@link Activity#REAPPEARED}. */
         LOST_NAME(Category.FILE, "lost an unsynced directory update, so"),
         /** The process ended while one of its own buffers still held unwritten data for a file. The origin is where the buffer was created. */
         LOST_BUFFER(Category.FILE, "lost buffered data of"),

@@ -66,7 +66,7 @@ class Run {
   }
   source(i) { return this.programs ? this.texts[this.f[i]] : ''; }
   /** Returns the file and line of an event, without its thread and callers. */
-  line(i) { return /^(?!thread ")[^,\n]*|/.exec(this.source(i))[0]; }
+  line(i) { return this.programs ? this.texts[this.l[i]] : ''; }
   kind(i) { return this.kinds[this.k[i]]; }
   text(i) { return this.texts[this.x[i]]; }
   who(i) {
@@ -89,7 +89,7 @@ class Run {
       const kind = this.kind(i), text = this.text(i), lane = this.lanes[this.s[i]];
       const life = lives.get(this.s[i]) || 1;
       if (kind === 'start') {
-        lives.set(this.s[i], Number((/incarnation (\d+)/.exec(text) || [0, 1])[1]));
+        lives.set(this.s[i], this.incarnations[i]);
         set(i, 'member', 'up' + restarts(lives.get(this.s[i])));
       } else if (['crash', 'halt', 'fail', 'boot-fail'].includes(kind)) {
         set(i, 'down', this.programs && kind === 'halt' ? 'ended' : 'down');
@@ -343,7 +343,7 @@ class Chart {
   /** Adds texts in order of importance. A text is shortened or omitted where it would cover an earlier one. */
   drawLabels(colour) {
     const run = this.run, labels = this.labels;
-    const texts = i => [run.text(i).replace(/^FAULT /, ''), run.line(i)];
+    const texts = i => [run.faultLabels[i] || run.text(i), run.line(i)];
     for (const lane of run.lanes) labels.add([lane.name], 4, lane.y - 10, {colour: colour.ink, isBold: true});
     for (const i of run.difference < 0 || run.sliceAt.has(run.difference) || !isComparing() ? run.slice : [...run.slice, run.difference]) {
       const x = this.x(this.place(i)), ink = i === run.violation ? colour.bad : colour.ink;
