@@ -181,8 +181,10 @@ public final class VoterChanges<T> {
 
     /** Whether a member has moved so recently that the responses to the roll calls may be outdated. */
     private boolean hasRecentMove() {
-        if (!addresses.equals(node.addresses()) && !withNewAddress(addresses, node.addresses()).isEmpty()) {
-            movedTick = ticks + MOVE_TICKS;
+        for (NodeId member : withNewAddress(addresses, node.addresses())) {
+            // The followers switch to the leader's new address only when they have applied the change.
+            long delay = member.equals(node.id()) ? node.electionTicks() : 0;
+            movedTick = Math.max(movedTick, ticks + delay + MOVE_TICKS);
         }
         addresses = node.addresses();
         return ticks < movedTick;

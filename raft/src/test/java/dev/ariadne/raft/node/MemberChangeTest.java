@@ -53,6 +53,14 @@ class MemberChangeTest implements VoterChanges.Owner<Change> {
     }
 
     @Test
+    void change_after_a_move_of_the_leader_waits_for_slow_followers() {
+        request(new Move(leader.id, "typo"));
+        request(new Move(THREE, "another typo"));
+        tick(8);
+        assertThat(outcomes).containsExactly("proposed");
+    }
+
+    @Test
     void voter_that_responds_but_cannot_write_does_not_count() {
         cluster.replica(3).disk.withRoomFor(0);
         leader.propose("x");
