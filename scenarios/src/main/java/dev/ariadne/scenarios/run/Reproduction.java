@@ -57,7 +57,7 @@ public final class Reproduction {
                 .filter(knob -> !knob.getValue().equals(usual.get(knob.getKey())))
                 .map(knob -> knob.getKey() + "=" + knob.getValue())
                 .collect(Collectors.joining(" "));
-        String faults = Objects.requireNonNull(run.sim()).nemesis().effects().entrySet().stream()
+        String faults = run.asEnded().sim().nemesis().effects().entrySet().stream()
                 .map(fault -> fault.getValue().planned() + " " + fault.getKey())
                 .collect(Collectors.joining(", "));
         return "generated: " + (knobs.isEmpty() ? "default settings" : knobs) + "; faults: "

@@ -1,5 +1,7 @@
 package dev.ariadne.scenarios.run;
 
+import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.run.Plans;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.oracle.FeatureCounts;
 import dev.ariadne.sim.nemesis.Branch;
@@ -56,12 +58,12 @@ final class CorpusConditions {
         }
 
         @Override
-        protected RunResult play(Branch branch, Trace trace) {
+        protected Ended play(Branch branch, Trace trace) {
             if (!(branch instanceof Branch.Fresh)) {
                 return runner.play(branch, trace);
             }
             FeatureCounts features = new FeatureCounts();
-            RunResult run = features.record(() -> runner.play(branch, trace));
+            Ended run = features.record(() -> runner.play(branch, trace));
             features.hits().keySet().forEach(feature -> reached.add(feature.text()));
             Statistics totals = new Statistics();
             totals.add(run);
@@ -79,13 +81,13 @@ final class CorpusConditions {
         }
 
         @Override
-        public boolean hasCompletePlans() {
-            return runner.hasCompletePlans();
-        }
+        public Plans plans() {
+return runner.plans();
+}
 
-        @Override
-        public List<Plan> simplifications(Plan plan) {
-            return runner.simplifications(plan);
+@Override
+public boolean isUsersTest() {
+return runner.isUsersTest();
         }
 
         @Override

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.run.RunResult.Failed;
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.util.concurrent.Futures;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.option.SimOption;
@@ -40,18 +42,14 @@ final class BatchReports {
 
     /** Returns whether a run needs a first report. Any thread may call this method. */
     boolean isNew(RunResult run) {
-        FailureKind kind = run.kind();
-        Sim sim = run.sim();
-        return kind != null
-                && sim != null
-                && sim.hasMachines()
+        return run instanceof Failed failed && failed.sim().hasMachines()
                 && !options.isCommandLine()
-                && !pending.containsKey(kind);
+                && !pending.containsKey(FailureKind.of(failed.failure()));
     }
 
     /** Receives each failed run in order, and selects the first of each kind for a first report. */
-    void add(RunResult failed, boolean isCostly, Deadline deadline) {
-        if (isNew(failed) && !runner.needsIsolation()) {
+    void add(RunResult run, boolean isCostly, Deadline deadline) {
+        if (run instanceof Failed failed && isNew(failed) && !runner.needsIsolation()) {
             pending.put(
                     Objects.requireNonNull(failed.kind()),
                     new Pending(failed, new FutureTask<>(() -> begin(failed, isCostly, deadline))));
@@ -73,7 +71,7 @@ final class BatchReports {
      * Writes a first report. If runs are costly, this method also finds the minimal faults and prints the report. A cheap test without a deadline needs
      * no first report, because its complete report follows soon.
      */
-    private Optional<FirstReport> begin(RunResult failed, boolean isCostly, Deadline deadline) {
+    private Optional<FirstReport> begin(Ended failed, boolean isCostly, Deadline deadline) {
         FirstReport report =
                 new FirstReport(runner, new Diagnoser(runner, shrinkBudget, options).ofFirstReport(), failed);
         String text = runner.withPurpose(Diagnoser.PURPOSE, () -> {
@@ -104,7 +102,7 @@ final class BatchReports {
             return diagnoser.ofBatch(failed, similar);
         }
         return (isTimed() ? diagnoser.withLoadedClasses() : diagnoser)
-                .resume(failed, first.shrunk(), first.traced().orElseThrow(), similar);
+                .resume(failed.asEnded(), first.shrunk(), first.traced().orElseThrow(), similar);
     }
 
     private boolean isTimed() {

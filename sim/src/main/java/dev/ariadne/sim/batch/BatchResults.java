@@ -1,5 +1,8 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.run.RunResult.Skipped;
+import dev.ariadne.sim.run.RunResult.Passed;
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Comparators;
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.harness.BatchReport;
@@ -47,10 +50,10 @@ public final class BatchResults {
     /** The sweep continues until it has tried all its faults, unless this many runs in a row repeat known failures and so can show nothing else. */
     private static final int STREAK_MAX = 10;
 
-    private static final Comparator<RunResult> SHORTEST_WITH_FAULTS = Comparator.comparing(
-                    (RunResult run) -> run.plan().faults().isEmpty())
+    private static final Comparator<Ended> SHORTEST_WITH_FAULTS = Comparator.comparing(
+                    (Ended run) -> run.plan().faults().isEmpty())
             .thenComparingLong(run ->
-                    Simulator.of(Objects.requireNonNull(run.sim())).schedule().passes());
+                    Simulator.of(run.sim()).schedule().passes());
 
     private final long firstSeed;
     private final List<Long> regressions;
@@ -83,7 +86,7 @@ public final class BatchResults {
 
     /** The run that checks determinism after a short warm-up. A run with faults takes precedence. */
     @Nullable
-    RunResult shortestCostlyRun;
+    Ended shortestCostlyRun;
 
     /** For each kind of failure that a random seed has found first, that seed. */
     final List<Long> firstFailedSeeds = new ArrayList<>();
@@ -155,7 +158,6 @@ public final class BatchResults {
     /** Adds a run, and returns its group if it failed. */
     @Nullable
     Group<RunResult> add(Branch branch, RunResult run) {
-        Sim sim = run.sim();
         FailureKind kind = run.kind();
         Group<RunResult> group = kind == null ? null : groups.add(kind, run, run.seed(), run.given() == null);
         if (kind != null) {
@@ -164,25 +166,26 @@ public final class BatchResults {
         if (group != null && group.size() == 1 && branch instanceof Branch.Fresh) {
             firstFailedSeeds.add(run.seed());
         }
-        tally.add(sim, run.failure());
         addRun(run);
-        if (sim == null) {
-            hasHung = true;
-            return group;
-        }
+if (!(run instanceof Ended ended)) {
+tally.add(null, run.failure());
+hasHung = true;
+return group;
+}
+Sim sim = ended.sim();
+tally.add(sim, run.failure());
         repeated = repeated == null && run.seed() == firstSeed && !(branch instanceof Branch.Swept) && !branch.isDense()
                 ? run
                 : repeated;
         if (hasShortWarmUp && branch instanceof Branch.Swept) {
             shortestCostlyRun =
-                    shortestCostlyRun == null ? run : Comparators.min(shortestCostlyRun, run, SHORTEST_WITH_FAULTS);
+                    shortestCostlyRun == null ? ended : Comparators.min(shortestCostlyRun, ended, SHORTEST_WITH_FAULTS);
         }
         suitsSweep |= SweepingStrategy.suits(sim);
         isStrict |= Simulator.of(sim).alarms().isStrict();
         hasConcurrentOwnCode |= Simulator.of(sim).schedule().hasConcurrentOwnCode();
-        RuntimeException assumption = run.assumption();
-        if (assumption != null) {
-            skipped.put(run.seed(), assumption);
+        if (run instanceof Skipped aborted) {
+skipped.put(run.seed(), aborted.assumption());
             skippedRuns++;
         } else {
             coverage.add(sim, branch.generatesFaults() || branch instanceof Branch.Swept);
@@ -203,7 +206,7 @@ public final class BatchResults {
             seedsSinceNew = 0;
             eventsSinceNew = 0;
         }
-        eventsSinceNew += sim.world().steps() * run.eventCost();
+        eventsSinceNew += sim.world().steps() * ended.eventCost();
         return group;
     }
 
@@ -215,16 +218,14 @@ public final class BatchResults {
     /** Adds a dense run, and returns its group if it fails the test. Only such a run counts in the totals of the batch. */
     @Nullable
     Group<RunResult> addDenseRun(Branch branch, RunResult run) {
-        Sim sim = run.sim();
         denseRuns++;
-        stalls += sim == null ? 0 : DenseRuns.stallsOf(sim);
+        stalls += run instanceof Ended ended ? DenseRuns.stallsOf(ended.sim()) : 0;
         failedDenseRuns += run.failure() == null ? 0 : 1;
         if (run.failure() != null && isStrict) {
             return add(branch, run);
         } else if (run.failure() != null) {
             warnings.addFailure(run);
-        } else if (run.hasPassed()) {
-            addObservations(run, Objects.requireNonNull(sim));
+        } else if (run instanceof Passed passed) { addObservations(run, passed.sim());
         }
         return null;
     }
@@ -260,7 +261,7 @@ public final class BatchResults {
     private void addRun(RunResult run) {
         statistics.add(run);
         hashes.add(run.seed() + " " + run.trace().hashText());
-        sampled += run.given() == null && run.assumption() == null && !regressions.contains(run.seed()) ? 1 : 0;
+        sampled += run.given() == null && !(run instanceof Skipped) && !regressions.contains(run.seed()) ? 1 : 0;
     }
 
     /** Completes a batch whose first seed was to run last. If the batch ended early, that seed has passed only as the warm-up run. */

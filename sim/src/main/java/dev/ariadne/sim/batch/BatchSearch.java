@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.nemesis.Branch;
@@ -137,7 +138,7 @@ final class BatchSearch {
         progress.endsAfter(time.left());
         time.suspendLimit(true); // the first run always takes place
         BiPredicate<Branch, RunResult> listener = (branch, run) -> ended(branch, run, progress);
-        boolean isDense = !runner.hasCompletePlans() && options.isOn(SimOption.DENSE, true);
+        boolean isDense = runner.plans().support(SimOption.DENSE) && options.isOn(SimOption.DENSE, true);
         Strategy chosen = sweeping != null && isDense
                 ? new DenseRuns(sweeping, runner, options, seeds, listener, this::configure, this::hasTimeForDataRaces)
                 : strategy;
@@ -259,7 +260,7 @@ final class BatchSearch {
                 && hasTimeForDataRaces()
                 && selection.count() >= SEEDS_PER_DATA_RACE_RUN
                 && !choice.crashes
-                && !runner.hasCompletePlans()
+                && runner.plans().support(SimOption.DATA_RACES)
                 && options.get(SimOption.DATA_RACES).isEmpty();
     }
 
@@ -270,8 +271,7 @@ final class BatchSearch {
                 .map(Branch::ofDataRaces)
                 .toList();
         Search.of(runner, Strategy.of(runs), options.threads(), run -> {
-            if (sweeping != null && run.sim() != null) {
-                sweeping.observe(run);
+            if (sweeping != null && run instanceof Ended ended) { sweeping.observe(ended);
             }
             Group<RunResult> group = results.addDataRaceRun(run);
             if (group != null) {

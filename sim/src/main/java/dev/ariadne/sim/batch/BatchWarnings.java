@@ -62,7 +62,7 @@ final class BatchWarnings {
     }
 
     private String replay(Source source) {
-        if (runner.hasCompletePlans() || (source.kind == Kind.OTHER && source.run.plan() == null)) {
+        if (!runner.isUsersTest() || (source.kind == Kind.OTHER && source.run.plan() == null)) {
             return "";
         }
         ReplayLine command = source.run.command(runner);

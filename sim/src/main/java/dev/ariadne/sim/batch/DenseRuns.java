@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -103,21 +104,20 @@ final class DenseRuns implements Strategy {
     }
 
     private boolean denseRunEnded(Branch branch, RunResult run) {
-        Sim sim = run.sim();
-        if (sim == null) {
-            isAllowed = false;
-        } else {
-            Simulator.of(sim).alarms().newFinding().ifPresent(knob -> findings.put(knob, "true"));
-            sweep.observe(run);
-        }
+        if (run instanceof Ended ended) {
+Simulator.of(ended.sim()).alarms().newFinding().ifPresent(knob -> findings.put(knob, "true"));
+sweep.observe(ended);
+} else {
+isAllowed = false;
+}
         isOver = !listener.test(branch, run);
         return !isOver;
     }
 
     @Override
-    public void ended(Branch branch, RunResult run) {
+    public void ended(Branch branch, Ended run) {
         Sim sim = run.sim();
-        if (sim != null && Simulator.of(sim).alarms().hasWorkload()) {
+        if (Simulator.of(sim).alarms().hasWorkload()) {
             hasWorkload = true;
             isAllowed &= Simulator.of(sim).allowsDenseRuns();
             hasFaults |= SweepingStrategy.suits(sim);
@@ -145,8 +145,8 @@ final class DenseRuns implements Strategy {
     }
 
     /** Returns the remark for the report of a dense run. */
-    static Optional<Section> describe(RunResult failed) {
-        Sim sim = Objects.requireNonNull(failed.sim());
+    static Optional<Section> describe(Ended failed) {
+        Sim sim = failed.sim();
         return Simulator.of(sim).schedule().dense().map(dense -> {
             List<String> lines = new ArrayList<>(
                     List.of(

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.run.RunResult.Hung;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Conclusion;
@@ -117,9 +119,9 @@ public final class Diagnoser {
     private Diagnosis repeatAndDiagnose(RunResult inBatch, SimilarFailures similar) {
         // Other seeds ran beside this one and before it. The report must show the run that its replay command gives.
         RunResult alone =
-                inBatch.sim() == null || deadline.hasPassed() ? inBatch : runner.run(inBatch.seed(), inBatch.given());
+                inBatch instanceof Hung || deadline.hasPassed() ? inBatch : runner.run(inBatch.seed(), inBatch.given());
         if (alone.isSameRun(inBatch)
-                || alone.sim() == null
+                || alone instanceof Hung
                 || !alone.isSameRun(runner.run(inBatch.seed(), inBatch.given()))) {
             return ofRun(inBatch, similar); // also explains a run that differs every time
         }
@@ -160,14 +162,14 @@ public final class Diagnoser {
     private Diagnosis ofRun(RunResult failed, SimilarFailures similar) {
         String stem = stemOf(failed);
         if (failed.given() != null) {
-            runner.folder.write(stem + ".plan", PlanText.write(runner.planToSave(failed)));
+            runner.folder.write(stem + ".plan", PlanText.write(runner.plans().toSave(failed)));
         }
         Variants variants = newVariants();
         return withSimilar(diagnose(failed, null, stem, replayOf(failed), variants), failed, similar, variants);
     }
 
     /** Continues from the smallest run of a {@link FirstReport} and its traced repetition. */
-    Diagnosis resume(RunResult whole, Shrunk first, TracedRun traced, SimilarFailures similar) {
+    Diagnosis resume(Ended whole, Shrunk first, TracedRun traced, SimilarFailures similar) {
         return runner.withPurpose(PURPOSE, () -> {
             String stem = stemOf(whole);
             Variants variants = mayLoadClasses ? newVariants() : newVariants().withoutProbes();
@@ -183,7 +185,7 @@ public final class Diagnoser {
     private Diagnosis withSimilar(Diagnosis diagnosis, RunResult failed, SimilarFailures similar, Variants variants) {
         List<String> others = diagnosis
                 .reproduced()
-                .filter(shown -> !runner.hasCompletePlans())
+                .filter(shown -> runner.plans().allowExperiments())
                 .map(shown -> similar.describe(
                         runner, failed, shown.result(), shown.chronicle(), forShrinking(variants, 100)))
                 .orElse(List.of());
@@ -202,8 +204,8 @@ public final class Diagnoser {
 
     /** Describes a failed run as it is, without further runs or files. */
     public Diagnosis describe(TracedRun failed) {
-        RunResult run = failed.result();
-        Variants none = newVariants().share(0);
+        Ended run = failed.result().asEnded();
+Variants none = newVariants().share(0);
         return describe(run, Examined.of(Shrunk.not(run), runner.replay, failed, Optional.empty(), none), "");
     }
 
@@ -227,7 +229,7 @@ public final class Diagnoser {
     /** A replay is not shrunk, but its experiments get the usual budget, so that it reports the same cause as its batch. */
     private Variants newVariants() {
         // In a debugger, each further run would stop at the user's breakpoints again.
-        boolean isOptional = Jdwp.isLoaded() || runner.hasCompletePlans();
+        boolean isOptional = Jdwp.isLoaded() || !runner.plans().allowExperiments();
         return new Variants(
                 runner,
                 RunBudget.of(isOptional || shrinkBudget > 0 ? shrinkBudget : options.shrinkBudget(true), deadline));
@@ -239,9 +241,8 @@ public final class Diagnoser {
 
     /** @param replayed the failed run with its trace, or null if it had none */
     private Diagnosis diagnose(
-            RunResult whole, @Nullable TracedRun replayed, String stem, ReplayLine command, Variants variants) {
-        if (whole.sim() == null) {
-            return Diagnosis.of(whole, stem, command)
+            RunResult run, @Nullable TracedRun replayed, String stem, ReplayLine command, Variants variants) {
+        if (!(run instanceof Ended whole)) { return Diagnosis.of(run, stem, command)
                     .showing(replayed)
                     .withRemark(Section.remark("If the run only needs more time, raise -Dsim.hangSeconds,"
                             + " or hangSeconds in the test's annotation."));
@@ -269,7 +270,7 @@ public final class Diagnoser {
 
     private ReplayLine commandOf(Shrunk shrunk, RunResult whole, String stem, ReplayLine ofWhole) {
         boolean isSmaller = !shrunk.run().equals(whole);
-        if (runner.hasCompletePlans()
+        if (!runner.plans().support(SimOption.FAULTS)
                 || shrunk.source() == Shrunk.Source.SWEEP
                 || (isSmaller && whole.given() != null)) {
             return withPlan(stem);
@@ -287,10 +288,10 @@ public final class Diagnoser {
 
     /** Returns the run with only the thread switches that it needs, if the failure is a race. Otherwise returns the given run. */
     private Examined withFewerSwitches(Examined ofFaults, String stem, Variants variants) {
-        RunResult failed = ofFaults.traced().result();
-        Shrunk race = !runner.hasCompletePlans()
+        
+        Shrunk race = runner.plans().allowExperiments()
                         && (mayLoadClasses || !hasFaults(ofFaults.shrunk()))
-                        && failed.isSameRun(ofFaults.shrunk().run())
+                        && ofFaults.traced().result() instanceof Ended failed && failed.isSameRun(ofFaults.shrunk().run())
                 ? ScheduleShrinker.shrink(
                                 forShrinking(variants, SWITCHES_PERCENT), failed, ofFaults.isExplained(), isFlaky)
                         .orElse(null)
@@ -348,8 +349,8 @@ public final class Diagnoser {
         List<Section> remarks = new ArrayList<>();
         if (failsAgain) {
             examined.lastEvents().ifPresent(evidence::add);
-            adviceOnOutages(Objects.requireNonNull(shown.sim())).ifPresent(remarks::add);
-            DenseRuns.describe(shown).ifPresent(remarks::add);
+            adviceOnOutages(shown.asEnded().sim()).ifPresent(remarks::add);
+            DenseRuns.describe(shown.asEnded()).ifPresent(remarks::add);
             if (inevitabilityRuns > 0 && !isFirstReport && !deadline.hasPassed()) {
                 remarks.add(Section.remark(plotInevitability(traced).lines()));
             }
@@ -385,7 +386,7 @@ public final class Diagnoser {
                 .mapToLong(window -> window.space().timing().outage())
                 .max()
                 .orElse(Long.MAX_VALUE);
-        return !runner.hasCompletePlans() && history.longestOutage(sim.world().now()) > usual
+        return runner.isUsersTest() && history.longestOutage(sim.world().now()) > usual
                 ? Optional.of(Section.remark("This run has an outage of more than " + Quantities.duration(usual)
                         + ". If your system may assume a limit, declare it with Faults.lasting."))
                 : Optional.empty();

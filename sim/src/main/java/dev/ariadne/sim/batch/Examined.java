@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.run.RunResult.Failed;
 import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.cause.Investigation;
@@ -35,19 +36,17 @@ record Examined(Shrunk shrunk, ReplayLine replay, TracedRun traced, Optional<Inv
             Shrunk shrunk, ReplayLine replay, TracedRun traced, Optional<Cause> switches, Variants variants) {
         RunResult run = traced.result();
         SeedFailure failure = run.failure();
-        Sim sim = run.sim();
-        if (failure == null
-                || sim == null
-                || !sim.hasMachines()
+        if (failure == null || !(run instanceof Failed failed) || !failed.sim().hasMachines()
                 || isOfOracle(failure)
                 || FailureKind.isMisuse(failure)) {
             return new Examined(shrunk, replay, traced, Optional.empty());
         }
-        Investigation investigation = Investigation.begin(
+        Sim sim = failed.sim();
+Investigation investigation = Investigation.begin(
                 traced.chronicle(),
                 run.plan().upTo(run.violation().at()),
-                switches.or(() -> Races.find(traced.chronicle(), new RaceReversal(variants, run))),
-                variants.rerunsOf(run),
+                switches.or(() -> Races.find(traced.chronicle(), new RaceReversal(variants, failed))),
+                variants.rerunsOf(failed),
                 ProjectSources.ofCurrentModule());
         return new Examined(shrunk, replay, traced, Optional.of(investigation));
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.run.RunResult.Hung;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.cause.Cause;
@@ -48,7 +49,7 @@ final class FailureJson {
     /** @param report the text of the diagnosis */
     void add(Diagnosis diagnosis, String report, OutputFolder folder) {
         Map<String, @Nullable Object> described = new LinkedHashMap<>();
-        TracedRun shown = diagnosis.failed().sim() == null ? null : diagnosis.shown();
+        TracedRun shown = diagnosis.failed() instanceof Hung ? null : diagnosis.shown();
         ReplayLine replay = diagnosis.replay();
         Optional<TracedRun> failing = diagnosis.reproduced();
         described.put("report", report);

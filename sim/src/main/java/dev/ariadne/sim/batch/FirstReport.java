@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.TracedRun;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class FirstReport {
     private final Runner runner;
     private final Diagnoser diagnoser;
-    private final RunResult whole;
+    private final Ended whole;
     private final Set<Plan> tried = new LinkedHashSet<>();
 
     /** The smallest failing run so far. */
@@ -35,7 +36,7 @@ final class FirstReport {
 
     private String text = "";
 
-    FirstReport(Runner runner, Diagnoser diagnoser, RunResult whole) {
+    FirstReport(Runner runner, Diagnoser diagnoser, Ended whole) {
         this.runner = runner;
         this.diagnoser = diagnoser;
         this.whole = whole;
@@ -58,8 +59,8 @@ final class FirstReport {
 
     /** Writes the files of the smallest run, even after the deadline. */
     void write() {
-        RunResult run = shrunk.run();
-        Plan resolved = Objects.requireNonNull(run.sim()).nemesis().history().resolve(run.plan());
+        Ended run = shrunk.run();
+        Plan resolved = run.sim().nemesis().history().resolve(run.plan());
         if (traced().isEmpty() && !resolved.equals(run.plan())) {
             traceAgain(resolved);
         }
@@ -72,7 +73,7 @@ final class FirstReport {
     }
 
     private void traceAgain(@Nullable Plan plan) {
-        RunResult run = shrunk.run();
+        Ended run = shrunk.run();
         TracedRun again = TracedRun.savedIf(run::isSameRun, runner, run.seed(), plan, Diagnoser.stemOf(whole));
         traced = run.isSameRun(again.result()) ? again : traced;
     }
@@ -93,7 +94,7 @@ final class FirstReport {
 
     /** A trace makes a run slower, so only the runs that can supply the first files have one. */
     private boolean fails(Plan plan, RunBudget budget) {
-        Predicate<RunResult> showsFailure = run -> run.sim() != null
+        Predicate<RunResult> showsFailure = run -> run instanceof Ended
                 && run.failsLike(whole)
                 && plan.faults().containsAll(run.plan().faults());
         TracedRun shown = traced == null
@@ -104,7 +105,7 @@ final class FirstReport {
         if (!showsFailure.test(run)) {
             return false;
         }
-        shrunk = Shrunk.not(run);
+        shrunk = Shrunk.not(run.asEnded());
         if (shown != null) {
             traced = shown;
             write();

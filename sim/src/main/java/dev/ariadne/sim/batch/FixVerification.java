@@ -261,7 +261,7 @@ final class FixVerification {
         ProgressLine progress = runner.progress(runs.size());
         Search.of(runner, Strategy.of(runs), options.threads(), run -> {
             if (run.failure() == null) {
-                onPass.accept(Objects.requireNonNull(run.sim()));
+                onPass.accept(run.asEnded().sim());
                 progress.done(0);
             } else {
                 failed.add(run);
@@ -275,7 +275,7 @@ final class FixVerification {
 
     private Sim requirePass(RunResult run, String ifFailed) {
         if (run.failure() == null) {
-            return Objects.requireNonNull(run.sim());
+            return run.asEnded().sim();
         }
         System.out.println(FailureReport.notice(run, runner.folder.test()));
         Diagnosis diagnosis = new Diagnoser(runner, options.shrinkBudget(true), options)

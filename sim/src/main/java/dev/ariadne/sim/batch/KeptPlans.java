@@ -31,7 +31,7 @@ public final class KeptPlans {
 
     /** Keeps the plan of a failure, and adds the command that verifies a fix to its report. */
     public Diagnosis addTo(Diagnosis diagnosis, long randomSeeds, long batchRuns) {
-        if (diagnosis.replay() == null || runner.hasCompletePlans()) {
+        if (diagnosis.replay() == null || !runner.plans().support(SimOption.VERIFY)) {
             return diagnosis;
         }
         Plan plan = SavedPlans.of(diagnosis.failed())

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Maps;
 import com.google.common.hash.Funnels;
 import com.google.common.hash.Hasher;
@@ -85,9 +86,7 @@ final class ProgramVersion {
 
     /** Adds the programs that a run has started from files outside the test's class path. */
     void add(Branch branch, RunResult run) {
-        Sim sim = run.sim();
-        for (Path file :
-                sim == null ? Set.<Path>of() : Simulator.of(sim).inventory().files()) {
+        for (Path file : run instanceof Ended ended ? Simulator.of(ended.sim()).inventory().files() : Set.<Path>of()) {
             if (!checksums.containsKey(file)) {
                 progress.dependsOn(checksums.computeIfAbsent(file, this::checksumOf));
             }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultDescription;
@@ -81,7 +82,7 @@ final class SimilarFailures {
      */
     void add(RunResult run, boolean hasFewFaults) {
         // Without a fault, the messages of one race differ too often.
-        if (run.sim() == null || run.faultsBeforeFailure().isEmpty()) {
+        if (run instanceof Hung || run.faultsBeforeFailure().isEmpty()) {
             return;
         }
         Signature signature = Signature.of(run);
@@ -116,7 +117,7 @@ final class SimilarFailures {
                 break;
             }
             RunResult shrunk = PlanShrinker.shrink(
-                            variants.share(100 / (others.size() - others.indexOf(other))), other, 1)
+                            variants.share(100 / (others.size() - others.indexOf(other))), other.asEnded(), 1)
                     .run();
             Signature signature = Signature.of(shrunk);
             if (!signature.faults.isEmpty() && seen.stream().noneMatch(signature::repeats)) {

@@ -117,7 +117,7 @@ final class ToleratedList {
 
     /** Returns no entries for a built-in scenario, which has oracles instead. */
     private List<Entry> allEntries() {
-        if (!hasMachines || runner.hasCompletePlans()) {
+        if (!hasMachines || !runner.isUsersTest()) {
             return List.of();
         }
         List<Entry> all = new ArrayList<>(errors.values());

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.harness;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.check.Violation;
@@ -121,21 +122,23 @@ public final class Batch {
 
         BatchReport perform(List<Branch> branches, Supplier<Trace> traces, int threads) {
             new Search(this, Strategy.of(branches), hang, (branch, run) -> {
-                        Sim sim = run.sim();
-                        tally.add(
-                                sim,
-                                sim == null ? run.failure() : listener.ended(sim) ? RunResult.failureOf(sim) : null);
+                        if (!(run instanceof Ended ended)) {
+tally.add(null, run.failure());
+return false;
+}
+Sim sim = ended.sim();
+tally.add(sim, listener.ended(sim) ? RunResult.failureOf(sim) : null);
                         firstHash = tally.runs == 1 && tally.failures.isEmpty()
                                 ? run.trace().hashText()
                                 : firstHash;
-                        return sim != null && !listener.hasEnough();
+                        return !listener.hasEnough();
                     })
                     .run(threads, traces, planned -> {});
             return tally.report();
         }
 
         @Override
-        protected RunResult play(Branch branch, Trace trace) {
+        protected Ended play(Branch branch, Trace trace) {
             return RunResult.of(Simulator.play(simulation, branch, budget, trace), null);
         }
 

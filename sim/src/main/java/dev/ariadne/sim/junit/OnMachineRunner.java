@@ -1,5 +1,7 @@
 package dev.ariadne.sim.junit;
 
+import dev.ariadne.sim.run.RunResult.Skipped;
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.batch.Diagnoser;
 import dev.ariadne.sim.check.FailureType;
@@ -99,11 +101,11 @@ final class OnMachineRunner {
         for (long seed : seeds) {
             RunResult result = runner.run(seed, null);
             SeedFailure failure = result.failure();
-            Sim sim = result.sim();
             runs.throwIfRejected();
-            if (sim == null) {
-                throw diagnose(result);
-            }
+if (!(result instanceof Ended ended)) {
+throw diagnose(result);
+}
+Sim sim = ended.sim();
             runs.publishEntries();
             Optional<Execution> execution = runs.latest();
             if (failure != null || seed == seeds[seeds.length - 1]) {
@@ -116,11 +118,10 @@ final class OnMachineRunner {
                                 .anyMatch(node -> failure.where().equals(node.failure)))
                         .map(failed -> new ResultNode.Results(failed.dynamicByParent(), reportsOf(sim, failure), null))
                         .orElseThrow(() -> diagnose(result));
-            } else if (result.assumption() == null) {
+            } else if (result.hasPassed()) {
                 passed = execution.orElseThrow();
                 warnings.put(seed, sim.warnings());
-            } else if (assumption == null) {
-                assumption = result.assumption();
+            } else if (assumption == null && result instanceof Skipped skipped) { assumption = skipped.assumption();
             }
         }
         Function<Throwable, SimFailure> report = thrown -> new SimFailure(List.of(), thrown);

@@ -30,7 +30,7 @@ final class DebugCommands {
 
     /** Returns the report's advice for a run that the given command replays. For a test, also writes a file with the command of each key event. */
     static String publish(Runner runner, TracedRun traced, Diagnosis diagnosis, ReplayLine replay) {
-        if (runner.hasCompletePlans()) {
+        if (!runner.isUsersTest()) {
             String last = Integer.toString(traced.chronicle().events().size() - 1);
             return replay.with(SimOption.STOP_AT, last).text();
         }

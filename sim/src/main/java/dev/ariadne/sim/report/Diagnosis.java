@@ -1,5 +1,6 @@
 package dev.ariadne.sim.report;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Conclusion;
@@ -70,7 +71,7 @@ public record Diagnosis(
     /** Returns the traced run if it shows the failure. */
     public Optional<TracedRun> reproduced() {
         return Optional.ofNullable(shown)
-                .filter(run -> run.result().sim() != null && run.result().failsLike(failed));
+                .filter(run -> run.result() instanceof Ended && run.result().failsLike(failed));
     }
 
     /** Returns the race or the delay that the failure needs, if the run has no fault or deadlock that could also explain it. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.report;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.base.Throwables;
 import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.cause.Section;
@@ -61,13 +62,15 @@ public final class FailureReport {
         if (replay != null) {
             report.with("Replay", replay.text());
         }
-        if (shown != null && replay != null && diagnosis.failed().sim() != null) {
+        if (shown != null && replay != null && diagnosis.failed() instanceof Ended) {
             PageFiles.write(shown, diagnosis, runner.folder, replay);
             report.with("Debug", DebugCommands.publish(runner, shown, diagnosis, replay));
         }
         if (shown != null) {
             report.with(shown.files());
-            Optional.ofNullable(diagnosis.failed().sim()).ifPresent(report::details);
+            if (diagnosis.failed() instanceof Ended ended) {
+report.details(ended.sim());
+}
         }
         return report.with(diagnosis.fields()).save(runner.folder, diagnosis);
     }

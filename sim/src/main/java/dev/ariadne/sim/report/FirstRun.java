@@ -1,5 +1,6 @@
 package dev.ariadne.sim.report;
 
+import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.run.RunResult;
@@ -26,11 +27,11 @@ public final class FirstRun {
      * @throws SimFailure if only the first run failed
      */
     public static List<String> check(Runner runner, @Nullable RunResult first, RunResult later) {
-        if (first == null || first.isSameRun(later) || later.sim() == null) {
+        if (first == null || first.isSameRun(later) || later instanceof Hung) {
             return List.of();
         }
         String subject = "warning: The first run of seed " + first.seed();
-        if (first.sim() == null) {
+        if (first instanceof Hung) {
             return List.of(subject + " exceeded hangSeconds, but a later run did not.");
         }
         RunResult again = runner.run(first.seed(), first.given());

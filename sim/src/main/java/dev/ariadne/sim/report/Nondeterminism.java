@@ -43,7 +43,7 @@ public final class Nondeterminism {
 
     public Nondeterminism(Runner runner, RunResult run) {
         repeat = trace -> runner.runTraced(run.seed(), run.given(), trace);
-        hasMachines = Objects.requireNonNull(run.sim()).hasMachines();
+        hasMachines = run.asEnded().sim().hasMachines();
     }
 
     /** Fails the test if two runs of a seed differ. Both must have checkpoints. */

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.report;
 
+import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
@@ -25,7 +26,7 @@ public final class PageFiles {
     }
 
     static void write(TracedRun run, Diagnosis diagnosis, OutputFolder folder, ReplayLine replay) {
-        if (run.result().sim() == null) {
+        if (run.result() instanceof Hung) {
             return;
         }
         String stem = diagnosis.stem();

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.report;
 
+import dev.ariadne.sim.run.RunResult.Failed;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
@@ -60,21 +62,16 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
         Trace trace = new Trace(lines, chronicle);
         trace.watch(watcher);
         RunResult result = runner.runTraced(seed, plan, trace);
-        Sim sim = result.sim();
-        boolean hasFailed = sim != null && result.failure() != null;
-        String invariant = hasFailed ? runner.invariant(result.violation().check()) : "";
-        String setup = Optional.ofNullable(sim)
-                .flatMap(TracedRun::settings)
-                .map(text -> ", " + text)
-                .orElse("");
+        String invariant = result instanceof Failed ? runner.invariant(result.violation().check()) : "";
+        String setup = result instanceof Ended ended ? settings(ended.sim()).map(text -> ", " + text).orElse("") : "";
         Page page = new Page(
                 result.headline(),
                 (invariant + " " + runner.folder.test()).strip() + ", seed " + seed + setup,
                 chronicle);
-        if (sim != null) {
-            page.withWarnings(sim.warnings());
+        if (result instanceof Ended ended) {
+            page.withWarnings(ended.sim().warnings());
             page.withHistory(
-                    sim.attachments().getOrDefault(HISTORY_PAGE, () -> "").get());
+                    ended.sim().attachments().getOrDefault(HISTORY_PAGE, () -> "").get());
         }
         return new TracedRun(result, chronicle, page, Map.of());
     }
@@ -112,11 +109,10 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
     private Map<String, String> save(Runner runner, String stem) {
         OutputFolder folder = runner.folder;
         Map<String, String> saved = new LinkedHashMap<>();
-        Sim sim = result.sim();
-        if (sim != null) {
+        if (result instanceof Ended ended) {
             folder.write(
-                    stem + ".plan", PlanText.write(runner.hasCompletePlans() ? sim.plan() : SavedPlans.of(result)));
-            sim.attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
+                    stem + ".plan", PlanText.write(runner.plans().toSave(result)));
+            ended.sim().attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
             folder.write(stem + ".html", page.html());
             saved.put("Page", folder.pathOf(stem + ".html"));
         }

@@ -20,33 +20,69 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of one run.
- *
- * @param given the plan that replaced the generated one, or null
- * @param sim the finished simulation, or null if the run hung
- * @param failure null if the run passed or was skipped
- * @param counts the run's counters and the situations that it reached
- */
-public record RunResult(
-        long seed,
-        @Nullable Plan given,
-        Trace trace,
-        @Nullable Sim sim,
-        @Nullable SeedFailure failure,
-        Statistics counts) {
+/** The result of one run. Only a run that has {@link Ended} has a simulation, because the threads of a {@link Hung} run may still change theirs. */
+public sealed interface RunResult {
     /** An event of a machine costs about as much as this number of events of a {@code Host} program. */
-    public static final int MACHINE_EVENT_COST = 50;
+    int MACHINE_EVENT_COST = 50;
 
-    public static RunResult of(Sim sim, @Nullable Plan given) {
-        SeedFailure failure = failureOf(sim);
-        boolean isSkipped = failure != null && isAssumption(failure.where());
-        return new RunResult(
-                sim.seed(), given, sim.world().trace(), sim, isSkipped ? null : failure, Statistics.of(sim));
+    long seed();
+
+    /** Returns the plan that replaced the generated one, or null. */
+    @Nullable Plan given();
+
+    Trace trace();
+
+    /** Returns the run's counters and the situations that it reached. */
+    Statistics counts();
+
+    /** Returns null if the run passed or was skipped. */
+    default @Nullable SeedFailure failure() {
+        return null;
+    }
+
+    /** A run that has ended within its real time. */
+    sealed interface Ended extends RunResult {
+        Sim sim();
+
+        /** Returns what the sweep learns from this run. */
+        default Survey survey(boolean hasPassed) {
+            Simulator simulator = Simulator.of(sim());
+            return new Survey(hasPassed, simulator.schedule(), sim().nemesis().history(), sim().nemesis().diskCalls(), sim().world().now(), simulator.inventory(), simulator.costs());
+        }
+
+        default List<DiskCallLog.Call> diskCalls() {
+            return sim().nemesis().diskCalls().calls();
+        }
+
+        /** Returns the approximate cost of each event of this run, relative to an event of a {@code Host} program. */
+        default int eventCost() {
+            return sim().hasMachines() ? MACHINE_EVENT_COST : 1;
+        }
+    }
+
+    record Passed(long seed, @Nullable Plan given, Trace trace, Statistics counts, Sim sim) implements Ended {}
+
+    /** A run that a failed assumption has ended. */
+    record Skipped(long seed, @Nullable Plan given, Trace trace, Statistics counts, Sim sim, RuntimeException assumption) implements Ended {}
+
+    record Failed(long seed, @Nullable Plan given, Trace trace, Statistics counts, Sim sim, SeedFailure failure) implements Ended {}
+
+    /** A run that has exceeded its real time. */
+    record Hung(long seed, @Nullable Plan given, Trace trace, Statistics counts, SeedFailure failure) implements RunResult {}
+
+    static Ended of(Sim sim, @Nullable Plan given) {
+        return of(sim.seed(), given, sim.world().trace(), Statistics.of(sim), sim, failureOf(sim));
+    }
+
+    static Ended of(long seed, @Nullable Plan given, Trace trace, Statistics counts, Sim sim, @Nullable SeedFailure failure) {
+        if (failure == null) {
+            return new Passed(seed, given, trace, counts, sim);
+        }
+        return failure.where() instanceof RuntimeException thrown && isAssumption(thrown) ? new Skipped(seed, given, trace, counts, sim, thrown) : new Failed(seed, given, trace, counts, sim, failure);
     }
 
     /** Returns the violation of a run, even if it is a failed assumption. */
-    public static @Nullable SeedFailure failureOf(Sim sim) {
+    static @Nullable SeedFailure failureOf(Sim sim) {
         Violation violation = sim.violation();
         Throwable where = sim.checks().where();
         return violation == null || where == null
@@ -55,109 +91,101 @@ public record RunResult(
     }
 
     /** Returns the result of a run that hung; see {@link dev.ariadne.sim.harness.ParallelRuns.Listener#hung}. */
-    static RunResult hung(Branch branch, Duration limit, Throwable stack, @Nullable RunResult late) {
+    static Hung hung(Branch branch, Duration limit, Throwable stack, @Nullable RunResult late) {
         long seed = branch.given().seed();
-        Sim ended = late == null ? null : late.sim();
+        Sim ended = late instanceof Ended run ? run.sim() : null;
         Throwable where = ended != null && ended.checks().where() instanceof SpinningError spinning ? spinning : stack;
         String detail = "still running after " + limit.toSeconds() + " s of real time"
                 + (where instanceof SpinningError ? ": " + where.getMessage() : "")
                 + (ended == null ? "" : Simulator.of(ended).denials());
         SeedFailure failure = new SeedFailure(seed, "", new Violation(FailureType.HANG.label, 0, detail), where);
         Plan given = branch.isOrdinary() ? null : branch.asPlan();
-        return new RunResult(seed, given, new Trace(), null, failure, new Statistics());
+        return new Hung(seed, given, new Trace(), new Statistics(), failure);
     }
 
     /** Returns whether an exception represents a failed assumption, which skips a run instead of failing it. */
-    public static boolean isAssumption(Throwable thrown) {
+    static boolean isAssumption(Throwable thrown) {
         return Frames.isA(thrown, "org.opentest4j.TestAbortedException")
                 || Frames.isA(thrown, "org.junit.AssumptionViolatedException");
     }
 
-    /** Returns the failed assumption that skipped this run, or null. */
-    public @Nullable RuntimeException assumption() {
-        return sim != null && sim.checks().where() instanceof RuntimeException thrown && isAssumption(thrown)
-                ? thrown
-                : null;
+
+    /** Returns this result with the inputs that the caller of the run has supplied. */
+    default RunResult withInputs(long seed, @Nullable Plan given, Trace trace) {
+        if (this instanceof Hung run) {
+            return new Hung(seed, given, trace, counts(), run.failure());
+        } else if (this instanceof Skipped run) {
+            return new Skipped(seed, given, trace, counts(), run.sim(), run.assumption());
+        }
+        return of(seed, given, trace, counts(), asEnded().sim(), failure());
     }
 
-    public void abortIfSkipped() {
-        RuntimeException assumption = assumption();
-        if (assumption != null) {
-            throw assumption;
+    /** Returns this run, which must not have hung. */
+    default Ended asEnded() {
+        if (this instanceof Ended ended) {
+            return ended;
+        }
+        throw new IllegalStateException("the run of seed " + seed() + " has hung");
+    }
+
+    default boolean hasPassed() {
+        return this instanceof Passed;
+    }
+
+    default void abortIfSkipped() {
+        if (this instanceof Skipped run) {
+            throw run.assumption();
         }
     }
 
-    /** Returns the plan that replays the run. */
-    public Plan plan() {
-        return Objects.requireNonNull(sim).plan();
+    /** Returns the plan that replays the run, which must not have hung. */
+    default Plan plan() {
+        return asEnded().sim().plan();
     }
 
     /** Returns the faults that were planned up to the violation of a failed run, without its thread switches. */
-    public List<TimedFault> faultsBeforeFailure() {
+    default List<TimedFault> faultsBeforeFailure() {
         return Switches.otherFaults(plan().upTo(violation().at()));
     }
 
-    /** Returns the approximate cost of each event of this run, relative to an event of a {@code Host} program. */
-    public int eventCost() {
-        return sim != null && sim.hasMachines() ? MACHINE_EVENT_COST : 1;
-    }
-
     /** See {@link Costs#isCostly}. */
-    public boolean isCostly() {
-        return sim != null && Simulator.of(sim).costs().isCostly();
+    default boolean isCostly() {
+        return this instanceof Ended run && Simulator.of(run.sim()).costs().isCostly();
     }
 
     /** Returns whether this is a warm-up run that has ended without a result. */
-    public boolean hasStoppedAfterBoot() {
-        return sim != null && Simulator.of(sim).hasStoppedAfterBoot();
+    default boolean hasStoppedAfterBoot() {
+        return this instanceof Ended run && Simulator.of(run.sim()).hasStoppedAfterBoot();
     }
 
-    public boolean hasPassed() {
-        return sim != null && sim.violation() == null;
-    }
-
-    /** Returns what the sweep learns from this run, which must not have hung. */
-    public Survey survey(boolean hasPassed) {
-        Sim run = Objects.requireNonNull(sim);
-        return new Survey(
-                hasPassed,
-                Simulator.of(run).schedule(),
-                run.nemesis().history(),
-                run.nemesis().diskCalls(),
-                run.world().now(),
-                Simulator.of(run).inventory(),
-                Simulator.of(run).costs());
-    }
-
-    public List<DiskCallLog.Call> diskCalls() {
-        return Objects.requireNonNull(sim).nemesis().diskCalls().calls();
-    }
-
-    public @Nullable FailureKind kind() {
-        return failure == null ? null : FailureKind.of(failure);
+    default @Nullable FailureKind kind() {
+        SeedFailure failure = failure();
+return failure == null ? null : FailureKind.of(failure);
     }
 
     /** Returns the violation of a run that has failed. */
-    public Violation violation() {
-        return Objects.requireNonNull(failure).violation();
+    default Violation violation() {
+        return Objects.requireNonNull(failure()).violation();
     }
 
-    public String headline() {
-        return failure == null ? "The run passed" : FailureKind.headline(failure);
+    default String headline() {
+        SeedFailure failure = failure();
+return failure == null ? "The run passed" : FailureKind.headline(failure);
     }
 
     /** Returns whether both runs have failed in the same way. */
-    public boolean failsLike(RunResult other) {
-        return failure != null && Objects.equals(kind(), other.kind());
+    default boolean failsLike(RunResult other) {
+        return failure() != null && Objects.equals(kind(), other.kind());
     }
 
     /** Returns whether both runs had the same events and failed in the same way, if they failed. */
-    public boolean isSameRun(RunResult other) {
-        return trace.hash() == other.trace.hash() && Objects.equals(kind(), other.kind());
+    default boolean isSameRun(RunResult other) {
+        return trace().hash() == other.trace().hash() && Objects.equals(kind(), other.kind());
     }
 
-    public Fingerprint fingerprint() {
-        return Fingerprint.of(
-                seed, trace, failure == null ? "" : failure.violation().toString());
+    default Fingerprint fingerprint() {
+        SeedFailure failure = failure();
+return Fingerprint.of(
+                seed(), trace(), failure == null ? "" : failure.violation().toString());
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.run;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.base.Strings;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Simulator;
@@ -40,7 +41,7 @@ public abstract class Runner {
     }
 
     /** Performs a run on the current thread. Several threads may call this method at once. */
-    protected abstract RunResult play(Branch branch, Trace trace);
+    protected abstract Ended play(Branch branch, Trace trace);
 
     /** Runs a plan, or the seed if the plan is null. */
     public RunResult run(long seed, @Nullable Plan plan) {
@@ -66,7 +67,7 @@ public abstract class Runner {
 
     private RunResult run(long seed, @Nullable Plan plan, Supplier<Trace> trace, Duration limit) {
         RunResult run = run(plan == null ? Branch.ofSeed(seed) : Branch.replaying(plan), trace, limit);
-        return new RunResult(seed, plan, trace.get(), run.sim(), run.failure(), run.counts());
+        return run.withInputs(seed, plan, trace.get());
     }
 
     private RunResult run(Branch only, Supplier<Trace> trace, Duration limit) {
@@ -90,29 +91,20 @@ public abstract class Runner {
         Plan plan = run.given();
         return plan == null
                 ? replay.with(SimOption.SEED, Long.toString(run.seed())).text()
-                : replay.with(SimOption.PLAN, (plans == null ? folder : folder.movedTo(plans)).save(planToSave(run)))
+                : replay.with(SimOption.PLAN, (plans == null ? folder : folder.movedTo(plans)).save(plans().toSave(run)))
                         .text();
     }
 
-    /**
-     * Returns whether a plan is the whole input of a run, including its operations and settings. Shrinking can then remove any part of it. In
-     * contrast, a test would generate a missing part again.
-     */
-    public boolean hasCompletePlans() {
-        return false;
-    }
+    public Plans plans() {
+return new Plans();
+}
 
-    /** Returns the plan that a file gets for a run. */
-    public Plan planToSave(RunResult run) {
-        return hasCompletePlans() ? Objects.requireNonNullElseGet(run.given(), run::plan) : SavedPlans.of(run);
-    }
+/** Returns whether the reader of a report can edit and debug the test, so that advice about its settings helps. */
+public boolean isUsersTest() {
+return true;
+}
 
-    /** Returns variants of a complete plan that are likely to shrink further, the best first. */
-    public List<Plan> simplifications(Plan plan) {
-        return List.of();
-    }
-
-    /** Runs a smaller version of a plan that failed at the given simulated time. Returns null if the run says nothing about that failure. */
+/** Runs a smaller version of a plan that failed at the given simulated time. Returns null if the run says nothing about that failure. */
     public @Nullable RunResult trial(Plan plan, long failedAt) {
         return run(plan.seed(), plan);
     }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.run;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -26,12 +27,12 @@ public final class SavedPlans {
 
     /** Returns the plan of a run, as it is written to a file. */
     public static Plan of(RunResult run) {
-        Sim sim = run.sim();
-        if (sim == null) {
+        if (!(run instanceof Ended ended)) {
             return Objects.requireNonNullElseGet(
                     run.given(), () -> Branch.ofSeed(run.seed()).asPlan());
         }
-        TreeMap<String, String> knobs =
+        Sim sim = ended.sim();
+TreeMap<String, String> knobs =
                 new TreeMap<>(withoutSavedKnobs(sim.plan()).knobs());
         knobs.putAll(Simulator.of(sim).schedule().lines().knobs());
         List<String> unused = sim.plan().faults().stream()

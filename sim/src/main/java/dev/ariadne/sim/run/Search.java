@@ -1,5 +1,6 @@
 package dev.ariadne.sim.run;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.harness.ParallelRuns;
 import dev.ariadne.sim.nemesis.Branch;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Performs the runs that a {@link Strategy} chooses. The runs are parallel, but their results are processed in order on the calling thread, so they
  * do not depend on the number of threads.
  */
-public final class Search implements ParallelRuns.Listener<RunResult> {
+public final class Search implements ParallelRuns.Listener<Ended> {
     private final Runner runner;
     private final Strategy strategy;
     private final Duration hang;
@@ -47,7 +48,7 @@ public final class Search implements ParallelRuns.Listener<RunResult> {
     }
 
     @Override
-    public @Nullable Runnable followUpOf(RunResult run) {
+    public @Nullable Runnable followUpOf(Ended run) {
         return followUps.apply(run);
     }
 
@@ -98,7 +99,7 @@ public final class Search implements ParallelRuns.Listener<RunResult> {
         }
     }
 
-    private RunResult play(Branch branch, Trace trace) {
+    private Ended play(Branch branch, Trace trace) {
         if (branch instanceof Branch.Swept swept && swept.script().lines().isEmpty()) {
             trace.withAllSteps();
         }
@@ -106,14 +107,14 @@ public final class Search implements ParallelRuns.Listener<RunResult> {
     }
 
     @Override
-    public boolean finished(long index, RunResult run) {
+    public boolean finished(long index, Ended run) {
         strategy.ended(generation.get((int) index), run);
         isOver = !listener.test(generation.get((int) index), run);
         return !isOver;
     }
 
     @Override
-    public void hung(long index, Throwable where, @Nullable RunResult late) {
+    public void hung(long index, Throwable where, @Nullable Ended late) {
         Branch branch = generation.get((int) index);
         var unused = listener.test(branch, RunResult.hung(branch, hang, where, late));
         isOver = true;

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.run;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Sim;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,9 +62,7 @@ public final class Statistics {
     public void add(RunResult run) {
         add(RUNS, 1, run.failure() == null ? 0 : 1);
         run.counts().totals.forEach(this::add);
-        Sim sim = run.sim();
-        if (sim != null) {
-            sim.nemesis()
+        if (run instanceof Ended ended) { ended.sim().nemesis()
                     .effects()
                     .forEach((kind, of) -> add(EFFECT + kind, of.planned(), of.begun(), of.felt(), of.spared()));
         }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.run;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.nemesis.Branch;
@@ -34,7 +35,7 @@ public interface Strategy {
     }
 
     /** Receives each run that did not hang, in order. */
-    default void ended(Branch branch, RunResult run) {}
+    default void ended(Branch branch, Ended run) {}
 
     /** Ends the batch, and returns a line for its summary. The line is empty if the runs were ordinary seeds. */
     default String finish() {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan;
@@ -16,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Removes faults from a failing run, and moves the later faults so that they still hit the same code; see {@link FaultAnchors}. */
 public final class AnchoredShrinker {
     private final Variants variants;
-    private final RunResult failed;
+    private final Ended failed;
 
-    private AnchoredShrinker(Variants variants, RunResult failed) {
+    private AnchoredShrinker(Variants variants, Ended failed) {
         this.variants = variants;
         this.failed = failed;
     }
@@ -28,7 +29,7 @@ public final class AnchoredShrinker {
      *
      * @param whole the run before shrinking
      */
-    public static Shrunk improve(Variants variants, RunResult whole, Shrunk shrunk) {
+    public static Shrunk improve(Variants variants, Ended whole, Shrunk shrunk) {
         return new AnchoredShrinker(variants, whole).improve(shrunk);
     }
 

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Switches;
@@ -18,14 +19,14 @@ final class DecisiveRound {
     private DecisiveRound() {}
 
     /** Returns plans that list the switches of the last round that the failure needs, as {@link Switches#expansions} does for a whole run. */
-    static List<Plan> expansions(Variants variants, RunResult failed, int rounds) {
-        RunResult failing = failed;
-        RunResult passing = null;
+    static List<Plan> expansions(Variants variants, Ended failed, int rounds) {
+        Ended failing = failed;
+        Ended passing = null;
         int low = -1;
         int high = rounds;
         // Most failures happen in the round that causes them, so the bisection begins just before the last round.
         for (int middle = high - 1; high - low > 1; middle = (low + high) / 2) {
-            RunResult run = variants.perform(withRandomRounds(failed.plan(), middle), new Trace());
+            Ended run = variants.perform(withRandomRounds(failed.plan(), middle), new Trace());
             if (run == null) {
                 return List.of();
             } else if (run.failsLike(failed)) {
@@ -48,7 +49,7 @@ final class DecisiveRound {
         return Switches.withOnly(plan, List.of()).withKnob(DenseSchedule.RANDOM_ROUNDS_KNOB, Integer.toString(rounds));
     }
 
-    private static List<Switch> switchesOf(RunResult run) {
-        return Simulator.of(Objects.requireNonNull(run.sim())).schedule().switches();
+    private static List<Switch> switchesOf(Ended run) {
+        return Simulator.of(run.sim()).schedule().switches();
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.RunResult;
@@ -10,21 +11,21 @@ import java.util.Objects;
 public final class FaultShrinking {
     private FaultShrinking() {}
 
-    public static Shrunk shrink(Variants variants, RunResult whole, int threads) {
+    public static Shrunk shrink(Variants variants, Ended whole, int threads) {
         Runner runner = variants.runner;
         Shrunk shrunk = PlanShrinker.shrink(variants, whole, threads);
         // The further shrinkers often remove nothing, so they must leave most of the budget to the later stages.
-        if (!runner.hasCompletePlans() && Objects.requireNonNull(whole.sim()).hasMachines()) {
+        if (runner.plans().allowExperiments() && whole.sim().hasMachines()) {
             shrunk = AnchoredShrinker.improve(variants.share(40), whole, shrunk);
         }
-        if (!runner.hasCompletePlans() && whole.given() == null) {
+        if (runner.plans().allowExperiments() && whole.given() == null) {
             shrunk = SweepShrinker.improve(variants.share(50), shrunk.run()).orElse(shrunk);
         }
         return shrunk;
     }
 
     /** Continues with a costly run that is partly shrunk. Faults at steps need no anchors, so their long original run is not repeated. */
-    public static Shrunk resume(Variants variants, RunResult whole, Shrunk first) {
+    public static Shrunk resume(Variants variants, Ended whole, Shrunk first) {
         Shrunk shrunk = first.isMinimal() ? first : PlanShrinker.shrink(variants, first.run(), 1);
         return whole.plan().faults().stream().anyMatch(line -> FaultVariants.waitsForStep(line.fault()))
                 ? shrunk
@@ -33,11 +34,9 @@ public final class FaultShrinking {
 
     /** The sweep's lines follow a role from machine to machine, which helps shrinking. A report needs the machines that they have hit. */
     public static Shrunk resolveSteps(Runner runner, Shrunk shrunk) {
-        RunResult run = shrunk.run();
-        Plan resolved = Objects.requireNonNull(run.sim()).nemesis().history().resolve(run.plan());
+        Ended run = shrunk.run();
+        Plan resolved = run.sim().nemesis().history().resolve(run.plan());
         RunResult same = resolved.equals(run.plan()) ? run : runner.run(run.seed(), resolved);
-        return same.equals(run) || !same.isSameRun(run)
-                ? shrunk
-                : new Shrunk(same, shrunk.isMinimal(), shrunk.otherFailures(), shrunk.source());
+        return same instanceof Ended ended && !same.equals(run) && same.isSameRun(run) ? new Shrunk(ended, shrunk.isMinimal(), shrunk.otherFailures(), shrunk.source()) : shrunk;
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.harness.Simulator;
@@ -37,18 +38,18 @@ final class HoldNarrowing {
     private static final int STRIDE_FACTOR = 4;
 
     private final Variants variants;
-    private RunResult failed;
+    private Ended failed;
 
     /** The index of the plan line that is being narrowed. */
     private int line;
 
-    private HoldNarrowing(Variants variants, RunResult failed) {
+    private HoldNarrowing(Variants variants, Ended failed) {
         this.variants = variants;
         this.failed = failed;
     }
 
     /** Returns a run that fails in the same way, with narrower holds. */
-    static RunResult narrow(Variants variants, RunResult failed) {
+    static Ended narrow(Variants variants, Ended failed) {
         HoldNarrowing narrowing = new HoldNarrowing(variants, failed);
         if (!narrowing.lengthenOne()) {
             narrowing.narrowEach();
@@ -57,7 +58,7 @@ final class HoldNarrowing {
     }
 
     /** Narrows only the last hold of a plan. Returns nothing if that hold has no conflicting access. */
-    static Optional<RunResult> narrowLast(Variants variants, RunResult failed) {
+    static Optional<Ended> narrowLast(Variants variants, Ended failed) {
         HoldNarrowing narrowing = new HoldNarrowing(variants, failed);
         return narrowing.narrow(failed.plan().faults().size() - 1) ? Optional.of(narrowing.failed) : Optional.empty();
     }
@@ -78,11 +79,11 @@ final class HoldNarrowing {
      * other switches. Returns true if such a hold has a conflicting access, and otherwise keeps the original run.
      */
     private boolean lengthenOne() {
-        RunResult original = failed;
+        Ended original = failed;
         Plan plan = failed.plan();
         List<TimedFault> switches = Switches.of(plan);
         long permitted =
-                Simulator.of(Objects.requireNonNull(failed.sim())).schedule().longestHoldNanos();
+                Simulator.of(failed.sim()).schedule().longestHoldNanos();
         long nanos = switches.stream()
                 .mapToLong(each -> each.fault() instanceof Hold hold ? hold.nanos() : 0)
                 .reduce(Math.min(LENGTHENED_NANOS, permitted), Math::max);
@@ -130,7 +131,7 @@ final class HoldNarrowing {
         List<TimedFault> others = new ArrayList<>(failed.plan().faults());
         others.remove(line);
         HoldProbe probe = newProbe();
-        RunResult without = run(failed.plan().withFaults(others), probe);
+        Ended without = run(failed.plan().withFaults(others), probe);
         if (without == null) {
             return false; // a run that hung may still be filling its probe
         }
@@ -152,7 +153,7 @@ final class HoldNarrowing {
 
     /** Moves the hold from the first step to the last step at which the run fails, and returns the index of that step. */
     private int move(List<Step> steps) {
-        RunResult unmoved = failed;
+        Ended unmoved = failed;
         int at = 0;
         while (true) {
             List<Integer> later = outsideNewLocks(steps, at);
@@ -202,7 +203,7 @@ final class HoldNarrowing {
      * before it changes, so the last access at which the run fails is inside that method.
      */
     private boolean tryEnclosingCalls(List<Step> steps) {
-        RunResult unmoved = failed;
+        Ended unmoved = failed;
         long depth = Long.MAX_VALUE;
         int calls = 0;
         for (Step step : Lists.reverse(steps)) {
@@ -236,7 +237,7 @@ final class HoldNarrowing {
         return new HoldProbe(hold.node(), hold.site(), hold.nth());
     }
 
-    private @Nullable RunResult run(Plan plan, HoldProbe probe) {
+    private @Nullable Ended run(Plan plan, HoldProbe probe) {
         return variants.perform(plan, new Trace().withProbe(probe));
     }
 
@@ -252,7 +253,7 @@ final class HoldNarrowing {
 
     /** Runs a plan, and keeps that run if it fails in the same way. */
     private boolean fails(Plan plan) {
-        RunResult run = variants.failingLike(failed, plan);
+        Ended run = variants.failingLike(failed, plan);
         if (run == null) {
             return false;
         }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault.Hold;
@@ -31,11 +32,11 @@ final class LateThread {
      *
      * @param failed a failed run whose plan has no switches
      */
-    static Optional<RunResult> find(Variants variants, RunResult failed) {
+    static Optional<Ended> find(Variants variants, Ended failed) {
         for (SiteCoverage site :
                 Lists.reverse(ownSites(failed)).stream().limit(CANDIDATES_MAX).toList()) {
             TimedFault headStart = hold(site, site.passes(), HEAD_START_NANOS);
-            RunResult passing = variants.perform(Switches.withOnly(failed.plan(), List.of(headStart)), new Trace());
+            Ended passing = variants.perform(Switches.withOnly(failed.plan(), List.of(headStart)), new Trace());
             if (passing != null && passing.hasPassed()) {
                 return delayLateStep(variants, failed, headStart, passing);
             }
@@ -43,8 +44,8 @@ final class LateThread {
         return Optional.empty();
     }
 
-    private static Optional<RunResult> delayLateStep(
-            Variants variants, RunResult failed, TimedFault headStart, RunResult passing) {
+    private static Optional<Ended> delayLateStep(
+            Variants variants, Ended failed, TimedFault headStart, Ended passing) {
         Map<String, Long> reached = ownSites(failed).stream()
                 .collect(Collectors.toMap(SiteCoverage::site, SiteCoverage::passes, Math::max));
         List<SiteCoverage> late = ownSites(passing).stream()
@@ -55,7 +56,7 @@ final class LateThread {
             Plan plan = Switches.withOnly(
                     failed.plan(),
                     List.of(headStart, hold(site, reached.getOrDefault(site.site(), 0L) + 1, DELAY_NANOS)));
-            RunResult delayed = variants.failingLike(failed, plan);
+            Ended delayed = variants.failingLike(failed, plan);
             if (delayed != null) {
                 return HoldNarrowing.narrowLast(variants, delayed);
             }
@@ -63,8 +64,8 @@ final class LateThread {
         return Optional.empty();
     }
 
-    private static List<SiteCoverage> ownSites(RunResult run) {
-        return Simulator.of(Objects.requireNonNull(run.sim())).schedule().coverage().stream()
+    private static List<SiteCoverage> ownSites(Ended run) {
+        return Simulator.of(run.sim()).schedule().coverage().stream()
                 .filter(SiteCoverage::isOwn)
                 .toList();
     }

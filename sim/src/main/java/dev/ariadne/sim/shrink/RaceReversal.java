@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Races;
 import dev.ariadne.sim.harness.Simulator;
@@ -24,15 +25,15 @@ public final class RaceReversal implements Races.Reversal {
     private static final long FIRST_LEAD_NANOS = 4_000;
 
     private final Variants variants;
-    private final RunResult failed;
+    private final Ended failed;
 
-    public RaceReversal(Variants variants, RunResult failed) {
+    public RaceReversal(Variants variants, Ended failed) {
         this.variants = variants;
         this.failed = failed;
     }
 
     /** Traces a run with a planned schedule, and finds its race. Returns nothing if the budget is used up. */
-    public static Optional<Cause> examine(Variants variants, RunResult failed) {
+    public static Optional<Cause> examine(Variants variants, Ended failed) {
         return Optional.ofNullable(variants.run(failed.plan()))
                 .flatMap(run -> Races.find(run.chronicle(), new RaceReversal(variants, failed)));
     }
@@ -67,7 +68,7 @@ public final class RaceReversal implements Races.Reversal {
 
     @Override
     public boolean isStall(long nanos) {
-        return Simulator.of(Objects.requireNonNull(failed.sim())).schedule().isStall(nanos);
+        return Simulator.of(failed.sim()).schedule().isStall(nanos);
     }
 
     @Override
@@ -88,7 +89,7 @@ public final class RaceReversal implements Races.Reversal {
 
     private boolean passesWithoutWakeUps() {
         Plan plan = failed.plan();
-        RunResult run = variants.perform(
+        Ended run = variants.perform(
                 plan.withFaults(plan.faults().stream()
                         .filter(line -> !(line.fault() instanceof Fault.WakeUp))
                         .toList()),
@@ -125,7 +126,7 @@ public final class RaceReversal implements Races.Reversal {
     private boolean passes(TimedFault line, List<Hold> replacement, HoldProbe probe) {
         List<TimedFault> lines =
                 replacement.stream().map(hold -> new TimedFault(0, hold)).toList();
-        RunResult run = variants.perform(Variants.replace(failed.plan(), line, lines), new Trace().withProbe(probe));
+        Ended run = variants.perform(Variants.replace(failed.plan(), line, lines), new Trace().withProbe(probe));
         return run != null && Variants.passes(run, failed);
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.settings.Deadline;
@@ -54,11 +55,8 @@ public final class RunBudget {
 
     /** Deducts the cost of a run. A run that has hung ends the stage, because the next one could hang too. */
     public void charge(RunResult run) {
-        Sim sim = run.sim();
         int factor = run.trace().keepsActivities() ? TRACED_FACTOR : 1;
-        long cost = sim == null
-                ? Math.max(0, left)
-                : Math.min(costMax, (EVENTS_PER_RUN + factor * sim.world().steps()) * run.eventCost());
+        long cost = run instanceof Ended ended ? Math.min(costMax, (EVENTS_PER_RUN + factor * ended.sim().world().steps()) * ended.eventCost()) : Math.max(0, left);
         for (RunBudget budget = this; budget != null; budget = budget.whole) {
             budget.left -= cost;
         }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.FaultVariants;
@@ -28,17 +29,17 @@ public final class ScheduleShrinker {
      * @param isExplained whether its faults or its servers already explain the failure
      * @param isFlaky whether other seeds pass although the run has no faults
      */
-    public static Optional<Shrunk> shrink(Variants variants, RunResult failed, boolean isExplained, boolean isFlaky) {
+    public static Optional<Shrunk> shrink(Variants variants, Ended failed, boolean isExplained, boolean isFlaky) {
 
         Sim sim = failed.sim();
-        if (sim == null || failed.failure() == null || !mayBeRace(sim, isExplained)) {
+        if (failed.failure() == null || !mayBeRace(sim, isExplained)) {
             return Optional.empty();
         }
         Schedule schedule = Simulator.of(sim).schedule();
         if (schedule.switches().isEmpty() && !isFlaky) {
             return Optional.empty();
         }
-        RunResult undisturbed = variants.failingLike(failed, Switches.withOnly(sim.plan(), List.of()));
+        Ended undisturbed = variants.failingLike(failed, Switches.withOnly(sim.plan(), List.of()));
         if (undisturbed != null) {
             return isFlaky
                     ? LateThread.find(variants, undisturbed).map(run -> new Shrunk(run, true, Map.of()))
@@ -48,13 +49,13 @@ public final class ScheduleShrinker {
                 .map(dense -> DecisiveRound.expansions(variants, failed, dense.round()))
                 .orElseGet(() -> Switches.expansions(sim.plan(), schedule.switches()));
         for (Plan plan : expansions) {
-            RunResult planned = variants.failingLike(failed, plan);
+            Ended planned = variants.failingLike(failed, plan);
             if (planned != null) {
                 Shrunk shrunk = PlanShrinker.shrink(variants.share(REMOVAL_PERCENT), planned, 1);
                 if (onlyMovesFaults(variants, shrunk.run())) {
                     return Optional.empty();
                 }
-                RunResult narrowed = HoldNarrowing.narrow(variants, shrunk.run());
+                Ended narrowed = HoldNarrowing.narrow(variants, shrunk.run());
                 return Optional.of(new Shrunk(narrowed, shrunk.isMinimal(), shrunk.otherFailures()));
             }
         }
@@ -73,7 +74,7 @@ public final class ScheduleShrinker {
     }
 
     /** Returns whether all switches of a run precede its last fault, so that they may do nothing but change where that fault hits. */
-    private static boolean onlyMovesFaults(Variants variants, RunResult run) {
+    private static boolean onlyMovesFaults(Variants variants, Ended run) {
         List<TimedFault> faults = run.faultsBeforeFailure();
         if (faults.isEmpty()) {
             return false;

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.RunResult;
@@ -12,7 +13,7 @@ import java.util.Map;
  * @param isMinimal whether every remaining part is needed; false if shrinking reached a limit
  * @param otherFailures the plans that failed in a different way
  */
-public record Shrunk(RunResult run, boolean isMinimal, Map<Plan, SeedFailure> otherFailures, Source source) {
+public record Shrunk(Ended run, boolean isMinimal, Map<Plan, SeedFailure> otherFailures, Source source) {
     /** The relation between the remaining faults and those of the original run. */
     public enum Source {
         /** They are faults of the original run, and hit the same code. */
@@ -23,11 +24,11 @@ public record Shrunk(RunResult run, boolean isMinimal, Map<Plan, SeedFailure> ot
         SWEEP
     }
 
-    Shrunk(RunResult run, boolean isMinimal, Map<Plan, SeedFailure> otherFailures) {
+    Shrunk(Ended run, boolean isMinimal, Map<Plan, SeedFailure> otherFailures) {
         this(run, isMinimal, otherFailures, Source.ORIGINAL);
     }
 
-    public static Shrunk not(RunResult run) {
+    public static Shrunk not(Ended run) {
         return new Shrunk(run, false, Map.of());
     }
 

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
@@ -46,8 +47,8 @@ public final class Suspects {
     /** Whether a run with exactly the ranked faults has failed. */
     private boolean isConfirmed = true;
 
-    public Suspects(RunResult failed, Predicate<Plan> fails) {
-        Sim sim = Objects.requireNonNull(failed.sim());
+    public Suspects(Ended failed, Predicate<Plan> fails) {
+        Sim sim = failed.sim();
         this.fails = fails;
         history = sim.nemesis().history();
         whole = history.resolve(failed.plan());

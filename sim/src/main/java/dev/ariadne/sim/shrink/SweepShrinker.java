@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Search;
@@ -19,19 +20,19 @@ import org.jspecify.annotations.Nullable;
 public final class SweepShrinker implements Strategy {
     private static final int RUNS_MAX = 60;
 
-    private final RunResult failed;
+    private final Ended failed;
     private final Sweep sweep;
-    private @Nullable RunResult found;
+    private @Nullable Ended found;
 
-    private SweepShrinker(RunResult failed) {
+    private SweepShrinker(Ended failed) {
         this.failed = failed;
         sweep = new Sweep(failed.seed(), 0, 1);
     }
 
     /** Returns a shrunk run that fails like the given one with fewer faults, if the sweep finds one within the budget. */
-    public static Optional<Shrunk> improve(Variants variants, RunResult failed) {
+    public static Optional<Shrunk> improve(Variants variants, Ended failed) {
         int faults = failed.faultsBeforeFailure().size();
-        if (faults < 2 || variants.isOver() || !SweepingStrategy.suits(Objects.requireNonNull(failed.sim()))) {
+        if (faults < 2 || variants.isOver() || !SweepingStrategy.suits(failed.sim())) {
             return Optional.empty();
         }
         SweepShrinker search = new SweepShrinker(failed);
@@ -55,7 +56,7 @@ public final class SweepShrinker implements Strategy {
     }
 
     @Override
-    public void ended(Branch branch, RunResult run) {
+    public void ended(Branch branch, Ended run) {
         sweep.ended(branch, run.survey(run.hasPassed()));
         found = run.failsLike(failed) ? run : found;
     }

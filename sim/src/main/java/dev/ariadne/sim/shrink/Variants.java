@@ -1,5 +1,6 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.agent.probe.Probes;
 import dev.ariadne.sim.cause.Reruns;
 import dev.ariadne.sim.harness.Fingerprint;
@@ -25,7 +26,7 @@ public final class Variants {
     private static final int CONTROLS = 2;
 
     /** A traced run without a page or an analysis. */
-    record Run(RunResult result, Chronicle chronicle) {}
+    record Run(Ended result, Chronicle chronicle) {}
 
     final Runner runner;
     final RunBudget budget;
@@ -58,19 +59,19 @@ public final class Variants {
 
     /** Returns null if the budget is used up or the run hangs. So do the other methods that perform a run. */
     @Nullable
-    RunResult perform(Plan plan, Trace trace) {
+    Ended perform(Plan plan, Trace trace) {
         if (isOver() || (!allowsProbes && !trace.probes().equals(Probes.NONE))) {
             return null;
         }
         RunResult result = runner.run(plan.seed(), plan, trace, runner.hang);
         budget.charge(result);
-        return result.sim() == null ? null : result;
+        return result instanceof Ended ended ? ended : null;
     }
 
     /** Returns the untraced run of a plan if it fails like the given run, and otherwise null. */
     @Nullable
-    RunResult failingLike(RunResult failed, Plan plan) {
-        RunResult run = perform(plan, Trace.withCheckpoints(Fingerprint.EVERY));
+    Ended failingLike(Ended failed, Plan plan) {
+        Ended run = perform(plan, Trace.withCheckpoints(Fingerprint.EVERY));
         return run != null && run.failsLike(failed) ? run : null;
     }
 
@@ -82,21 +83,21 @@ public final class Variants {
     @Nullable
     Run run(Plan plan, UnaryOperator<Trace> settings) {
         Chronicle chronicle = new Chronicle();
-        RunResult result = perform(plan, settings.apply(new Trace(chronicle)));
+        Ended result = perform(plan, settings.apply(new Trace(chronicle)));
         return result == null ? null : new Run(result, chronicle);
     }
 
     /** Returns whether a variant has reached its end without the failure. A finding that the batch reports separately does not count. */
-    static boolean passes(RunResult variant, RunResult failed) {
+    static boolean passes(Ended variant, Ended failed) {
         return variant.hasPassed()
                 || (!variant.failsLike(failed)
-                        && Simulator.of(Objects.requireNonNull(variant.sim()))
+                        && Simulator.of(variant.sim())
                                 .alarms()
                                 .hasOnlyKnownFindings());
     }
 
     /** See {@link Reruns#failsWithOtherChoicesAfter}. */
-    boolean failsWithOtherChoicesAfter(RunResult failed, long time) {
+    boolean failsWithOtherChoicesAfter(Ended failed, long time) {
         List<Reseed> earlier = failed.plan().reseeds().stream()
                 .filter(reseed -> reseed.at() <= time)
                 .toList();
@@ -107,7 +108,7 @@ public final class Variants {
     }
 
     /** Returns the means to repeat a failing run within this budget. */
-    public Reruns rerunsOf(RunResult failed) {
+    public Reruns rerunsOf(Ended failed) {
         return new Reruns() {
             @Override
             public Rerun with(UnaryOperator<Trace> settings) {

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.FairClock;
 import dev.ariadne.sim.harness.Sim;
@@ -325,8 +326,7 @@ final class Examination {
         SimulatedTests simulation = new SimulatedTests(setup, null, settings);
         simulation.runSeeds(seeds, run -> {
             runs++;
-            Sim sim = run.sim();
-            latestPasses = sim == null ? 0 : Simulator.of(sim).schedule().passes();
+            latestPasses = run instanceof Ended ended ? Simulator.of(ended.sim()).schedule().passes() : 0;
             if (settings.savesHashes) {
                 hashes.computeIfAbsent(ReplayLine.nameOf(setup.tests.get(0).type()), any -> new StringBuilder())
                         .append(run.seed() + " " + run.trace().hashText() + "\n");

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.advice.FaultedRun;
 import dev.ariadne.sim.advice.Oracles;
 import dev.ariadne.sim.advice.Oracles.Alarm;
@@ -23,7 +24,7 @@ final class FaultedTest {
 
     /** @param failure the test's exception or the violation that ended the run; null if the test passed */
     record Result(
-            RunResult run, FaultedRun observed, @Nullable SeedFailure failure) {
+            Ended run, FaultedRun observed, @Nullable SeedFailure failure) {
         Survey survey() {
             return run.survey(failure == null);
         }
@@ -42,9 +43,9 @@ final class FaultedTest {
     /** Returns nothing if the run has exceeded its real time, or has not reached the test. */
     Optional<Result> run(Branch branch) {
         latest = null;
-        RunResult run = simulation.runner.run(branch);
+        RunResult result = simulation.runner.run(branch);
         FaultedRun observed = latest;
-        if (run.sim() == null || observed == null) {
+        if (!(result instanceof Ended run) || observed == null) {
             return Optional.empty();
         }
         return simulation.attemptsOf(run).stream()

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Budget;
@@ -62,7 +63,7 @@ class BatchReportsTest {
                 new ReplayLine(Object::toString, Map.of()),
                 Options.UNLIMITED) {
             @Override
-            protected RunResult play(Branch branch, Trace trace) {
+            protected Ended play(Branch branch, Trace trace) {
                 runs.add(hasFile(".html"));
                 List<TimedFault> lines = branch.given().faults();
                 Simulation test = sim -> {

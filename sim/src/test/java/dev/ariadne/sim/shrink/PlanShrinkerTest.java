@@ -1,5 +1,8 @@
 package dev.ariadne.sim.shrink;
 
+import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.run.Plans;
+import dev.ariadne.sim.run.CompletePlans;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.batch.Diagnoser;
@@ -61,7 +64,7 @@ class PlanShrinkerTest {
         }
 
         @Override
-        protected RunResult play(Branch branch, Trace trace) {
+        protected Ended play(Branch branch, Trace trace) {
             Simulation test = sim -> {
                 runs.incrementAndGet();
                 sim.planned(branch.given());
@@ -74,8 +77,8 @@ class PlanShrinkerTest {
         }
 
         @Override
-        public boolean hasCompletePlans() {
-            return isComplete;
+        public Plans plans() {
+return isComplete ? new CompletePlans(plan -> List.of()) : new Plans();
         }
 
         Shrunk shrink(BooleanSupplier isLate, int threads) {
@@ -199,7 +202,7 @@ class PlanShrinkerTest {
                         new ReplayLine(Object::toString, Map.of()),
                         Options.UNLIMITED) {
                     @Override
-                    protected RunResult play(Branch branch, Trace trace) {
+                    protected Ended play(Branch branch, Trace trace) {
                         Simulation test = sim -> {
                             runs.incrementAndGet();
                             sim.start(1, host -> (from, message) -> {});

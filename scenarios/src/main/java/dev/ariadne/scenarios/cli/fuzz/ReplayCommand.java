@@ -193,7 +193,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
         RunResult run = checked(traced.result());
         if (history != null) {
             Map<String, Supplier<String>> attached =
-                    Objects.requireNonNull(run.sim()).attachments();
+                    run.asEnded().sim().attachments();
             Files.writeString(
                     history,
                     Objects.requireNonNull(attached.get(ScenarioRunner.HISTORY)).get());

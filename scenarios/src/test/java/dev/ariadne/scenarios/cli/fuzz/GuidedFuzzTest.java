@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.cli.fuzz;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -134,7 +135,7 @@ class GuidedFuzzTest {
         List<RunResult> runs = new ArrayList<>();
         Runner firstThree = new Runner(new OutputFolder("crashes"), Reproduction.of(List.of()), Options.UNLIMITED) {
             @Override
-            protected RunResult play(Branch branch, Trace trace) {
+            protected Ended play(Branch branch, Trace trace) {
                 if (runs.size() == 3) {
                     throw new CancellationException();
                 }
@@ -146,7 +147,7 @@ class GuidedFuzzTest {
                 .isInstanceOf(CancellationException.class);
         assertThat(runs).allMatch(run -> run.failure() == null);
         assertThat(runs)
-                .extracting(run -> Objects.requireNonNull(run.sim()).nemesis().effects().values().stream()
+                .extracting(run -> run.asEnded().sim().nemesis().effects().values().stream()
                         .mapToLong(Effect::felt)
                         .sum())
                 .containsExactly(0L, 1L, 1L);

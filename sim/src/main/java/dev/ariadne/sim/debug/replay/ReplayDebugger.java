@@ -1,5 +1,6 @@
 package dev.ariadne.sim.debug.replay;
 
+import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
@@ -76,13 +77,13 @@ public final class ReplayDebugger {
 
     private void compare(RunResult original, RunResult repeated, String option, String cause) {
         String hash = original.trace().hashText();
-        if (original.sim() == null) {
+        if (original instanceof Hung) {
             System.out.println(runner.folder.test() + ": the run hangs, so it has no hash to compare");
         } else if (repeated.isSameRun(original)) {
             System.out.println(
                     runner.folder.test() + ": the run with " + option + " ended with the same hash, " + hash);
         } else {
-            String outcome = repeated.sim() == null
+            String outcome = repeated instanceof Hung
                     ? "it hung"
                     : repeated.trace().hashText().equals(hash)
                             ? "its result is '" + repeated.headline() + "'"

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.search.strategy;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.DiskCallLog;
 import dev.ariadne.sim.run.RunResult;
@@ -33,7 +34,7 @@ public final class CrashTestStrategy implements Strategy {
     }
 
     @Override
-    public void ended(Branch branch, RunResult run) {
+    public void ended(Branch branch, Ended run) {
         if (!branch.given().faults().isEmpty() || !run.hasPassed()) {
             return;
         }

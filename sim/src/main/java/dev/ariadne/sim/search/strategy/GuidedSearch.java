@@ -1,5 +1,6 @@
 package dev.ariadne.sim.search.strategy;
 
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.RunResult;
@@ -143,7 +144,7 @@ public final class GuidedSearch implements Strategy {
 
     /** A run that has failed is not continued, since its continuations would mostly repeat the failure. */
     @Override
-    public void ended(Branch branch, RunResult result) {
+    public void ended(Branch branch, Ended result) {
         Plan played = result.plan();
         Signals signals = Objects.requireNonNull(result.trace().signals());
         // A continuation of a planned schedule would be partly planned and partly random, which no plan can replay.
