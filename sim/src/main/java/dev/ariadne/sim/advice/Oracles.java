@@ -1,5 +1,6 @@
 package dev.ariadne.sim.advice;
 
+import dev.ariadne.sim.check.ErrorTypes;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.schedule.Step;
@@ -32,8 +33,7 @@ public final class Oracles {
     private static final Pattern INJECTED = Pattern.compile("(?i)\\(injected\\)|Connection reset|Broken pipe");
 
     private static final Pattern TIMEOUT = Pattern.compile(".*(Timeout|TimedOut).*");
-    private static final Pattern PROGRAMMING_ERROR = Pattern.compile(
-            "java\\..*((NullPointer|IndexOutOfBounds|ClassCast|ConcurrentModification|IllegalMonitorState)Exception|StackOverflowError)");
+    
 
     /** Bounds the search through an exception's causes, which can form a cycle. */
     private static final int RELATED_MAX = 100;
@@ -159,7 +159,7 @@ public final class Oracles {
         return LoggedException.allIn(run.log()).stream().flatMap(logged -> {
             // A thread of the test may let any error escape.
             boolean endsThread = logged.isUncaught() && logged.stack().stream().noneMatch(code::isTest);
-            return endsThread || PROGRAMMING_ERROR.matcher(logged.type()).matches()
+            return endsThread || ErrorTypes.includeName(logged.type())
                     ? thrownAt(logged.type(), logged.text(), logged.stack(), endsThread).stream()
                     : Stream.empty();
         });

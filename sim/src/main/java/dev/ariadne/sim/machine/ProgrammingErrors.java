@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.check.ErrorTypes;
 import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.thread.Stacks;
 import java.nio.BufferOverflowException;
@@ -18,22 +19,6 @@ import java.util.regex.Pattern;
 final class ProgrammingErrors {
     /** Bounds the search through an exception's causes, which can form a cycle. */
     private static final int CAUSES_MAX = 20;
-
-    private static final List<Class<? extends Throwable>> TYPES = List.of(
-            ArithmeticException.class,
-            ArrayStoreException.class,
-            AssertionError.class,
-            BufferOverflowException.class,
-            BufferUnderflowException.class,
-            ClassCastException.class,
-            ConcurrentModificationException.class,
-            EmptyStackException.class,
-            IllegalMonitorStateException.class,
-            IllegalThreadStateException.class,
-            IndexOutOfBoundsException.class,
-            NegativeArraySizeException.class,
-            NullPointerException.class,
-            StackOverflowError.class);
 
     /** Matches the utilities that throw on behalf of their caller. */
     private static final Pattern CHECKS =
@@ -73,12 +58,12 @@ final class ProgrammingErrors {
             // A typical case is a remaining time that has become negative.
             return TraceHooks.causeOf(thrown) == null;
         }
-        return TYPES.stream().anyMatch(listed -> listed.isInstance(thrown));
+        return ErrorTypes.include(thrown);
     }
 
     /** Returns whether an exception has a type for which {@link #isUnintended} can hold. */
     static boolean hasSuspectType(Throwable thrown) {
-        return isRejection(thrown) || TYPES.stream().anyMatch(listed -> listed.isInstance(thrown));
+        return isRejection(thrown) || ErrorTypes.include(thrown);
     }
 
     private static boolean isRejection(Throwable thrown) {
