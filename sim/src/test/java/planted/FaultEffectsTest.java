@@ -58,7 +58,7 @@ class FaultEffectsTest {
     @Test
     void report_names_the_request_in_flight_and_the_next_exception() {
         TracedRun run = TracedRun.of(FaultEffectsTest.class, "serviceHidesAReset", 1);
-        RunResult failed = RunResult.of(run.sim(), null);
+        RunResult.Ended failed = RunResult.of(run.sim(), null);
         Variants none = new Variants(null, RunBudget.of(0, Deadline.none()));
 
         Conclusion conclusion = Investigation.begin(

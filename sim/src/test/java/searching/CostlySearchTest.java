@@ -137,7 +137,7 @@ class CostlySearchTest {
         String replayed =
                 LAUNCHES.report("charges_twice", "shrink=0", "plan=" + Launches.find("-Dsim.plan=([^\\s']+)", report));
         assertThat(replayed).contains(Launches.find("(hash \\p{XDigit}{16})", report));
-        assertThat(LAUNCHES.report("charges_twice", "cpu=1s", "progress=" + folder))
+        assertThat(LAUNCHES.report("charges_twice", "cpu=1s", "shrink=0", "progress=" + folder))
                 .contains("duplicate");
     }
 

@@ -12,7 +12,6 @@ import dev.ariadne.sim.settings.ReplayLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 

@@ -1,13 +1,13 @@
 package dev.ariadne.scenarios.run;
 
-import dev.ariadne.sim.run.RunResult.Ended;
-import dev.ariadne.sim.run.Plans;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.oracle.FeatureCounts;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.run.Plans;
 import dev.ariadne.sim.run.ProgressLine;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Statistics;
 import dev.ariadne.sim.world.Trace;
@@ -82,12 +82,12 @@ final class CorpusConditions {
 
         @Override
         public Plans plans() {
-return runner.plans();
-}
+            return runner.plans();
+        }
 
-@Override
-public boolean isUsersTest() {
-return runner.isUsersTest();
+        @Override
+        public boolean isUsersTest() {
+            return runner.isUsersTest();
         }
 
         @Override

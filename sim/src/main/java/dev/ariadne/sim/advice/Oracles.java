@@ -33,7 +33,6 @@ public final class Oracles {
     private static final Pattern INJECTED = Pattern.compile("(?i)\\(injected\\)|Connection reset|Broken pipe");
 
     private static final Pattern TIMEOUT = Pattern.compile(".*(Timeout|TimedOut).*");
-    
 
     /** Bounds the search through an exception's causes, which can form a cycle. */
     private static final int RELATED_MAX = 100;

@@ -1,13 +1,12 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.run.RunResult.Failed;
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.util.concurrent.Futures;
-import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.run.RunResult.Failed;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.Options;
@@ -42,7 +41,8 @@ final class BatchReports {
 
     /** Returns whether a run needs a first report. Any thread may call this method. */
     boolean isNew(RunResult run) {
-        return run instanceof Failed failed && failed.sim().hasMachines()
+        return run instanceof Failed failed
+                && failed.sim().hasMachines()
                 && !options.isCommandLine()
                 && !pending.containsKey(FailureKind.of(failed.failure()));
     }

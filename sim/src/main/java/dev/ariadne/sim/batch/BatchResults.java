@@ -1,8 +1,5 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.run.RunResult.Skipped;
-import dev.ariadne.sim.run.RunResult.Passed;
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Comparators;
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.harness.BatchReport;
@@ -16,6 +13,9 @@ import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.SweepSummary;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.run.RunResult.Passed;
+import dev.ariadne.sim.run.RunResult.Skipped;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Statistics;
 import dev.ariadne.sim.search.FailureRate;
@@ -29,7 +29,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -52,8 +51,7 @@ public final class BatchResults {
 
     private static final Comparator<Ended> SHORTEST_WITH_FAULTS = Comparator.comparing(
                     (Ended run) -> run.plan().faults().isEmpty())
-            .thenComparingLong(run ->
-                    Simulator.of(run.sim()).schedule().passes());
+            .thenComparingLong(run -> Simulator.of(run.sim()).schedule().passes());
 
     private final long firstSeed;
     private final List<Long> regressions;
@@ -167,13 +165,13 @@ public final class BatchResults {
             firstFailedSeeds.add(run.seed());
         }
         addRun(run);
-if (!(run instanceof Ended ended)) {
-tally.add(null, run.failure());
-hasHung = true;
-return group;
-}
-Sim sim = ended.sim();
-tally.add(sim, run.failure());
+        if (!(run instanceof Ended ended)) {
+            tally.add(null, run.failure());
+            hasHung = true;
+            return group;
+        }
+        Sim sim = ended.sim();
+        tally.add(sim, run.failure());
         repeated = repeated == null && run.seed() == firstSeed && !(branch instanceof Branch.Swept) && !branch.isDense()
                 ? run
                 : repeated;
@@ -185,7 +183,7 @@ tally.add(sim, run.failure());
         isStrict |= Simulator.of(sim).alarms().isStrict();
         hasConcurrentOwnCode |= Simulator.of(sim).schedule().hasConcurrentOwnCode();
         if (run instanceof Skipped aborted) {
-skipped.put(run.seed(), aborted.assumption());
+            skipped.put(run.seed(), aborted.assumption());
             skippedRuns++;
         } else {
             coverage.add(sim, branch.generatesFaults() || branch instanceof Branch.Swept);
@@ -225,7 +223,8 @@ skipped.put(run.seed(), aborted.assumption());
             return add(branch, run);
         } else if (run.failure() != null) {
             warnings.addFailure(run);
-        } else if (run instanceof Passed passed) { addObservations(run, passed.sim());
+        } else if (run instanceof Passed passed) {
+            addObservations(run, passed.sim());
         }
         return null;
     }
@@ -407,8 +406,9 @@ skipped.put(run.seed(), aborted.assumption());
         }
         lines.addAll(progressLines());
         if (denseRuns > 0) {
-            lines.add("Dense runs: " + (denseRuns - failedDenseRuns) + " of "
-                    + Quantities.count(denseRuns, "further run") + " passed, with " + Quantities.count(stalls, "stall"));
+            lines.add(
+                    "Dense runs: " + (denseRuns - failedDenseRuns) + " of " + Quantities.count(denseRuns, "further run")
+                            + " passed, with " + Quantities.count(stalls, "stall"));
         }
         if (dataRaceRuns > 0 && statistics.failures() == 0) {
             lines.add("Data races: " + Quantities.count(dataRaceRuns, "further run") + " passed");

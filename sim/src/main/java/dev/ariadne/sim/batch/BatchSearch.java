@@ -1,12 +1,12 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.ProgressLine;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Search;
 import dev.ariadne.sim.run.Strategy;
@@ -271,7 +271,8 @@ final class BatchSearch {
                 .map(Branch::ofDataRaces)
                 .toList();
         Search.of(runner, Strategy.of(runs), options.threads(), run -> {
-            if (sweeping != null && run instanceof Ended ended) { sweeping.observe(ended);
+            if (sweeping != null && run instanceof Ended ended) {
+                sweeping.observe(ended);
             }
             Group<RunResult> group = results.addDataRaceRun(run);
             if (group != null) {

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Search;
 import dev.ariadne.sim.run.Strategy;
@@ -20,7 +20,6 @@ import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -105,11 +104,11 @@ final class DenseRuns implements Strategy {
 
     private boolean denseRunEnded(Branch branch, RunResult run) {
         if (run instanceof Ended ended) {
-Simulator.of(ended.sim()).alarms().newFinding().ifPresent(knob -> findings.put(knob, "true"));
-sweep.observe(ended);
-} else {
-isAllowed = false;
-}
+            Simulator.of(ended.sim()).alarms().newFinding().ifPresent(knob -> findings.put(knob, "true"));
+            sweep.observe(ended);
+        } else {
+            isAllowed = false;
+        }
         isOver = !listener.test(branch, run);
         return !isOver;
     }

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.run.RunResult.Hung;
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Conclusion;
@@ -17,6 +15,8 @@ import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.Nondeterminism;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Search;
 import dev.ariadne.sim.run.Strategy;
@@ -204,8 +204,10 @@ public final class Diagnoser {
 
     /** Describes a failed run as it is, without further runs or files. */
     public Diagnosis describe(TracedRun failed) {
-        Ended run = failed.result().asEnded();
-Variants none = newVariants().share(0);
+        if (!(failed.result() instanceof Ended run)) {
+            return Diagnosis.of(failed.result(), "", runner.replay).showing(failed);
+        }
+        Variants none = newVariants().share(0);
         return describe(run, Examined.of(Shrunk.not(run), runner.replay, failed, Optional.empty(), none), "");
     }
 
@@ -242,7 +244,8 @@ Variants none = newVariants().share(0);
     /** @param replayed the failed run with its trace, or null if it had none */
     private Diagnosis diagnose(
             RunResult run, @Nullable TracedRun replayed, String stem, ReplayLine command, Variants variants) {
-        if (!(run instanceof Ended whole)) { return Diagnosis.of(run, stem, command)
+        if (!(run instanceof Ended whole)) {
+            return Diagnosis.of(run, stem, command)
                     .showing(replayed)
                     .withRemark(Section.remark("If the run only needs more time, raise -Dsim.hangSeconds,"
                             + " or hangSeconds in the test's annotation."));
@@ -288,10 +291,11 @@ Variants none = newVariants().share(0);
 
     /** Returns the run with only the thread switches that it needs, if the failure is a race. Otherwise returns the given run. */
     private Examined withFewerSwitches(Examined ofFaults, String stem, Variants variants) {
-        
+
         Shrunk race = runner.plans().allowExperiments()
                         && (mayLoadClasses || !hasFaults(ofFaults.shrunk()))
-                        && ofFaults.traced().result() instanceof Ended failed && failed.isSameRun(ofFaults.shrunk().run())
+                        && ofFaults.traced().result() instanceof Ended failed
+                        && failed.isSameRun(ofFaults.shrunk().run())
                 ? ScheduleShrinker.shrink(
                                 forShrinking(variants, SWITCHES_PERCENT), failed, ofFaults.isExplained(), isFlaky)
                         .orElse(null)
@@ -340,8 +344,7 @@ Variants none = newVariants().share(0);
         List<Section> evidence = new ArrayList<>();
         String invariant = runner.invariant(shown.violation().check());
         if (!invariant.isEmpty()) {
-            evidence.add(new Section(
-                    Section.Kind.INVARIANT, "", Lines.wrap("Invariant: " + invariant, Lines.WIDTH)));
+            evidence.add(new Section(Section.Kind.INVARIANT, "", Lines.wrap("Invariant: " + invariant, Lines.WIDTH)));
         }
         evidence.addAll(new PlanSections(whole, shrunk, shown, shrinkingLimit())
                 .list(runner, traced.chronicle(), conclusion.faultNotes()));

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.run.RunResult.Failed;
 import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.cause.Investigation;
@@ -13,6 +12,7 @@ import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.Frames;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Failed;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.shrink.RaceReversal;
 import dev.ariadne.sim.shrink.Shrunk;
@@ -36,13 +36,15 @@ record Examined(Shrunk shrunk, ReplayLine replay, TracedRun traced, Optional<Inv
             Shrunk shrunk, ReplayLine replay, TracedRun traced, Optional<Cause> switches, Variants variants) {
         RunResult run = traced.result();
         SeedFailure failure = run.failure();
-        if (failure == null || !(run instanceof Failed failed) || !failed.sim().hasMachines()
+        if (failure == null
+                || !(run instanceof Failed failed)
+                || !failed.sim().hasMachines()
                 || isOfOracle(failure)
                 || FailureKind.isMisuse(failure)) {
             return new Examined(shrunk, replay, traced, Optional.empty());
         }
         Sim sim = failed.sim();
-Investigation investigation = Investigation.begin(
+        Investigation investigation = Investigation.begin(
                 traced.chronicle(),
                 run.plan().upTo(run.violation().at()),
                 switches.or(() -> Races.find(traced.chronicle(), new RaceReversal(variants, failed))),

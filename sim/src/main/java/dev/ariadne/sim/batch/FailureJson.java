@@ -1,6 +1,5 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.run.RunResult.Hung;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.cause.Cause;
@@ -12,6 +11,7 @@ import dev.ariadne.sim.report.PageFiles;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.text.Abbreviation;
 import java.nio.file.Files;

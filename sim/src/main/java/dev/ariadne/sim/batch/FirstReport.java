@@ -1,10 +1,10 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.shrink.PlanShrinker;
 import dev.ariadne.sim.shrink.RunBudget;
@@ -12,7 +12,6 @@ import dev.ariadne.sim.shrink.Shrunk;
 import dev.ariadne.sim.shrink.Suspects;
 import dev.ariadne.sim.shrink.Variants;
 import java.util.LinkedHashSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;

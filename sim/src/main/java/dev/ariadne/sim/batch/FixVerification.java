@@ -30,7 +30,6 @@ import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 

@@ -1,18 +1,17 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Maps;
 import com.google.common.hash.Funnels;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.ariadne.sim.agent.SharedClasses;
 import dev.ariadne.sim.agent.install.Agent;
-import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.loading.ClassPath;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.search.SweepProgress;
 import dev.ariadne.sim.settings.Options;
@@ -86,7 +85,9 @@ final class ProgramVersion {
 
     /** Adds the programs that a run has started from files outside the test's class path. */
     void add(Branch branch, RunResult run) {
-        for (Path file : run instanceof Ended ended ? Simulator.of(ended.sim()).inventory().files() : Set.<Path>of()) {
+        for (Path file : run instanceof Ended ended
+                ? Simulator.of(ended.sim()).inventory().files()
+                : Set.<Path>of()) {
             if (!checksums.containsKey(file)) {
                 progress.dependsOn(checksums.computeIfAbsent(file, this::checksumOf));
             }

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.shrink.PlanShrinker;

@@ -1,11 +1,12 @@
 package dev.ariadne.sim.check;
 
-import java.util.List;
-import org.jetbrains.annotations.ApiStatus.Internal;
 import java.nio.BufferOverflowException;
 import java.nio.BufferUnderflowException;
 import java.util.ConcurrentModificationException;
 import java.util.EmptyStackException;
+import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
+
 /** The types of exceptions that always indicate a programming error. The generic checks and the advice for existing tests share them. */
 @Internal
 public final class ErrorTypes {
@@ -33,6 +34,7 @@ public final class ErrorTypes {
 
     /** Decides by the class name from a log. The JDK's subclasses, such as {@code ArrayIndexOutOfBoundsException}, end with their parent's name. */
     public static boolean includeName(String className) {
-        return className.startsWith("java.") && TYPES.stream().anyMatch(listed -> className.endsWith(listed.getSimpleName()));
+        return className.startsWith("java.")
+                && TYPES.stream().anyMatch(listed -> className.endsWith(listed.getSimpleName()));
     }
 }

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.harness;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.check.Violation;
@@ -8,6 +7,7 @@ import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Search;
 import dev.ariadne.sim.run.Strategy;
@@ -123,11 +123,11 @@ public final class Batch {
         BatchReport perform(List<Branch> branches, Supplier<Trace> traces, int threads) {
             new Search(this, Strategy.of(branches), hang, (branch, run) -> {
                         if (!(run instanceof Ended ended)) {
-tally.add(null, run.failure());
-return false;
-}
-Sim sim = ended.sim();
-tally.add(sim, listener.ended(sim) ? RunResult.failureOf(sim) : null);
+                            tally.add(null, run.failure());
+                            return false;
+                        }
+                        Sim sim = ended.sim();
+                        tally.add(sim, listener.ended(sim) ? RunResult.failureOf(sim) : null);
                         firstHash = tally.runs == 1 && tally.failures.isEmpty()
                                 ? run.trace().hashText()
                                 : firstHash;

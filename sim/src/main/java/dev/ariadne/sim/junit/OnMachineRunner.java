@@ -1,7 +1,5 @@
 package dev.ariadne.sim.junit;
 
-import dev.ariadne.sim.run.RunResult.Skipped;
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.batch.Diagnoser;
 import dev.ariadne.sim.check.FailureType;
@@ -18,6 +16,8 @@ import dev.ariadne.sim.report.SimFailure;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.run.RunResult.Skipped;
 import dev.ariadne.sim.run.SeedRunner;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.settings.OptionCheck;
@@ -102,10 +102,10 @@ final class OnMachineRunner {
             RunResult result = runner.run(seed, null);
             SeedFailure failure = result.failure();
             runs.throwIfRejected();
-if (!(result instanceof Ended ended)) {
-throw diagnose(result);
-}
-Sim sim = ended.sim();
+            if (!(result instanceof Ended ended)) {
+                throw diagnose(result);
+            }
+            Sim sim = ended.sim();
             runs.publishEntries();
             Optional<Execution> execution = runs.latest();
             if (failure != null || seed == seeds[seeds.length - 1]) {
@@ -121,7 +121,8 @@ Sim sim = ended.sim();
             } else if (result.hasPassed()) {
                 passed = execution.orElseThrow();
                 warnings.put(seed, sim.warnings());
-            } else if (assumption == null && result instanceof Skipped skipped) { assumption = skipped.assumption();
+            } else if (assumption == null && result instanceof Skipped skipped) {
+                assumption = skipped.assumption();
             }
         }
         Function<Throwable, SimFailure> report = thrown -> new SimFailure(List.of(), thrown);

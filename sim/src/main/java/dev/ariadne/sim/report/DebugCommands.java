@@ -45,9 +45,7 @@ final class DebugCommands {
                     .append('\n');
             file.append(stopAt(event, replay)).append("\n\n");
             String line = event.origin().line();
-            if (names.size() < EVENTS_SHOWN
-                    && !line.isEmpty()
-                    && lines.add(line)) {
+            if (names.size() < EVENTS_SHOWN && !line.isEmpty() && lines.add(line)) {
                 names.add(EventStop.nameOf(event) + " (" + line + ")");
             }
         }

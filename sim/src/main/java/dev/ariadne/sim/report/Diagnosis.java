@@ -1,6 +1,5 @@
 package dev.ariadne.sim.report;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Conclusion;
@@ -8,6 +7,7 @@ import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.world.Activity;
 import java.util.LinkedHashMap;

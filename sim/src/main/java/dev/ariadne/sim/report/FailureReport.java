@@ -1,6 +1,5 @@
 package dev.ariadne.sim.report;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.base.Throwables;
 import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.cause.Section;
@@ -10,6 +9,7 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Warnings;
@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** Renders the text report of a failure: the failure, the evidence, the cause, and the commands and files. Build tools print it twice, so it must be short. */
 public final class FailureReport {
@@ -69,8 +68,8 @@ public final class FailureReport {
         if (shown != null) {
             report.with(shown.files());
             if (diagnosis.failed() instanceof Ended ended) {
-report.details(ended.sim());
-}
+                report.details(ended.sim());
+            }
         }
         return report.with(diagnosis.fields()).save(runner.folder, diagnosis);
     }

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.report;
 
-import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.run.Runner;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.report;
 
-import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Page;
 import dev.ariadne.sim.story.PerfettoTrace;

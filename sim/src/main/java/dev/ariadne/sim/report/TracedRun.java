@@ -1,7 +1,5 @@
 package dev.ariadne.sim.report;
 
-import dev.ariadne.sim.run.RunResult.Failed;
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
@@ -12,8 +10,9 @@ import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.run.DebuggedJvm;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.run.RunResult.Failed;
 import dev.ariadne.sim.run.Runner;
-import dev.ariadne.sim.run.SavedPlans;
 import dev.ariadne.sim.run.TraceFile;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.story.MachineLogs;
@@ -62,16 +61,21 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
         Trace trace = new Trace(lines, chronicle);
         trace.watch(watcher);
         RunResult result = runner.runTraced(seed, plan, trace);
-        String invariant = result instanceof Failed ? runner.invariant(result.violation().check()) : "";
-        String setup = result instanceof Ended ended ? settings(ended.sim()).map(text -> ", " + text).orElse("") : "";
+        String invariant =
+                result instanceof Failed ? runner.invariant(result.violation().check()) : "";
+        String setup = result instanceof Ended ended
+                ? settings(ended.sim()).map(text -> ", " + text).orElse("")
+                : "";
         Page page = new Page(
                 result.headline(),
                 (invariant + " " + runner.folder.test()).strip() + ", seed " + seed + setup,
                 chronicle);
         if (result instanceof Ended ended) {
             page.withWarnings(ended.sim().warnings());
-            page.withHistory(
-                    ended.sim().attachments().getOrDefault(HISTORY_PAGE, () -> "").get());
+            page.withHistory(ended.sim()
+                    .attachments()
+                    .getOrDefault(HISTORY_PAGE, () -> "")
+                    .get());
         }
         return new TracedRun(result, chronicle, page, Map.of());
     }
@@ -110,8 +114,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
         OutputFolder folder = runner.folder;
         Map<String, String> saved = new LinkedHashMap<>();
         if (result instanceof Ended ended) {
-            folder.write(
-                    stem + ".plan", PlanText.write(runner.plans().toSave(result)));
+            folder.write(stem + ".plan", PlanText.write(runner.plans().toSave(result)));
             ended.sim().attachments().forEach((name, text) -> folder.write(stem + "." + name, text.get()));
             folder.write(stem + ".html", page.html());
             saved.put("Page", folder.pathOf(stem + ".html"));

@@ -1,16 +1,18 @@
 package dev.ariadne.sim.run;
 
-import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import com.google.common.collect.Sets;
-import com.google.common.collect.ImmutableSet;
+import java.util.stream.Stream;
+
 /** Plans that are the whole input of a run, including its operations and settings. Shrinking can remove any part of them. */
 public final class CompletePlans extends Plans {
-    private static final ImmutableSet<SimOption> UNSUPPORTED = Sets.immutableEnumSet(SimOption.DENSE, SimOption.DATA_RACES, SimOption.FAULTS, SimOption.VERIFY);
+    private static final ImmutableSet<SimOption> UNSUPPORTED =
+            Sets.immutableEnumSet(SimOption.DENSE, SimOption.DATA_RACES, SimOption.FAULTS, SimOption.VERIFY);
 
     private final Function<Plan, List<Plan>> simplifications;
 
@@ -36,7 +38,11 @@ public final class CompletePlans extends Plans {
 
     @Override
     public Plan shrink(Plan whole, Plan early, Reduction reduction) {
-        Plan start = Stream.concat(simplifications.apply(early).stream(), Stream.of(early)).distinct().filter(plan -> plan.equals(whole) || reduction.fails(plan)).findFirst().orElse(whole);
+        Plan start = Stream.concat(simplifications.apply(early).stream(), Stream.of(early))
+                .distinct()
+                .filter(plan -> plan.equals(whole) || reduction.fails(plan))
+                .findFirst()
+                .orElse(whole);
         return reduction.minimize(start, UnaryOperator.identity(), Integer.MAX_VALUE);
     }
 }

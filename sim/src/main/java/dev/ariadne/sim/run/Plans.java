@@ -1,10 +1,11 @@
 package dev.ariadne.sim.run;
 
-import java.util.List;
-import java.util.TreeMap;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+
 /**
  * Says how the plans of a {@link Runner} are saved, replayed and shrunk. This class describes the plans of a test. A test generates any part that its plan
  * lacks, so shrinking can remove only faults.

@@ -28,7 +28,8 @@ public sealed interface RunResult {
     long seed();
 
     /** Returns the plan that replaced the generated one, or null. */
-    @Nullable Plan given();
+    @Nullable
+    Plan given();
 
     Trace trace();
 
@@ -47,7 +48,14 @@ public sealed interface RunResult {
         /** Returns what the sweep learns from this run. */
         default Survey survey(boolean hasPassed) {
             Simulator simulator = Simulator.of(sim());
-            return new Survey(hasPassed, simulator.schedule(), sim().nemesis().history(), sim().nemesis().diskCalls(), sim().world().now(), simulator.inventory(), simulator.costs());
+            return new Survey(
+                    hasPassed,
+                    simulator.schedule(),
+                    sim().nemesis().history(),
+                    sim().nemesis().diskCalls(),
+                    sim().world().now(),
+                    simulator.inventory(),
+                    simulator.costs());
         }
 
         default List<DiskCallLog.Call> diskCalls() {
@@ -63,22 +71,29 @@ public sealed interface RunResult {
     record Passed(long seed, @Nullable Plan given, Trace trace, Statistics counts, Sim sim) implements Ended {}
 
     /** A run that a failed assumption has ended. */
-    record Skipped(long seed, @Nullable Plan given, Trace trace, Statistics counts, Sim sim, RuntimeException assumption) implements Ended {}
+    record Skipped(
+            long seed, @Nullable Plan given, Trace trace, Statistics counts, Sim sim, RuntimeException assumption)
+            implements Ended {}
 
-    record Failed(long seed, @Nullable Plan given, Trace trace, Statistics counts, Sim sim, SeedFailure failure) implements Ended {}
+    record Failed(long seed, @Nullable Plan given, Trace trace, Statistics counts, Sim sim, SeedFailure failure)
+            implements Ended {}
 
     /** A run that has exceeded its real time. */
-    record Hung(long seed, @Nullable Plan given, Trace trace, Statistics counts, SeedFailure failure) implements RunResult {}
+    record Hung(long seed, @Nullable Plan given, Trace trace, Statistics counts, SeedFailure failure)
+            implements RunResult {}
 
     static Ended of(Sim sim, @Nullable Plan given) {
         return of(sim.seed(), given, sim.world().trace(), Statistics.of(sim), sim, failureOf(sim));
     }
 
-    static Ended of(long seed, @Nullable Plan given, Trace trace, Statistics counts, Sim sim, @Nullable SeedFailure failure) {
+    static Ended of(
+            long seed, @Nullable Plan given, Trace trace, Statistics counts, Sim sim, @Nullable SeedFailure failure) {
         if (failure == null) {
             return new Passed(seed, given, trace, counts, sim);
         }
-        return failure.where() instanceof RuntimeException thrown && isAssumption(thrown) ? new Skipped(seed, given, trace, counts, sim, thrown) : new Failed(seed, given, trace, counts, sim, failure);
+        return failure.where() instanceof RuntimeException thrown && isAssumption(thrown)
+                ? new Skipped(seed, given, trace, counts, sim, thrown)
+                : new Failed(seed, given, trace, counts, sim, failure);
     }
 
     /** Returns the violation of a run, even if it is a failed assumption. */
@@ -108,7 +123,6 @@ public sealed interface RunResult {
         return Frames.isA(thrown, "org.opentest4j.TestAbortedException")
                 || Frames.isA(thrown, "org.junit.AssumptionViolatedException");
     }
-
 
     /** Returns this result with the inputs that the caller of the run has supplied. */
     default RunResult withInputs(long seed, @Nullable Plan given, Trace trace) {
@@ -160,7 +174,7 @@ public sealed interface RunResult {
 
     default @Nullable FailureKind kind() {
         SeedFailure failure = failure();
-return failure == null ? null : FailureKind.of(failure);
+        return failure == null ? null : FailureKind.of(failure);
     }
 
     /** Returns the violation of a run that has failed. */
@@ -170,7 +184,7 @@ return failure == null ? null : FailureKind.of(failure);
 
     default String headline() {
         SeedFailure failure = failure();
-return failure == null ? "The run passed" : FailureKind.headline(failure);
+        return failure == null ? "The run passed" : FailureKind.headline(failure);
     }
 
     /** Returns whether both runs have failed in the same way. */
@@ -185,7 +199,7 @@ return failure == null ? "The run passed" : FailureKind.headline(failure);
 
     default Fingerprint fingerprint() {
         SeedFailure failure = failure();
-return Fingerprint.of(
+        return Fingerprint.of(
                 seed(), trace(), failure == null ? "" : failure.violation().toString());
     }
 }

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.run;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.base.Strings;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.settings.BuildTool;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.world.Trace;
@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -91,20 +90,22 @@ public abstract class Runner {
         Plan plan = run.given();
         return plan == null
                 ? replay.with(SimOption.SEED, Long.toString(run.seed())).text()
-                : replay.with(SimOption.PLAN, (plans == null ? folder : folder.movedTo(plans)).save(plans().toSave(run)))
+                : replay.with(
+                                SimOption.PLAN,
+                                (plans == null ? folder : folder.movedTo(plans)).save(plans().toSave(run)))
                         .text();
     }
 
     public Plans plans() {
-return new Plans();
-}
+        return new Plans();
+    }
 
-/** Returns whether the reader of a report can edit and debug the test, so that advice about its settings helps. */
-public boolean isUsersTest() {
-return true;
-}
+    /** Returns whether the reader of a report can edit and debug the test, so that advice about its settings helps. */
+    public boolean isUsersTest() {
+        return true;
+    }
 
-/** Runs a smaller version of a plan that failed at the given simulated time. Returns null if the run says nothing about that failure. */
+    /** Runs a smaller version of a plan that failed at the given simulated time. Returns null if the run says nothing about that failure. */
     public @Nullable RunResult trial(Plan plan, long failedAt) {
         return run(plan.seed(), plan);
     }

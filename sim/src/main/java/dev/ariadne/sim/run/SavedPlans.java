@@ -1,6 +1,5 @@
 package dev.ariadne.sim.run;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Maps;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
@@ -12,6 +11,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.schedule.Switch;
 import java.util.HexFormat;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class SavedPlans {
                     run.given(), () -> Branch.ofSeed(run.seed()).asPlan());
         }
         Sim sim = ended.sim();
-TreeMap<String, String> knobs =
+        TreeMap<String, String> knobs =
                 new TreeMap<>(withoutSavedKnobs(sim.plan()).knobs());
         knobs.putAll(Simulator.of(sim).schedule().lines().knobs());
         List<String> unused = sim.plan().faults().stream()

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.run;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.harness.ParallelRuns;
 import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.run;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.run.RunResult.Ended;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -62,7 +62,9 @@ public final class Statistics {
     public void add(RunResult run) {
         add(RUNS, 1, run.failure() == null ? 0 : 1);
         run.counts().totals.forEach(this::add);
-        if (run instanceof Ended ended) { ended.sim().nemesis()
+        if (run instanceof Ended ended) {
+            ended.sim()
+                    .nemesis()
                     .effects()
                     .forEach((kind, of) -> add(EFFECT + kind, of.planned(), of.begun(), of.felt(), of.spared()));
         }

@@ -1,9 +1,9 @@
 package dev.ariadne.sim.run;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
 

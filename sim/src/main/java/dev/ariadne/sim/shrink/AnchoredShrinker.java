@@ -1,12 +1,11 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.world.Activity;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,13 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.schedule.DenseSchedule;
 import dev.ariadne.sim.schedule.Switch;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Reduces a dense run to the thread switches of one round. Removing an early switch changes every later one, so delta debugging fails on the thousands

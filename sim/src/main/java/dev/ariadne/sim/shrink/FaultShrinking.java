@@ -1,11 +1,10 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
-import java.util.Objects;
 
 /** Applies the shrinkers of faults in order, the cheapest first. */
 public final class FaultShrinking {
@@ -37,6 +36,8 @@ public final class FaultShrinking {
         Ended run = shrunk.run();
         Plan resolved = run.sim().nemesis().history().resolve(run.plan());
         RunResult same = resolved.equals(run.plan()) ? run : runner.run(run.seed(), resolved);
-        return same instanceof Ended ended && !same.equals(run) && same.isSameRun(run) ? new Shrunk(ended, shrunk.isMinimal(), shrunk.otherFailures(), shrunk.source()) : shrunk;
+        return same instanceof Ended ended && !same.equals(run) && same.isSameRun(run)
+                ? new Shrunk(ended, shrunk.isMinimal(), shrunk.otherFailures(), shrunk.source())
+                : shrunk;
     }
 }

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.harness.Simulator;
@@ -8,13 +7,12 @@ import dev.ariadne.sim.nemesis.Fault.Hold;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.world.HoldProbe;
 import dev.ariadne.sim.world.HoldProbe.Step;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -82,8 +80,7 @@ final class HoldNarrowing {
         Ended original = failed;
         Plan plan = failed.plan();
         List<TimedFault> switches = Switches.of(plan);
-        long permitted =
-                Simulator.of(failed.sim()).schedule().longestHoldNanos();
+        long permitted = Simulator.of(failed.sim()).schedule().longestHoldNanos();
         long nanos = switches.stream()
                 .mapToLong(each -> each.fault() instanceof Hold hold ? hold.nanos() : 0)
                 .reduce(Math.min(LENGTHENED_NANOS, permitted), Math::max);

@@ -1,18 +1,16 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Fault.Hold;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.schedule.SiteCoverage;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -44,8 +42,7 @@ final class LateThread {
         return Optional.empty();
     }
 
-    private static Optional<Ended> delayLateStep(
-            Variants variants, Ended failed, TimedFault headStart, Ended passing) {
+    private static Optional<Ended> delayLateStep(Variants variants, Ended failed, TimedFault headStart, Ended passing) {
         Map<String, Long> reached = ownSites(failed).stream()
                 .collect(Collectors.toMap(SiteCoverage::site, SiteCoverage::passes, Math::max));
         List<SiteCoverage> late = ownSites(passing).stream()

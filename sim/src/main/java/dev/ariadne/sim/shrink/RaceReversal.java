@@ -1,6 +1,5 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Races;
 import dev.ariadne.sim.harness.Simulator;
@@ -9,12 +8,11 @@ import dev.ariadne.sim.nemesis.Fault.Hold;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
-import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.world.HoldProbe;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,7 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.run.RunResult.Ended;
-import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.settings.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +55,10 @@ public final class RunBudget {
     /** Deducts the cost of a run. A run that has hung ends the stage, because the next one could hang too. */
     public void charge(RunResult run) {
         int factor = run.trace().keepsActivities() ? TRACED_FACTOR : 1;
-        long cost = run instanceof Ended ended ? Math.min(costMax, (EVENTS_PER_RUN + factor * ended.sim().world().steps()) * ended.eventCost()) : Math.max(0, left);
+        long cost = run instanceof Ended ended
+                ? Math.min(
+                        costMax, (EVENTS_PER_RUN + factor * ended.sim().world().steps()) * ended.eventCost())
+                : Math.max(0, left);
         for (RunBudget budget = this; budget != null; budget = budget.whole) {
             budget.left -= cost;
         }

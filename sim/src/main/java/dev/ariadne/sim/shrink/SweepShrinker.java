@@ -1,15 +1,13 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.Branch;
-import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Search;
 import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.search.Sweep;
 import dev.ariadne.sim.search.strategy.SweepingStrategy;
 import dev.ariadne.sim.world.Trace;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.agent.probe.Probes;
 import dev.ariadne.sim.cause.Reruns;
 import dev.ariadne.sim.harness.Fingerprint;
@@ -8,13 +7,13 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -91,9 +90,7 @@ public final class Variants {
     static boolean passes(Ended variant, Ended failed) {
         return variant.hasPassed()
                 || (!variant.failsLike(failed)
-                        && Simulator.of(variant.sim())
-                                .alarms()
-                                .hasOnlyKnownFindings());
+                        && Simulator.of(variant.sim()).alarms().hasOnlyKnownFindings());
     }
 
     /** See {@link Reruns#failsWithOtherChoicesAfter}. */

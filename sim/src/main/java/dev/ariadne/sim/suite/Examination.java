@@ -1,13 +1,12 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.harness.FairClock;
-import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.library.Spring;
 import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.Intensity;
 import dev.ariadne.sim.settings.ReplayLine;
@@ -326,7 +325,9 @@ final class Examination {
         SimulatedTests simulation = new SimulatedTests(setup, null, settings);
         simulation.runSeeds(seeds, run -> {
             runs++;
-            latestPasses = run instanceof Ended ended ? Simulator.of(ended.sim()).schedule().passes() : 0;
+            latestPasses = run instanceof Ended ended
+                    ? Simulator.of(ended.sim()).schedule().passes()
+                    : 0;
             if (settings.savesHashes) {
                 hashes.computeIfAbsent(ReplayLine.nameOf(setup.tests.get(0).type()), any -> new StringBuilder())
                         .append(run.seed() + " " + run.trace().hashText() + "\n");

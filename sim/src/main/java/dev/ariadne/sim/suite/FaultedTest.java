@@ -1,6 +1,5 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.advice.FaultedRun;
 import dev.ariadne.sim.advice.Oracles;
 import dev.ariadne.sim.advice.Oracles.Alarm;
@@ -10,6 +9,7 @@ import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.search.Survey;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +23,7 @@ final class FaultedTest {
     private volatile @Nullable FaultedRun latest;
 
     /** @param failure the test's exception or the violation that ended the run; null if the test passed */
-    record Result(
-            Ended run, FaultedRun observed, @Nullable SeedFailure failure) {
+    record Result(Ended run, FaultedRun observed, @Nullable SeedFailure failure) {
         Survey survey() {
             return run.survey(failure == null);
         }

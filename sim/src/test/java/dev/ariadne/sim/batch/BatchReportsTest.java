@@ -1,6 +1,5 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Budget;
@@ -16,6 +15,7 @@ import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.settings.Deadline;

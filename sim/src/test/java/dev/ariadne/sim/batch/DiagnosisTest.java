@@ -33,7 +33,13 @@ class DiagnosisTest {
         SeedFailure failure =
                 new SeedFailure(1, "", run.result().violation(), new FailureKind.NoStack("three starts", null));
         assertThat(run.chronicle().activities()).isNotEmpty();
-        RunResult failed = RunResult.of(1, null, run.result().trace(), run.result().counts(), run.result().asEnded().sim(), failure);
+        RunResult failed = RunResult.of(
+                1,
+                null,
+                run.result().trace(),
+                run.result().counts(),
+                run.result().asEnded().sim(),
+                failure);
         TracedRun ofOracle = new TracedRun(failed, run.chronicle(), run.page(), run.files());
         Diagnoser diagnoser = new Diagnoser(runner, 0, new Options(name -> Optional.empty()));
         assertThat(FailureReport.of(diagnoser.describe(ofOracle)).lines())

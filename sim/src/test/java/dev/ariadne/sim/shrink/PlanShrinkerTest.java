@@ -1,8 +1,5 @@
 package dev.ariadne.sim.shrink;
 
-import dev.ariadne.sim.run.RunResult.Ended;
-import dev.ariadne.sim.run.Plans;
-import dev.ariadne.sim.run.CompletePlans;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.batch.Diagnoser;
@@ -17,8 +14,11 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.TracedRun;
+import dev.ariadne.sim.run.CompletePlans;
 import dev.ariadne.sim.run.OutputFolder;
+import dev.ariadne.sim.run.Plans;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.settings.Deadline;
@@ -78,13 +78,13 @@ class PlanShrinkerTest {
 
         @Override
         public Plans plans() {
-return isComplete ? new CompletePlans(plan -> List.of()) : new Plans();
+            return isComplete ? new CompletePlans(plan -> List.of()) : new Plans();
         }
 
         Shrunk shrink(BooleanSupplier isLate, int threads) {
             RunResult failed = run(1, WHOLE);
             Deadline deadline = new Deadline(() -> isLate.getAsBoolean() ? 1 : 0, Duration.ofNanos(1));
-            return PlanShrinker.shrink(new Variants(this, RunBudget.of(60, deadline)), failed, threads);
+            return PlanShrinker.shrink(new Variants(this, RunBudget.of(60, deadline)), failed.asEnded(), threads);
         }
     }
 
@@ -123,7 +123,7 @@ return isComplete ? new CompletePlans(plan -> List.of()) : new Plans();
         Toy toy = new Toy(true, plan -> wipes(plan, 3) && wipes(plan, 6) ? "both" : "");
         List<Shrunk> results = IntStream.of(1, 4)
                 .mapToObj(threads -> PlanShrinker.shrink(
-                        new Variants(toy, RunBudget.of(1, Deadline.none()).share(1)), toy.run(1, WHOLE), threads))
+                        new Variants(toy, RunBudget.of(1, Deadline.none()).share(1)), toy.run(1, WHOLE).asEnded(), threads))
                 .toList();
         assertThat(results).noneMatch(Shrunk::isMinimal);
         assertThat(results.get(0).run().plan())
@@ -225,7 +225,7 @@ return isComplete ? new CompletePlans(plan -> List.of()) : new Plans();
                 };
         RunResult failed = runner.run(1, WHOLE.withFaults(faults));
 
-        Shrunk shrunk = PlanShrinker.shrink(new Variants(runner, RunBudget.of(60, Deadline.none())), failed, 1);
+        Shrunk shrunk = PlanShrinker.shrink(new Variants(runner, RunBudget.of(60, Deadline.none())), failed.asEnded(), 1);
 
         assertThat(shrunk.run().plan().faults()).containsExactly(faults.get(99));
         assertThat(runs)

@@ -179,7 +179,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
             Arguments.require(failed.failure() != null, "--shrink needs a run that fails, but this run passes");
             chosen = PlanShrinker.shrink(
                             new Variants(runner, RunBudget.of(shrinkSeconds, Deadline.none())),
-                            failed,
+                            failed.asEnded(),
                             options.threads())
                     .run()
                     .plan();
@@ -192,8 +192,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
         TracedRun traced = run(runner, chosen.seed(), isSeed ? null : chosen, out);
         RunResult run = checked(traced.result());
         if (history != null) {
-            Map<String, Supplier<String>> attached =
-                    run.asEnded().sim().attachments();
+            Map<String, Supplier<String>> attached = run.asEnded().sim().attachments();
             Files.writeString(
                     history,
                     Objects.requireNonNull(attached.get(ScenarioRunner.HISTORY)).get());

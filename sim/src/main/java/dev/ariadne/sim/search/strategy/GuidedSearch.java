@@ -1,9 +1,8 @@
 package dev.ariadne.sim.search.strategy;
 
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.settings.BadSettingException;
