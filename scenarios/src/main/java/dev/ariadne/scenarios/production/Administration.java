@@ -114,13 +114,14 @@ final class Administration {
         return usesLeader ? leader : cluster.any(working());
     }
 
-    /** Returns the voters that are available, and are registered with their real addresses. */
+    /** Returns the voters that are available, and are registered with their real addresses. A sole voter needs no address. */
     List<Server> working() {
         return cluster.members.stream().filter(node -> works(node, listed)).toList();
     }
 
     private boolean works(Server node, MemberList members) {
-        return !unavailable.contains(node) && new MemberList.Listed(cluster.recipes.address(node), true).equals(members.get(node.id()));
+        boolean isReachable = new MemberList.Listed(cluster.recipes.address(node), true).equals(members.get(node.id()));
+        return !unavailable.contains(node) && (isReachable || members.voters().equals(List.of(node.id())));
     }
 
     private void checkResponse(Exchange exchange) {

@@ -136,7 +136,10 @@ final class CarelessOperator implements Situation {
             Verb verb = cluster.any(VERBS);
             int id = anyId();
             Optional<Server> member = administration.member(id);
-            if (verb == Verb.REMOVE && member.isPresent() && draws.nextInt(4) > 0) {
+            boolean removesMember = verb == Verb.REMOVE && member.isPresent();
+            if (removesMember && cluster.members.size() == 2 && draws.nextInt(3) > 0) {
+                return generate(); // few mistakes can harm a sole voter
+            } else if (removesMember && draws.nextInt(4) > 0) {
                 return administration.conditionalRemoval(member.get());
             }
             return new Message(new AdminRequest(verb, id, verb.hasAddress() ? address(id) : ""));

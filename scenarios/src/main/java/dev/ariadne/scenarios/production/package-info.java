@@ -5,6 +5,10 @@
  * after another. Each {@link dev.ariadne.scenarios.production.Situation} starts with a healthy cluster, whose throughput is the reference for its
  * check. Data stays small, so that seeds are cheap; low bandwidths and snapshot thresholds create the proportions instead. Both programs serve
  * the same HTTP routes and read the same settings, so the clients and the operator need not distinguish them.
+ *
+ * <p>Four oracles check the operation of a cluster. {@code Signals} compares the responses to the {@code Monitor} with the {@code Truth}, and
+ * {@code Administration} checks the requests of the {@code CarelessOperator}. {@code Identifiers} keeps clients across restores, and
+ * {@code HandoverComparison} repeats a run without the automatic handover.
  */
 @Internal
 @NullMarked

@@ -15,8 +15,8 @@ class LongNodeScenarioTest {
     /** Ten consecutive seeds have every kind of long outage. */
     private static final int LAST_NODE_SEED = 10;
 
-    /** Twelve consecutive seeds have every theme. */
-    private static final int LAST_PRODUCTION_SEED = 12;
+    /** Nineteen consecutive seeds have every theme. */
+    private static final int LAST_PRODUCTION_SEED = 19;
 
     @TestFactory
     Stream<DynamicTest> node() {

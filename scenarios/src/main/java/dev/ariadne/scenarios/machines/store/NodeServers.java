@@ -255,7 +255,7 @@ public final class NodeServers {
             }
         }
 
-        /** A node may exit after an I/O error. It may also fail to start if its disk is full, or if it cannot join yet. */
+        /** A node may exit after an I/O error. It may also fail to start if a full disk prevents its first start, or if it cannot join yet. */
         private boolean mayFail() {
             boolean isStarting = servingIncarnation != incarnation;
             return membership == Membership.IMPOSTOR
@@ -265,7 +265,7 @@ public final class NodeServers {
                             .map(FaultTimeline.Outage::fault)
                             .anyMatch(fault -> fault instanceof Fault.FailDisk
                                     || (fault instanceof Fault.ShortTransfers transfers && transfers.thrown())
-                                    || (fault instanceof Fault.FillDisk && isStarting));
+                                    || (fault instanceof Fault.FillDisk && servingIncarnation == 0));
         }
     }
 }
