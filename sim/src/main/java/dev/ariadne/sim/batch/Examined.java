@@ -6,7 +6,6 @@ import dev.ariadne.sim.cause.Investigation;
 import dev.ariadne.sim.cause.Races;
 import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.SeedFailure;
-import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.report.ProjectSources;
 import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.FailureKind;
@@ -43,7 +42,6 @@ record Examined(Shrunk shrunk, ReplayLine replay, TracedRun traced, Optional<Inv
                 || FailureKind.isMisuse(failure)) {
             return new Examined(shrunk, replay, traced, Optional.empty());
         }
-        Sim sim = failed.sim();
         Investigation investigation = Investigation.begin(
                 traced.chronicle(),
                 run.plan().upTo(run.violation().at()),

@@ -6,8 +6,8 @@ import dev.ariadne.sim.nemesis.FaultDescription;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.observe.ScriptedFault;
 import dev.ariadne.sim.story.TimelineEntry.ActivityKey;
-import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.EntryKey;
+import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.OfActivity;
 import dev.ariadne.sim.story.TimelineEntry.OfEvent;
 import dev.ariadne.sim.text.Abbreviation;
@@ -29,8 +29,16 @@ import org.jspecify.annotations.Nullable;
 /** Builds the timeline of a run with machines. It shows what the programs did, instead of the packets and disk jobs that simulate it. */
 final class ProgramTimeline {
     /** The kinds of simulator events that are shown for machines, because no activity of a program represents them. */
-    private static final ImmutableSet<EventKind> SHOWN =
-            Sets.immutableEnumSet(EventKind.START, EventKind.CRASH, EventKind.HALT, EventKind.FAIL, EventKind.BOOT_FAIL, EventKind.PAUSE, EventKind.RESUME, EventKind.POWER_LOSS, EventKind.ROLE);
+    private static final ImmutableSet<EventKind> SHOWN = Sets.immutableEnumSet(
+            EventKind.START,
+            EventKind.CRASH,
+            EventKind.HALT,
+            EventKind.FAIL,
+            EventKind.BOOT_FAIL,
+            EventKind.PAUSE,
+            EventKind.RESUME,
+            EventKind.POWER_LOSS,
+            EventKind.ROLE);
 
     /** The number of activities of a run that is shown for comparison. */
     static final int COMPARED_MAX = 20_000;
@@ -77,7 +85,8 @@ final class ProgramTimeline {
         return new ProgramTimeline(chronicle).build(shown, List.of(), differenceKey, title);
     }
 
-    private Timeline build(List<Activity> activities, List<Activity> keyActivities, @Nullable EntryKey keptKey, String title) {
+    private Timeline build(
+            List<Activity> activities, List<Activity> keyActivities, @Nullable EntryKey keptKey, String title) {
         Sentences sentences = new Sentences(chronicle::nameOf);
         List<TimelineEntry> entries = new ArrayList<>();
         Set<EntryKey> keys = new LinkedHashSet<>();
@@ -103,8 +112,9 @@ final class ProgramTimeline {
         Map<EntryKey, List<EntryKey>> steps = new LinkedHashMap<>();
         entries.stream()
                 .filter(entry -> keys.contains(entry.key()))
-                .forEach(entry ->
-                        steps.put(entry.key(), Stream.ofNullable(entry.cause()).filter(keys::contains).toList()));
+                .forEach(entry -> steps.put(
+                        entry.key(),
+                        Stream.ofNullable(entry.cause()).filter(keys::contains).toList()));
         return new Timeline(entries, steps);
     }
 
@@ -137,8 +147,7 @@ final class ProgramTimeline {
     private boolean isShown(Event event) {
         return SHOWN.contains(event.type())
                 || event.subject() == 0
-                || (!chronicle.isMachine(event.subject())
-                        && (event.isOfMessage() || Chronicle.isChange(event)));
+                || (!chronicle.isMachine(event.subject()) && (event.isOfMessage() || Chronicle.isChange(event)));
     }
 
     /** Returns the activities that the report describes, or else the last activities of a failed run other than its reads of files and routine closes. */
@@ -203,7 +212,8 @@ final class ProgramTimeline {
 
     /** Returns the activity that sent the first of the received bytes, or null if the timeline does not show it. */
     private @Nullable EntryKey sendOf(Activity received) {
-        TreeMap<Long, Activity> stream = sent.get(new Sender(received.peer(), received.machine(), received.id()));
+        TreeMap<Long, Activity> stream =
+                sent.get(new Sender(/* machine= */ received.peer(), /* peer= */ received.machine(), received.id()));
         Map.Entry<Long, Activity> send = stream == null ? null : stream.floorEntry(received.position());
         return send == null ? null : keyOf(send.getValue());
     }
@@ -223,7 +233,9 @@ final class ProgramTimeline {
 
     /** A lane displays only the start of a text, so a statement or its result is placed before the address. */
     private String describe(Activity activity) {
-        return chronicle.isDecoded(activity) ? activity.text() + " (" + activity.action() + ")" : activity.description();
+        return chronicle.isDecoded(activity)
+                ? activity.text() + " (" + activity.action() + ")"
+                : activity.description();
     }
 
     private static <T> List<T> last(List<T> all, int count) {

@@ -118,14 +118,12 @@ final class IsolationPage {
         }
         out.append("</ul>");
         out.append("<ol class=\"reasons\">");
-        for (String reason : report.text.reasons(occurrence)) {
-            int colon = cycle ? reason.indexOf(": ") : -1;
+        for (TransactionText.Sentence reason : report.text.sentences(occurrence)) {
             out.append("<li>");
-            if (colon > 0) {
-                out.append("<b>").append(escape(reason.substring(0, colon))).append("</b>: ");
+            if (!reason.order().isEmpty()) {
+                out.append("<b>").append(escape(reason.order())).append("</b>: ");
             }
-            out.append(escape(capital(reason.substring(colon > 0 ? colon + 2 : 0))))
-                    .append(".</li>");
+            out.append(escape(capital(reason.text()))).append(".</li>");
         }
         out.append(cycle ? "</ol></div></div>\n" : "</ol>\n");
         if (shown.count() > 1) {

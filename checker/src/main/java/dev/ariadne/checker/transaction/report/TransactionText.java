@@ -51,24 +51,34 @@ final class TransactionText {
         return keys;
     }
 
-    /** Returns sentences that explain the anomaly. */
+    /** @param order the edge of a cycle that the text explains, or an empty string */
+    record Sentence(String order, String text) {}
+
+    /** Returns the {@link #sentences} as plain text. */
     List<String> reasons(Occurrence occurrence) {
+        return sentences(occurrence).stream()
+                .map(each -> each.order.isEmpty() ? each.text : each.order + ": " + each.text)
+                .toList();
+    }
+
+    /** Returns sentences that explain the anomaly. */
+    List<Sentence> sentences(Occurrence occurrence) {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < occurrence.transactions().size(); i++) {
             names.add(name(i));
         }
         if (occurrence.reasons().isEmpty()) {
-            return List.of(occurrence.words(names));
+            return List.of(new Sentence("", occurrence.words(names)));
         }
-        List<String> reasons = new ArrayList<>();
+        List<Sentence> reasons = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             String first = names.get(i);
             String second = names.get((i + 1) % names.size());
             Reason reason = occurrence.reasons().get(i);
-            reasons.add(
-                    first + " before " + second + " (" + reason.kind().title() + "): " + reason.words(first, second));
+            reasons.add(new Sentence(
+                    first + " before " + second + " (" + reason.kind().title() + ")", reason.words(first, second)));
         }
-        reasons.add("so " + names.get(0) + " would have to come before itself");
+        reasons.add(new Sentence("", "so " + names.get(0) + " would have to come before itself"));
         return reasons;
     }
 
