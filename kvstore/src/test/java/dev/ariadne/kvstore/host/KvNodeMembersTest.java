@@ -86,9 +86,9 @@ class KvNodeMembersTest extends KvNodeFixture {
 
         assertThat(ask(1, "POST", "/3", cluster.get(2).toString())).isEqualTo("204 ");
         assertThat(ask(1, "DELETE", "/3", "")).isEqualTo("204 ");
-        assertThat(ask(1, "DELETE", "/3", "")).isEqualTo("404 node 3 is not a member\n");
+        assertThat(ask(1, "DELETE", "/3", "")).startsWith("404 node 3 is not a member;");
         assertThat(ask(1, "DELETE", "/2", "")).isEqualTo("204 ");
-        assertThat(ask(1, "DELETE", "/1", "")).isEqualTo("409 node 1 is the last voter and cannot be removed\n");
+        assertThat(ask(1, "DELETE", "/1", "")).isEqualTo("409 node 1 is the only voter, so add another voter first\n");
         assertThat(ask(1, "PUT", "/key", "v")).isEqualTo("204 ");
     }
 

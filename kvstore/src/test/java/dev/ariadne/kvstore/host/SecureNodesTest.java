@@ -245,7 +245,7 @@ class SecureNodesTest extends KvNodeFixture {
         assertThat(ask(alice, 1, "PUT", "/key", "v")).isEqualTo("204 ");
         assertThat(ask(alice, 1, "DELETE", "/9", "")).startsWith("403 ");
         assertThat(ask(new Access(ours.context(ours.sign("admin")), null), 1, "DELETE", "/9", ""))
-                .isEqualTo("404 node 9 is not a member\n");
+                .startsWith("404 node 9 is not a member;");
         for (Signed bad : List.of(theirs.sign("alice"), ours.signExpired("alice"))) {
             SSLContext context = Pem.context(bad.certificate(), bad.key(), ours.certificate());
             assertThatThrownBy(() -> ask(new Access(context, USER), 1, "GET", "/key", ""))

@@ -3,6 +3,7 @@ package dev.ariadne.kvstore.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
+import dev.ariadne.kvstore.command.Administration.Promote;
 import dev.ariadne.kvstore.command.Command;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Result;
@@ -99,6 +100,20 @@ class VoterChangesTest {
         cluster.run(20);
         assertThat(configuration(leader)).isEqualTo(Configuration.of(1, 4));
         assertThat(leader.node.addresses().get(NodeId.of(4))).isEqualTo(new Contact("member-4", 0));
+    }
+
+    @Test
+    void promotion_does_not_add_a_learner_again_that_was_removed_during_the_roll_call() throws IOException {
+        Cluster cluster = Cluster.of(3);
+        Member leader = cluster.leader();
+        assertThat(cluster.done(leader, change("l4", false))).isEqualTo(CHANGED);
+        cluster.join(4);
+        cluster.run(5);
+
+        List<KvReply> promotion = cluster.ask(leader, new Promote(NodeId.of(4)));
+        assertThat(answer(cluster, leader, "r4")).isEqualTo(CHANGED);
+        assertThat(promotion).singleElement().isInstanceOf(KvReply.Refused.class);
+        assertThat(configuration(leader)).isEqualTo(Configuration.of(1, 2, 3));
     }
 
     @Test

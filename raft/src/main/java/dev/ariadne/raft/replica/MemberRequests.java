@@ -41,6 +41,9 @@ final class MemberRequests implements VoterChanges.Owner<MemberRequests.Attempt>
     /** The IDs that this node has seen as members. A caller may repeat their removal if its outcome was unknown. */
     private final Set<NodeId> everMembers = new TreeSet<>();
 
+    /** Whether a snapshot may have hidden former members from {@link #everMembers}. */
+    private boolean hasSkippedEntries;
+
     MemberRequests(RaftNode node) {
         this.node = node;
         voters = new VoterChanges<>(node, this, node.electionTicks());
@@ -109,7 +112,7 @@ final class MemberRequests implements VoterChanges.Owner<MemberRequests.Attempt>
 
     private @Nullable Objection objection(MemberChange change) {
         boolean isRepeatedRemoval = change instanceof MemberChange.Remove
-                && everMembers.contains(change.member())
+                && (hasSkippedEntries || everMembers.contains(change.member()))
                 && !node.configuration().members().contains(change.member());
         return isRepeatedRemoval ? null : change.objection(node.configuration(), node.addresses());
     }
@@ -155,6 +158,10 @@ final class MemberRequests implements VoterChanges.Owner<MemberRequests.Attempt>
         } else if (request != null) {
             request.complete(null);
         }
+    }
+
+    void snapshotRestored() {
+        hasSkippedEntries = true;
     }
 
     void failIfDeposed() {

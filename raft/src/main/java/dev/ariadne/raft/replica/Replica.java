@@ -224,7 +224,8 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
 
     /**
      * Removes a member, if a majority of the remaining voters responds. Call this on the leader. The removed replica
-     * stops by itself when the cluster no longer needs it. An ID that the leader has never seen as a member is rejected.
+     * stops by itself when the cluster no longer needs it. A repeated removal succeeds. An ID that has never been a
+     * member is rejected, unless the leader cannot know that because it has restored a snapshot.
      *
      * @throws IllegalArgumentException if the ID is not positive
      */

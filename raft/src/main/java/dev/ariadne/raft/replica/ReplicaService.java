@@ -247,6 +247,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         reads.startRoundIfDue(now, node);
         if (restored) {
             restored = false;
+            changes.snapshotRestored();
             executions.retrySoon();
         }
         executions.send(now);

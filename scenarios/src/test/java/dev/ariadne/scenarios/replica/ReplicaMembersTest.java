@@ -78,7 +78,7 @@ class ReplicaMembersTest {
         ReplicaMachine moved = nodes.get(2);
         String address = "n" + moved.id + ":7001";
         moved.close();
-        assertThat(moved.call(Replica::metrics)).contains("ariadne_up 0.0");
+        assertThat(moved.<String>call(Replica::metrics)).contains("ariadne_up 0.0");
 
         leader.rejects(Reason.INVALID, node -> node.moveMember(needed.id, address));
         leader.get(node -> node.moveMember(moved.id, address));
