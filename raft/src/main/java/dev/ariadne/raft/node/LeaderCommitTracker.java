@@ -1,7 +1,5 @@
 package dev.ariadne.raft.node;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-
 import dev.ariadne.raft.core.RawNode;
 import dev.ariadne.raft.core.ReadState;
 
@@ -13,7 +11,7 @@ import dev.ariadne.raft.core.ReadState;
  */
 final class LeaderCommitTracker {
     /** Each request costs a round of heartbeats. A longer interval would hide a lag for longer. */
-    private static final long INTERVAL_NANOS_MIN = MILLISECONDS.toNanos(500);
+    private static final long INTERVAL_NANOS_MIN = 500_000_000;
 
     /** A node may lag by this many intervals, so that one lost request does not change its readiness. */
     private static final int INTERVALS_MAX = 3;

@@ -1,7 +1,5 @@
 package dev.ariadne.raft.node;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import dev.ariadne.raft.core.Campaign;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.ProgressState;
@@ -127,7 +125,7 @@ final class Resignation {
                 && raw.role() == Role.LEADER
                 && handover == null
                 && raw.transferee() == null
-                && NANOSECONDS.toMillis(nanos) >= toleratedMillis(slowness);
+                && nanos / 1_000_000 >= toleratedMillis(slowness);
     }
 
     private long toleratedMillis(Slowness slowness) {

@@ -1,14 +1,12 @@
 package dev.ariadne.raft.node;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-
 /**
  * Counts the recent leadership transfers of the whole cluster. Every voter sees the election of a transfer, so the count
  * outlasts a change of the leader without any additional message. It includes the transfers that operators request.
  */
 final class TransferHistory {
     /** How long a single transfer counts as recent. Each further transfer doubles this time. */
-    private static final long RECENT_NANOS = SECONDS.toNanos(60);
+    private static final long RECENT_NANOS = 60_000_000_000L;
 
     private static final int COUNT_MAX = 5;
 

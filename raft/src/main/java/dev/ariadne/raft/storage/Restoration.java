@@ -7,10 +7,7 @@ import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Iterator;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -35,8 +32,8 @@ public final class Restoration {
     /** Leaves the new cluster half of all indexes. */
     private static final long AFTER_MAX = 1L << 62;
 
-    /** A clock that shows an earlier time has not been set. */
-    private static final Instant CLOCK_MIN = Instant.parse("2000-01-01T00:00:00Z");
+    /** A clock that shows a time before the year 2000 has not been set. */
+    private static final long CLOCK_MICROS_MIN = 946_684_800_000_000L;
 
     /**
      * The gap between the last restored index and the first new one. Clients may remember revisions, session IDs or
@@ -64,12 +61,11 @@ public final class Restoration {
     }
 
     /**
-     * Returns the entry after which the log of a sole member starts. Its index is the time in microseconds, which grows
+     * Returns the entry after which the log of a sole member starts. Its index is the Unix time in microseconds, which grows
      * faster than any log. If the clock cannot be used, a random number takes the place of the hash.
      */
-    public static EntryId beginningOfSoleMember(EntryId last, long after, Instant now, long random) {
-        long micros = TimeUnit.MICROSECONDS.convert(Duration.between(Instant.EPOCH, now));
-        return after == 0 && !now.isBefore(CLOCK_MIN) && micros > last.index()
+    public static EntryId beginningOfSoleMember(EntryId last, long after, long micros, long random) {
+        return after == 0 && micros >= CLOCK_MICROS_MIN && micros > last.index()
                 ? new EntryId(last.term(), micros)
                 : beginning(last, after, random);
     }

@@ -30,7 +30,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -133,7 +132,7 @@ public final class BackupFiles {
         Snapshot old = origin.snapshot();
         SecureRandom random = new SecureRandom();
         EntryId start = cluster.size() == 1
-                ? Restoration.beginningOfSoleMember(old.last(), after, Instant.now(), random.nextLong())
+                ? Restoration.beginningOfSoleMember(old.last(), after, 1_000 * System.currentTimeMillis(), random.nextLong())
                 : Restoration.beginning(old.last(), after, hash(origin, cluster, name, after));
         Snapshot beginning = new Snapshot(
                 start,

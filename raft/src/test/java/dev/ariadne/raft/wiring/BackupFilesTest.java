@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,13 +46,13 @@ class BackupFilesTest {
 
     @Test
     void sole_member_starts_at_its_clock_unless_the_clock_is_wrong() {
-        Instant now = Instant.parse("2027-01-01T00:00:00Z");
+        long now = 1_800_000_000_000_000L;
         EntryId first = Restoration.beginningOfSoleMember(LAST, 0, now, 9);
-        assertThat(Restoration.beginningOfSoleMember(LAST, 0, now.plusSeconds(1), 5).index())
+        assertThat(Restoration.beginningOfSoleMember(LAST, 0, now + 1_000_000, 5).index())
                 .isEqualTo(first.index() + 1_000_000);
-        assertThat(Restoration.beginningOfSoleMember(first, 0, now.minusSeconds(1), 5))
+        assertThat(Restoration.beginningOfSoleMember(first, 0, now - 1, 5))
                 .isEqualTo(Restoration.beginning(first, 0, 5));
-        assertThat(Restoration.beginningOfSoleMember(LAST, 0, Instant.ofEpochSecond(1), 5))
+        assertThat(Restoration.beginningOfSoleMember(LAST, 0, 1_000_000, 5))
                 .isEqualTo(Restoration.beginning(LAST, 0, 5));
     }
 
