@@ -32,7 +32,7 @@ public final class ReplicaServer {
             } else {
                 serve();
             }
-        } catch (IOException | CompletionException e) {
+        } catch (IOException | CompletionException | IllegalArgumentException e) {
             System.out.println(e.getMessage());
             System.exit(1);
         }
