@@ -55,7 +55,8 @@ final class Pictures {
     }
 
     private static Browser open(Path folder, String url) throws Exception {
-        String chromium = Browser.executable().orElseThrow(() -> new IllegalStateException("Chromium is not on the PATH"));
+        String chromium =
+                Browser.executable().orElseThrow(() -> new IllegalStateException("Chromium is not on the PATH"));
         return new Browser(chromium, folder.resolve("browser"), url, "--hide-scrollbars");
     }
 
@@ -73,7 +74,8 @@ final class Pictures {
     private static void save(Browser browser, String selector, Path picture) throws Exception {
         browser.evaluate("scrollTo(0, 0)");
         browser.screenshot(picture);
-        Number bottom = (Number) browser.evaluate("document.querySelector('" + selector + "').getBoundingClientRect().bottom");
+        Number bottom =
+                (Number) browser.evaluate("document.querySelector('" + selector + "').getBoundingClientRect().bottom");
         BufferedImage page = ImageIO.read(picture.toFile());
         int height = Math.min(page.getHeight(), bottom.intValue() + MARGIN);
         ImageIO.write(page.getSubimage(0, 0, page.getWidth(), height), "png", picture.toFile());

@@ -27,7 +27,8 @@ class SeparateLauncherTest {
     /** Loads the service, and also writes its log. */
     public static final class Launcher {
         public static void main(String[] arguments) throws Exception {
-            ClassLoader loader = new URLClassLoader(new URL[] {Path.of(arguments[0]).toUri().toURL()});
+            ClassLoader loader =
+                    new URLClassLoader(new URL[] {Path.of(arguments[0]).toUri().toURL()});
             ((Runnable) loader.loadClass(arguments[1]).getConstructor().newInstance()).run();
         }
 
@@ -57,7 +58,8 @@ class SeparateLauncherTest {
         Path folder = JarFolder.create().toRealPath();
         pack(folder.resolve(mainJar), Launcher.class);
         pack(folder.resolve(serviceJar), Service.class);
-        String manifest = "Manifest-Version: 1.0\nMain-Class: " + Launcher.class.getName() + "\nClass-Path: " + mainJar + "\n";
+        String manifest =
+                "Manifest-Version: 1.0\nMain-Class: " + Launcher.class.getName() + "\nClass-Path: " + mainJar + "\n";
         pack(folder.resolve("run.jar"), "META-INF/MANIFEST.MF", manifest.getBytes(UTF_8));
         JavaProgram program = JavaProgram.jar(folder.resolve("run.jar"))
                 .withFiles(folder)
@@ -66,7 +68,10 @@ class SeparateLauncherTest {
 
         Sim run = Plays.play(1, new Trace(chronicle), sim -> {
             Machine host = sim.server("host", program);
-            sim.await("the service has run", Duration.ofSeconds(10), () -> host.log().contains("serving"));
+            sim.await(
+                    "the service has run",
+                    Duration.ofSeconds(10),
+                    () -> host.log().contains("serving"));
         });
 
         assertThat(run.violation()).isNull();

@@ -21,7 +21,8 @@ class ServerImportsTest {
 
         assertThat(importers(root, "lockstep")).isEmpty();
         assertThat(importers(root, server + "\\.fallback")).containsExactly(root.resolve(publicClass));
-        assertThat(importers(root.resolve("common"), "lockstep|" + server + "\\.(?!common)")).isEmpty();
+        assertThat(importers(root.resolve("common"), "lockstep|" + server + "\\.(?!common)"))
+                .isEmpty();
         assertThat(importers(root.resolve("fallback"), server + "\\.[A-Z]")).isEmpty();
     }
 

@@ -83,7 +83,13 @@ final class Resignation {
 
     private long lastCommit;
 
-    Resignation(RawNode raw, DiskHealth disk, Succession succession, ElectionTimerPause electionPause, AbandonedJobs abandoned, RaftNodeConfig config) {
+    Resignation(
+            RawNode raw,
+            DiskHealth disk,
+            Succession succession,
+            ElectionTimerPause electionPause,
+            AbandonedJobs abandoned,
+            RaftNodeConfig config) {
         this.raw = raw;
         this.disk = disk;
         this.succession = succession;
@@ -141,8 +147,7 @@ final class Resignation {
     }
 
     private boolean isSendingSnapshot() {
-        return raw.status().progress().values().stream()
-                .anyMatch(peer -> peer.state() == ProgressState.SNAPSHOT);
+        return raw.status().progress().values().stream().anyMatch(peer -> peer.state() == ProgressState.SNAPSHOT);
     }
 
     /** See {@link RaftNode#reportSlowness}. */

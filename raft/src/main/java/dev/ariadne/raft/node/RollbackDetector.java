@@ -49,7 +49,8 @@ final class RollbackDetector {
      * Returns an error message if the message shows that this node's disk was rolled back, and null otherwise. A disk
      * is rolled back if it was replaced with an old copy or lost its last records.
      */
-    @Nullable String contradiction(Message message) {
+    @Nullable
+    String contradiction(Message message) {
         return message instanceof Message.Heartbeat heartbeat
                         && message.term() >= raw.term()
                         && isBeyondLog(heartbeat.commit())

@@ -37,7 +37,9 @@ public final class Directories {
         List<EntryId> snapshots = FileNames.snapshots(files);
         return Stream.concat(
                         FileNames.segments(files).stream().map(FileNames::segment),
-                        snapshots.stream().skip(Math.max(0, snapshots.size() - 1)).map(FileNames::snapshot))
+                        snapshots.stream()
+                                .skip(Math.max(0, snapshots.size() - 1))
+                                .map(FileNames::snapshot))
                 .mapToLong(name -> directory.resolve(name).toFile().length())
                 .sum();
     }

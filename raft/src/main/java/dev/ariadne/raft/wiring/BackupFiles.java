@@ -74,7 +74,8 @@ public final class BackupFiles {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try {
             Files.deleteIfExists(temporary);
-            PrivateFiles.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE).close();
+            PrivateFiles.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)
+                    .close();
             writer.write(temporary);
             try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 channel.force(true);
@@ -127,12 +128,19 @@ public final class BackupFiles {
      * @throws IOException with a one-line message if formatting fails or the directory is not empty
      */
     public static long restore(
-            Origin origin, LongFunction<Iterator<Bytes>> pieces, int id, List<Address> cluster, String name, long after, Path directory)
+            Origin origin,
+            LongFunction<Iterator<Bytes>> pieces,
+            int id,
+            List<Address> cluster,
+            String name,
+            long after,
+            Path directory)
             throws IOException {
         Snapshot old = origin.snapshot();
         SecureRandom random = new SecureRandom();
         EntryId start = cluster.size() == 1
-                ? Restoration.beginningOfSoleMember(old.last(), after, 1_000 * System.currentTimeMillis(), random.nextLong())
+                ? Restoration.beginningOfSoleMember(
+                        old.last(), after, 1_000 * System.currentTimeMillis(), random.nextLong())
                 : Restoration.beginning(old.last(), after, hash(origin, cluster, name, after));
         Snapshot beginning = new Snapshot(
                 start,

@@ -160,7 +160,9 @@ final class LeaderDelays {
         List<NodeId> stalled = new ArrayList<>();
         followers.forEach((id, follower) -> {
             Timer entry = follower.entry();
-            if (responds(now, id) && !entry.isIdle() && now - entry.since > nanos + follower.heartbeat().nanos(now)) {
+            if (responds(now, id)
+                    && !entry.isIdle()
+                    && now - entry.since > nanos + follower.heartbeat().nanos(now)) {
                 stalled.add(id);
             }
         });

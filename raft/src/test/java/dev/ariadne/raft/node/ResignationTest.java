@@ -44,7 +44,8 @@ class ResignationTest {
         assertThat(report(1, Slowness.DISK, 4, 2)).isFalse();
         assertThat(report(1, Slowness.DISK, 5, 2)).isTrue();
         cluster.tick(2);
-        assertThat(cluster.replica(1).node.abandoned(BackgroundJob.SNAPSHOT_SEND)).isEqualTo(1);
+        assertThat(cluster.replica(1).node.abandoned(BackgroundJob.SNAPSHOT_SEND))
+                .isEqualTo(1);
         assertThat(report(2, Slowness.DISK, 9, 1)).isFalse();
         assertThat(report(2, Slowness.DISK, 10, 1)).isTrue();
     }
@@ -57,7 +58,8 @@ class ResignationTest {
 
         assertThat(stepDowns).isEqualTo(1);
         assertThat(cluster.replica(1).node.isLeader()).isFalse();
-        assertThat(cluster.replica(1).node.abandoned(BackgroundJob.LEADERSHIP_TRANSFER)).isEqualTo(2);
+        assertThat(cluster.replica(1).node.abandoned(BackgroundJob.LEADERSHIP_TRANSFER))
+                .isEqualTo(2);
     }
 
     @Test

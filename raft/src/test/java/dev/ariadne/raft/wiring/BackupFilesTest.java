@@ -48,7 +48,8 @@ class BackupFilesTest {
     void sole_member_starts_at_its_clock_unless_the_clock_is_wrong() {
         long now = 1_800_000_000_000_000L;
         EntryId first = Restoration.beginningOfSoleMember(LAST, 0, now, 9);
-        assertThat(Restoration.beginningOfSoleMember(LAST, 0, now + 1_000_000, 5).index())
+        assertThat(Restoration.beginningOfSoleMember(LAST, 0, now + 1_000_000, 5)
+                        .index())
                 .isEqualTo(first.index() + 1_000_000);
         assertThat(Restoration.beginningOfSoleMember(first, 0, now - 1, 5))
                 .isEqualTo(Restoration.beginning(first, 0, 5));

@@ -85,7 +85,10 @@ public final class NodeDisks {
 
     /** Saves a copy of the node's disk. */
     public void copyDisk(int node) {
-        copies.put(node, new DiskCopy(cluster.disk(node), incarnation(node), cluster.world().now()));
+        copies.put(
+                node,
+                new DiskCopy(
+                        cluster.disk(node), incarnation(node), cluster.world().now()));
     }
 
     /** Returns whether there is a saved copy of the node's current disk incarnation. */

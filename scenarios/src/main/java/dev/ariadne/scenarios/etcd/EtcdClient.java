@@ -28,8 +28,6 @@ final class EtcdClient implements StoreClient {
     /** The index of the current server in {@link #servers}. */
     private int server;
 
-    
-
     /**
      * Adds the process of a client. Faults never target it.
      *
@@ -57,7 +55,10 @@ final class EtcdClient implements StoreClient {
             world.trace().tell(world.now(), "error", id, servers.get(server), reason);
             http.disconnect(servers.get(server));
             server = (server + 1) % servers.size();
-            then.accept(operation instanceof KvOperation.Read || !wasSent ? new Outcome.Refused(null) : new Outcome.Unknown());
+            then.accept(
+                    operation instanceof KvOperation.Read || !wasSent
+                            ? new Outcome.Refused(null)
+                            : new Outcome.Unknown());
         };
         Consumer<HttpMessage> received = response -> {
             String body = response.body().toUtf8();

@@ -116,13 +116,13 @@ public final class EtcdRun implements CheckedWorkload.Phases {
         sim.awaitReady(); // from now on, a server that exits is restarted
         long end = EtcdSettings.BEGIN_NANOS + settings.durationNanos();
         sim.runFor(Duration.ofNanos(Math.max(0, end - sim.world().now())));
-        }
+    }
 
     @Override
     public void recover() {
         Simulator.of(sim).heal();
         sim.awaitReady();
-        }
+    }
 
     @Override
     public void checkState() {
@@ -131,7 +131,6 @@ public final class EtcdRun implements CheckedWorkload.Phases {
                 "Answers",
                 recovery.until(() -> clients.allSucceed(this::readBack)),
                 () -> "clients still fail " + RECOVERY.toSeconds() + " s after the servers agreed");
-        
     }
 
     /** Waits until the clients are idle, and all servers have the same revision, keys and values. */

@@ -40,7 +40,13 @@ public final class CheckedWorkload {
     public CheckedWorkload(Sim sim, Counts counts, Knobs knobs, IntFunction<StoreClient> newClient) {
         this.sim = sim;
         historyCheck = new HistoryCheck(counts, violation(sim, "Linearizability"));
-        workload = new Workload(sim.world(), knobs, historyCheck.perKey(), historyCheck.allKeys(), violation(sim, "Reply"), newClient::apply);
+        workload = new Workload(
+                sim.world(),
+                knobs,
+                historyCheck.perKey(),
+                historyCheck.allKeys(),
+                violation(sim, "Reply"),
+                newClient::apply);
     }
 
     /** Returns a consumer that fails the run with the message that it receives. */

@@ -37,7 +37,9 @@ public record HttpMessage(String head, Bytes body) {
     public String header(String lowerCaseName) {
         int line = head.toLowerCase(Locale.ROOT).indexOf(LINE_END + lowerCaseName + ":");
         int value = head.indexOf(':', line) + 1;
-        return line < 0 ? "" : head.substring(value, head.indexOf(LINE_END, value)).strip();
+        return line < 0
+                ? ""
+                : head.substring(value, head.indexOf(LINE_END, value)).strip();
     }
 
     /** Returns the bytes of the message, with a header for the length of the body. */

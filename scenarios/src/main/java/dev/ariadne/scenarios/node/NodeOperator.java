@@ -23,8 +23,6 @@ final class NodeOperator {
     private static final Pattern REQUEST = Pattern.compile(PREFIX + "(lead|replace|replace-with-new-id) (\\d)");
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
-    
-
     private final Sim sim;
     private final NodeServers servers;
     private final int machines;
@@ -43,7 +41,8 @@ final class NodeOperator {
         this.machines = machines;
         operator = new Operator(
                 sim,
-                (machine, call, timeout, then) -> caller.http(machine, call.method(), call.target(), call.body(), timeout, then),
+                (machine, call, timeout, then) ->
+                        caller.http(machine, call.method(), call.target(), call.body(), timeout, then),
                 RETRY_PAUSE);
         this.counts = counts;
         lastId = machines;
@@ -96,18 +95,20 @@ final class NodeOperator {
         }
     }
 
-    
-
     private void remove(int machine, int newId) {
         servers.on(machine).become(NodeServers.Membership.LEAVING);
         request(
                 machine,
-                Step.remove(servers.on(machine).id()).or(response -> servers.on(machine).knowsRemoval()),
+                Step.remove(servers.on(machine).id())
+                        .or(response -> servers.on(machine).knowsRemoval()),
                 () -> {
                     counts.add(Count.MEMBERSHIP_CHANGES, 1);
                     awaitExit(
                             machine,
-                            operator.hasPendingRemoval() && newId == servers.on(machine).id() ? ++lastId : newId);
+                            operator.hasPendingRemoval()
+                                            && newId == servers.on(machine).id()
+                                    ? ++lastId
+                                    : newId);
                 });
     }
 
@@ -119,14 +120,11 @@ final class NodeOperator {
 
     private void add(int machine, int id) {
         servers.on(machine).replaceDirectory(id);
-        request(
-                machine,
-                Step.add(id, NodeServers.peerAddress(machine)),
-                () -> {
-                    counts.add(Count.MEMBERSHIP_CHANGES, 1);
-                    servers.on(machine).rejoin();
-                    sim.after(RETRY_PAUSE, () -> awaitPromotion(machine, id));
-                });
+        request(machine, Step.add(id, NodeServers.peerAddress(machine)), () -> {
+            counts.add(Count.MEMBERSHIP_CHANGES, 1);
+            servers.on(machine).rejoin();
+            sim.after(RETRY_PAUSE, () -> awaitPromotion(machine, id));
+        });
     }
 
     private void awaitPromotion(int machine, int id) {

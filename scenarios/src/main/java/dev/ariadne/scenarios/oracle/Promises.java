@@ -11,11 +11,15 @@ public final class Promises {
                     "Acknowledged",
                     "An acknowledged write takes effect exactly once, and a rejected write never does."),
             Map.entry("AcknowledgedTold", "A follower acknowledges only entries that its leader has sent or matched."),
-            Map.entry("Administration", "An administrative request does what its response says, and ends no working quorum unless it is forced."),
+            Map.entry(
+                    "Administration",
+                    "An administrative request does what its response says, and ends no working quorum unless it is forced."),
             Map.entry("Agreement", "After all faults end, all servers converge to the same state."),
             Map.entry("Answered", "Every response to a client reflects committed entries and matches the model."),
             Map.entry("Answers", "After all faults end, clients get responses."),
-            Map.entry("AutomaticHandover", "Among equally sick nodes, the automatic handover makes the service no worse."),
+            Map.entry(
+                    "AutomaticHandover",
+                    "Among equally sick nodes, the automatic handover makes the service no worse."),
             Map.entry(
                     "Backpressure",
                     "A leader rejects a command as busy only if its queue or its limit of uncommitted bytes is exhausted."),

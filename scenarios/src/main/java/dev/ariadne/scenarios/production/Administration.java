@@ -69,8 +69,14 @@ final class Administration {
     /** Returns a removal that applies only to the current incarnation of a member. */
     Message conditionalRemoval(Server node) {
         AdminRequest request = new AdminRequest(AdminRequest.Verb.REMOVE, node.id(), "");
-        Response member = cluster.request("GET", Operator.path(node.id()), Bytes.EMPTY, response -> response.status() == 200 || response.status() == 404);
-        return member.status() == 404 ? new Message(request) : new Message(request, request.call().withHeader("If-Match", member.tag()), identity(node));
+        Response member = cluster.request(
+                "GET",
+                Operator.path(node.id()),
+                Bytes.EMPTY,
+                response -> response.status() == 200 || response.status() == 404);
+        return member.status() == 404
+                ? new Message(request)
+                : new Message(request, request.call().withHeader("If-Match", member.tag()), identity(node));
     }
 
     private static String identity(Server node) {
@@ -88,7 +94,11 @@ final class Administration {
             if (message.request.verb() == AdminRequest.Verb.REMOVE) {
                 member(message.request.id()).filter(Server::isUp).ifPresent(node -> node.become(Membership.LEAVING));
             }
-            cluster.send(receiver(), message.call, Operator.TIMEOUT, response -> exchanges.add(new Exchange(message, response)));
+            cluster.send(
+                    receiver(),
+                    message.call,
+                    Operator.TIMEOUT,
+                    response -> exchanges.add(new Exchange(message, response)));
         }
         Simulator.of(cluster.sim).runUntil(() -> exchanges.size() == messages.size(), Deployment.STEP_MAX);
         exchanges.forEach(this::checkResponse);
@@ -102,7 +112,11 @@ final class Administration {
                 2 * working().size() > listed.voters().size(),
                 () -> "after " + exchanges + ", no majority of the voters works: " + listed);
         require(
-                listed.byId().values().stream().map(MemberList.Listed::address).distinct().count() == listed.byId().size(),
+                listed.byId().values().stream()
+                                .map(MemberList.Listed::address)
+                                .distinct()
+                                .count()
+                        == listed.byId().size(),
                 () -> "after " + exchanges + ", two members have the same address: " + listed);
         retireRemovedNodes(before);
     }
@@ -131,7 +145,8 @@ final class Administration {
         } else if (exchange.response.status() >= 400) {
             cluster.check("NextStep", AdminRequest.namesNextStep(exchange.response), exchange::toString);
             cluster.reached(Condition.REQUEST_REJECTED, true);
-            cluster.reached(Condition.QUORUM_PROTECTED, exchange.response.toString().contains("majority"));
+            cluster.reached(
+                    Condition.QUORUM_PROTECTED, exchange.response.toString().contains("majority"));
         }
     }
 
@@ -146,7 +161,9 @@ final class Administration {
                 listed = MemberList.of(members);
                 return;
             }
-            require(cluster.since(start).compareTo(PacedWriter.HALVED_MAX) < 0, () -> "the writes have stopped after " + cause);
+            require(
+                    cluster.since(start).compareTo(PacedWriter.HALVED_MAX) < 0,
+                    () -> "the writes have stopped after " + cause);
             cluster.sim.runFor(Deployment.RETRY_PAUSE);
         }
     }
@@ -158,12 +175,15 @@ final class Administration {
                 .findFirst();
         String meant = accepted.map(Message::meant).orElse("");
         require(
-                meant.isEmpty() || member(id).stream().allMatch(node -> identity(node).equals(meant)),
+                meant.isEmpty()
+                        || member(id).stream().allMatch(node -> identity(node).equals(meant)),
                 () -> "a delayed removal of an earlier node " + id + " has removed its replacement");
         boolean isExplained = accepted.isPresent()
                 ? accepted.get().request.explains(before.get(id), listed.get(id))
                 : Objects.equals(before.get(id), listed.get(id));
-        require(isExplained || isInDoubt(id), () -> "the members were " + before + ", and after " + exchanges + " they are " + listed);
+        require(
+                isExplained || isInDoubt(id),
+                () -> "the members were " + before + ", and after " + exchanges + " they are " + listed);
     }
 
     private void retireRemovedNodes(MemberList before) {
@@ -171,7 +191,9 @@ final class Administration {
             if (!listed.voters().contains(node.id())) {
                 cluster.members.remove(node);
                 cluster.counts.add(Count.MEMBERSHIP_CHANGES, 1);
-                cluster.await(() -> !node.isUp() || !works(node, before), () -> node.machine() + " does not exit after its removal");
+                cluster.await(
+                        () -> !node.isUp() || !works(node, before),
+                        () -> node.machine() + " does not exit after its removal");
                 cluster.kill(node);
             } else if (node.isUp() && !isInDoubt(node.id())) {
                 node.become(Membership.VOTER);

@@ -111,10 +111,12 @@ final class CarelessOperator implements Situation {
                 administration.deliver(List.of(first));
             } else {
                 Message second = generate();
-                administration.deliver(List.of(first, second.request().id() == first.request().id() ? first : second));
+                administration.deliver(
+                        List.of(first, second.request().id() == first.request().id() ? first : second));
             }
             boolean isRemoval = first.request().verb() == Verb.REMOVE;
-            boolean hasRemoved = !first.meant().isEmpty() && administration.member(first.request().id()).isEmpty();
+            boolean hasRemoved = !first.meant().isEmpty()
+                    && administration.member(first.request().id()).isEmpty();
             if (isRemoval ? hasRemoved : draws.nextInt(8) == 0) {
                 delayed.add(first);
             }
@@ -129,7 +131,9 @@ final class CarelessOperator implements Situation {
         }
 
         private int anyId() {
-            return draws.nextInt(3) == 0 ? cluster.any(newIds) : cluster.any(nodes).id();
+            return draws.nextInt(3) == 0
+                    ? cluster.any(newIds)
+                    : cluster.any(nodes).id();
         }
 
         private Message generate() {
@@ -152,7 +156,10 @@ final class CarelessOperator implements Situation {
             String host = node.machine().name();
             return switch (draws.nextInt(8)) {
                 case 0, 1 -> right;
-                case 2 -> node.id() == id ? right : right.replace(host, node.machine().address().getHostAddress());
+                case 2 ->
+                    node.id() == id
+                            ? right
+                            : right.replace(host, node.machine().address().getHostAddress());
                 case 3 -> host + ":" + NodeServers.CLIENT_PORT;
                 case 4 -> host + ".invalid:" + NodeServers.PEER_PORT;
                 case 5 -> host;
@@ -161,14 +168,16 @@ final class CarelessOperator implements Situation {
         }
 
         private void undoMistakes() {
-            cluster.await(this::correctMembers, () -> "the operator cannot correct the members " + administration.listed());
+            cluster.await(
+                    this::correctMembers, () -> "the operator cannot correct the members " + administration.listed());
             unavailable.stream()
                     .filter(node -> !node.isUp() && cluster.members.contains(node))
                     .forEach(node -> cluster.start(node, Membership.VOTER));
             unavailable.clear();
             for (Server node : nodes) {
                 if (!cluster.members.contains(node)) {
-                    cluster.recipes.join(node, administration.isInDoubt(node.id()) ? cluster.recipes.newId() : node.id());
+                    cluster.recipes.join(
+                            node, administration.isInDoubt(node.id()) ? cluster.recipes.newId() : node.id());
                 }
             }
             ServiceLevel.whenHealthy(cluster);
@@ -180,9 +189,10 @@ final class CarelessOperator implements Situation {
             administration.listed().byId().forEach((id, listed) -> {
                 MemberList.Listed intended = MemberList.intended(cluster).get(id);
                 if (!listed.equals(intended)) {
-                    administration.deliver(List.of(new Message(intended == null
-                            ? new AdminRequest(Verb.REMOVE, id, "")
-                            : new AdminRequest(Verb.MOVE, id, intended.address()))));
+                    administration.deliver(List.of(new Message(
+                            intended == null
+                                    ? new AdminRequest(Verb.REMOVE, id, "")
+                                    : new AdminRequest(Verb.MOVE, id, intended.address()))));
                 }
             });
             return administration.listed().equals(MemberList.intended(cluster));

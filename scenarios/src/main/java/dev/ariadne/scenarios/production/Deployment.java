@@ -49,8 +49,6 @@ final class Deployment {
 
     static final Duration RETRY_PAUSE = Duration.ofMillis(200);
 
-    
-
     /** The number of the operator's first client. The load's clients have lower numbers. */
     private static final int OPERATOR = 50;
 
@@ -91,7 +89,13 @@ final class Deployment {
     private final Class<?> program;
     private final List<KeepAliveClient> clients = new ArrayList<>();
 
-    Deployment(Sim sim, boolean runsStore, ProductionSettings settings, FaultTimeline faults, HandoverComparison handovers, Counts counts) {
+    Deployment(
+            Sim sim,
+            boolean runsStore,
+            ProductionSettings settings,
+            FaultTimeline faults,
+            HandoverComparison handovers,
+            Counts counts) {
         this.runsStore = runsStore;
         this.handovers = handovers;
         this.sim = sim;
@@ -112,13 +116,15 @@ final class Deployment {
         for (int i = 0; i < OPERATOR_CLIENTS; i++) {
             clients.add(new KeepAliveClient(sim, OPERATOR + i, "operator"));
         }
-        operator = new Operator(sim, (machine, call, timeout, then) -> send(servers.on(machine), call, timeout, then), RETRY_PAUSE);
+        operator = new Operator(
+                sim, (machine, call, timeout, then) -> send(servers.on(machine), call, timeout, then), RETRY_PAUSE);
         sim.nemesis().resolveWith(word -> word.equals(KvCluster.LEADER) ? servers.leader() : OptionalInt.empty());
         supervise();
     }
 
     private List<Integer> receivers() {
-        return machinesOf(members.stream().filter(node -> !drained.contains(node)).toList());
+        return machinesOf(
+                members.stream().filter(node -> !drained.contains(node)).toList());
     }
 
     private void supervise() {
@@ -224,7 +230,8 @@ final class Deployment {
 
     /** Sends a request once, without waiting. */
     void send(Server node, HttpCall call, Duration timeout, Consumer<Response> then) {
-        KeepAliveClient idle = clients.stream().filter(KeepAliveClient::isIdle).findFirst().orElseThrow();
+        KeepAliveClient idle =
+                clients.stream().filter(KeepAliveClient::isIdle).findFirst().orElseThrow();
         idle.send(node.machine().id(), call, timeout, response -> {
             check("Reply", response.status() != 500, () -> call.method() + " " + call.target() + " got " + response);
             then.accept(response);
@@ -281,7 +288,9 @@ final class Deployment {
                 .environment("ARIADNE_SNAPSHOT_ENTRIES", Integer.toString(settings.snapshotEntries()))
                 .environment(ReplicaServer.CHUNK_KIB, Integer.toString(settings.chunkKib()))
                 .environment(ReplicaServer.COMMANDS, settings.commands().name())
-                .environment(ReplicaServer.NO_HANDOVER, Boolean.toString(settings.handover() == ProductionSettings.Switch.OFF))
+                .environment(
+                        ReplicaServer.NO_HANDOVER,
+                        Boolean.toString(settings.handover() == ProductionSettings.Switch.OFF))
                 .environment(ReplicaServer.SESSIONS, Integer.toString(settings.sessions()));
         // Busy polling is expensive to simulate.
         launch(node, "node", "--insecure", "--poll-micros=0");

@@ -49,7 +49,10 @@ final class FillingDisk implements Situation {
         fill(cluster, node);
         cluster.signals.expectProblem(node, "disk full", start, ReportedState::diskFull);
         List<String> warnings = node.log().find(start, "^WARN.*(disk|space|snapshot)");
-        cluster.check("Signals", !warnings.get(0).contains("disk full"), () -> node.machine() + " gave no warning before its disk was full");
+        cluster.check(
+                "Signals",
+                !warnings.get(0).contains("disk full"),
+                () -> node.machine() + " gave no warning before its disk was full");
         cluster.reached(Condition.DISK_FILLED, true);
         if (restart != Restart.NONE) {
             checkRestart(cluster, node);
@@ -63,7 +66,10 @@ final class FillingDisk implements Situation {
         long revision = Math.max(cluster.ballast.lastRevision(), cluster.load.newestRevision());
         for (Server node : nodes) {
             cluster.await(
-                    () -> cluster.signals.status(node).filter(state -> state.snapshot() >= revision).isPresent(),
+                    () -> cluster.signals
+                            .status(node)
+                            .filter(state -> state.snapshot() >= revision)
+                            .isPresent(),
                     () -> node.machine() + " takes no snapshot, although its disk has free space");
         }
     }
@@ -73,9 +79,16 @@ final class FillingDisk implements Situation {
         long overdue = revision + 2L * cluster.settings.snapshotEntries();
         cluster.await(() -> cluster.hasApplied(node, overdue) || isFull(cluster, node), () -> "the load has stopped");
         // A snapshot that was in progress may have freed enough space for the later ones.
-        if (cluster.signals.status(node).filter(state -> state.snapshot() <= revision && state.applied() >= overdue).isPresent()) {
-            cluster.signals.expect(node, "log its abandoned snapshot", () -> node.log().hasWarned(start, "snapshot abandoned"));
-            cluster.signals.expect(node, "count its abandoned snapshot", () -> cluster.signals.metrics(node).sum("abandoned") > 0);
+        if (cluster.signals
+                .status(node)
+                .filter(state -> state.snapshot() <= revision && state.applied() >= overdue)
+                .isPresent()) {
+            cluster.signals.expect(
+                    node, "log its abandoned snapshot", () -> node.log().hasWarned(start, "snapshot abandoned"));
+            cluster.signals.expect(
+                    node,
+                    "count its abandoned snapshot",
+                    () -> cluster.signals.metrics(node).sum("abandoned") > 0);
             cluster.reached(Condition.SNAPSHOT_ABANDONED, true);
         }
     }
@@ -103,9 +116,12 @@ final class FillingDisk implements Situation {
         }
         long start = cluster.now();
         cluster.start(node, Membership.VOTER);
-        cluster.await(() -> cluster.hasApplied(node, cluster.ballast.lastRevision()), () -> node.machine() + " does not start on its full disk");
+        cluster.await(
+                () -> cluster.hasApplied(node, cluster.ballast.lastRevision()),
+                () -> node.machine() + " does not start on its full disk");
         cluster.ballast.check(node);
-        cluster.signals.expect(node, "warn of its disk after a restart", () -> node.log().hasWarned(start, "disk"));
+        cluster.signals.expect(
+                node, "warn of its disk after a restart", () -> node.log().hasWarned(start, "disk"));
         cluster.reached(Condition.STARTED_ON_FULL_DISK, true);
     }
 }

@@ -48,7 +48,8 @@ final class HandoverComparison {
     void compare(Deployment cluster, long start, Service service) {
         measured.add(service);
         int handovers = cluster.members.stream()
-                .mapToInt(node -> node.log().find(start, "transfers its leadership").size())
+                .mapToInt(node ->
+                        node.log().find(start, "transfers its leadership").size())
                 .sum();
         if (handovers == 0) {
             return;

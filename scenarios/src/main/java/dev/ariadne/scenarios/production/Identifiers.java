@@ -44,7 +44,8 @@ final class Identifiers {
             sequence++;
             return cluster.runsStore
                     ? key + "?session=" + name + "&sequence=" + sequence
-                    : key + "?" + ReplicaRoutes.REQUEST_ID + new RequestId(name, sequence, cluster.load.wallClockMillis() + clockError.toMillis());
+                    : key + "?" + ReplicaRoutes.REQUEST_ID
+                            + new RequestId(name, sequence, cluster.load.wallClockMillis() + clockError.toMillis());
         }
     }
 
@@ -58,7 +59,10 @@ final class Identifiers {
 
     Session open() {
         String name = cluster.runsStore
-                ? String.valueOf(cluster.request("POST", "/v1/sessions", Bytes.EMPTY, opened -> opened.status() / 100 == 2).json().get("session"))
+                ? String.valueOf(
+                        cluster.request("POST", "/v1/sessions", Bytes.EMPTY, opened -> opened.status() / 100 == 2)
+                                .json()
+                                .get("session"))
                 : "client-" + sessions.size();
         require(sessions.add(name), () -> "two clients got the session ID " + name);
         return new Session(name);
@@ -71,23 +75,32 @@ final class Identifiers {
         String key = "of-" + client.name;
         String target = client.next(key, Duration.ZERO);
         Response first = writeOrExpire(target);
-        cluster.check("ClientIsolation", first.status() == 204, () -> "the first request of a correct client got " + first);
+        cluster.check(
+                "ClientIsolation", first.status() == 204, () -> "the first request of a correct client got " + first);
         revisionIssued(first.revision());
         Response retry = writeOrExpire(target);
-        cluster.check("ClientIsolation", retry.status() == 204, () -> "the immediate retry of a correct client got " + retry);
+        cluster.check(
+                "ClientIsolation", retry.status() == 204, () -> "the immediate retry of a correct client got " + retry);
         checkApplied(key, first);
         checkApplied(key, retry);
     }
 
     private Response writeOrExpire(String target) {
-        return cluster.request("PUT", "/v1/kv/" + target, VALUE, response -> response.status() == 204 || response.status() == 409 || response.toString().contains(ReplicaException.Reason.EXPIRED.name()));
+        return cluster.request(
+                "PUT",
+                "/v1/kv/" + target,
+                VALUE,
+                response -> response.status() == 204
+                        || response.status() == 409
+                        || response.toString().contains(ReplicaException.Reason.EXPIRED.name()));
     }
 
     private void checkApplied(String key, Response write) {
         Response read = cluster.read(key);
         require(
                 read.revision() == write.revision(),
-                () -> "a write of " + key + " got revision " + write.revision() + ", but the key has revision " + read.revision());
+                () -> "a write of " + key + " got revision " + write.revision() + ", but the key has revision "
+                        + read.revision());
     }
 
     /** Takes the lock, and returns the new fencing token. */
@@ -126,7 +139,9 @@ final class Identifiers {
         Response write = cluster.send(node, call, Operator.TIMEOUT);
         require(write.status() != 204, () -> "the ETag " + token + " of an earlier cluster matches a new value");
         Response watch = cluster.get(node, "/v1/watch?wait=1&prefix=" + LOCK + "&after=" + token);
-        require(watch.status() != 200, () -> "a watch after revision " + token + " of an earlier cluster does not show the restore: " + watch);
+        require(
+                watch.status() != 200,
+                () -> "a watch after revision " + token + " of an earlier cluster does not show the restore: " + watch);
     }
 
     private void require(boolean condition, Supplier<String> failure) {

@@ -34,7 +34,10 @@ final class IdleAudit {
     }
 
     private Optional<String> findProblem(Server node) {
-        return inProbes(node).or(() -> inMetrics(node)).or(() -> inMembers(node)).or(() -> inFiles(node));
+        return inProbes(node)
+                .or(() -> inMetrics(node))
+                .or(() -> inMembers(node))
+                .or(() -> inFiles(node));
     }
 
     private Optional<String> inProbes(Server node) {
@@ -51,14 +54,20 @@ final class IdleAudit {
         Server leader = cluster.leader();
         Metrics metrics = cluster.signals.metrics(node);
         ReportedState state = ReportedState.of(metrics);
-        if (state.leader() != leader.id() || state.diskFull() || state.diskHung()
-                || state.applied() != state.commit() || state.applied() < cluster.load.newestRevision()) {
+        if (state.leader() != leader.id()
+                || state.diskFull()
+                || state.diskHung()
+                || state.applied() != state.commit()
+                || state.applied() < cluster.load.newestRevision()) {
             return Optional.of("reports " + state);
         } else if (!cluster.signals.status(node).equals(Optional.of(state))) {
             return Optional.of("has a status that differs from its metrics: " + state);
         }
         List<String> peers = node == leader
-                ? cluster.others(node).stream().map(peer -> Metrics.lagOf(peer.id())).sorted().toList()
+                ? cluster.others(node).stream()
+                        .map(peer -> Metrics.lagOf(peer.id()))
+                        .sorted()
+                        .toList()
                 : List.of();
         if (!metrics.names(Metrics.PEER_LAG).equals(peers)) {
             return Optional.of("reports " + metrics.names(Metrics.PEER_LAG) + " instead of " + peers);
@@ -72,7 +81,8 @@ final class IdleAudit {
         }
         return expected.entrySet().stream()
                 .filter(sample -> metrics.get(sample.getKey()) != sample.getValue())
-                .map(sample -> "reports " + metrics.get(sample.getKey()) + " instead of " + sample.getValue() + " for " + sample.getKey())
+                .map(sample -> "reports " + metrics.get(sample.getKey()) + " instead of " + sample.getValue() + " for "
+                        + sample.getKey())
                 .findFirst();
     }
 

@@ -28,6 +28,4 @@ final class Impostor {
         }
         cluster.kill(node);
     }
-
-    
 }

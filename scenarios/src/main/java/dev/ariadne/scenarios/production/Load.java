@@ -173,8 +173,6 @@ final class Load {
         checked.workload().schedule(List.of(new TimedOperation(sim.world().now(), operation.toText())));
     }
 
-    
-
     /** A client that generates its next operation when the previous one has ended. */
     private abstract class Client implements StoreClient {
         final KeepAliveClient http;

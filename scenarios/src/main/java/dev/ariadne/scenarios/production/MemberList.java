@@ -19,9 +19,10 @@ record MemberList(SortedMap<Integer, Listed> byId) {
     /** Parses a successful response to {@code GET /v1/members}. */
     static MemberList of(Response response) {
         SortedMap<Integer, Listed> byId = new TreeMap<>();
-        Response.objects(response.json(), "members").forEach(member -> byId.put(
-                (int) Response.number(member, "id"),
-                new Listed(String.valueOf(member.get("address")), "voter".equals(member.get("role")))));
+        Response.objects(response.json(), "members")
+                .forEach(member -> byId.put(
+                        (int) Response.number(member, "id"),
+                        new Listed(String.valueOf(member.get("address")), "voter".equals(member.get("role")))));
         return new MemberList(byId);
     }
 
@@ -38,7 +39,10 @@ record MemberList(SortedMap<Integer, Listed> byId) {
     }
 
     List<Integer> voters() {
-        return byId.entrySet().stream().filter(member -> member.getValue().isVoter).map(Map.Entry::getKey).toList();
+        return byId.entrySet().stream()
+                .filter(member -> member.getValue().isVoter)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     @Override

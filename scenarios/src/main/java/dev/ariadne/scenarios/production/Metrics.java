@@ -13,10 +13,14 @@ record Metrics(SortedMap<String, Long> samples) {
     static Metrics of(Response response) {
         SortedMap<String, Long> samples = new TreeMap<>();
         if (response.status() == 200) {
-            response.body().toUtf8().lines().filter(line -> line.startsWith("ariadne_")).forEach(line -> {
-                int space = line.lastIndexOf(' ');
-                samples.put(line.substring(0, space), (long) Double.parseDouble(line.substring(space + 1)));
-            });
+            response.body()
+                    .toUtf8()
+                    .lines()
+                    .filter(line -> line.startsWith("ariadne_"))
+                    .forEach(line -> {
+                        int space = line.lastIndexOf(' ');
+                        samples.put(line.substring(0, space), (long) Double.parseDouble(line.substring(space + 1)));
+                    });
         }
         return new Metrics(samples);
     }

@@ -35,9 +35,12 @@ final class Outage implements Situation {
         Monitor.visitAll(cluster);
         long start = cluster.now();
         switch (problem) {
-            case CUT_OFF, DEAF -> cluster.inject(new Fault.Cut(
-                    cluster.linksOf(nodes).stream().filter(link -> problem == Problem.CUT_OFF || machines.contains(link.to())).toList(),
-                    nanos));
+            case CUT_OFF, DEAF ->
+                cluster.inject(new Fault.Cut(
+                        cluster.linksOf(nodes).stream()
+                                .filter(link -> problem == Problem.CUT_OFF || machines.contains(link.to()))
+                                .toList(),
+                        nanos));
             case PAUSED -> machines.forEach(machine -> cluster.inject(new Fault.Pause(machine, nanos)));
             case DISK_HUNG -> machines.forEach(machine -> cluster.inject(new Fault.StallDisk(machine, nanos)));
         }
@@ -45,7 +48,10 @@ final class Outage implements Situation {
         if (problem == Problem.DISK_HUNG) {
             Server node = nodes.get(0);
             cluster.signals.expectProblem(node, "disk hung", start, ReportedState::diskHung);
-            cluster.signals.expect(node, "show 'disk hung' in /health", () -> cluster.get(node, "/health").status() == 503);
+            cluster.signals.expect(
+                    node,
+                    "show 'disk hung' in /health",
+                    () -> cluster.get(node, "/health").status() == 503);
         }
         Monitor.visitAll(cluster);
         cluster.runUntil(start + nanos);

@@ -97,13 +97,13 @@ public final class ProductionRun implements CheckedWorkload.Phases {
             Situation.parse(timed.operation()).perform(cluster);
             cluster.load.use(Intensity.LIGHT);
         }
-        }
+    }
 
     @Override
     public void recover() {
         ServiceLevel.whenHealthy(cluster);
         cluster.load.use(Intensity.PAUSED);
-        }
+    }
 
     @Override
     public void checkState() {
@@ -112,16 +112,12 @@ public final class ProductionRun implements CheckedWorkload.Phases {
         if (isMonitored()) {
             new IdleAudit(cluster).check();
         }
-        
     }
-
-    
 
     private void readBack() {
         cluster.load.readBack();
         cluster.sim.runFor(Deployment.RETRY_PAUSE);
         cluster.await(clients().workload()::isIdle, () -> "the clients' operations do not end");
-        
     }
 
     private void checkAgreement() {

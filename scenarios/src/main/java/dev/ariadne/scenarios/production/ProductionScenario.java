@@ -119,7 +119,9 @@ public record ProductionScenario(String text) implements PlanSource {
                         : (theme == Theme.CATCH_UP || theme == Theme.FILLING_DISK ? 6 : 12) << draws.nextInt(3),
                 1024 >> (2 * draws.nextInt(3)),
                 replicaDraws.nextInt(theme == Theme.FAILOVER ? 2 : 3) == 0 ? Commands.SUBMIT : Commands.EXECUTE,
-                theme == Theme.ROGUE_CLIENT ? 16 : hasBurst && text.equals(REPLICA_NAME) && replicaDraws.nextBoolean() ? 3 : 1_000,
+                theme == Theme.ROGUE_CLIENT
+                        ? 16
+                        : hasBurst && text.equals(REPLICA_NAME) && replicaDraws.nextBoolean() ? 3 : 1_000,
                 ProductionSettings.Switch.ON,
                 ProductionSettings.Switch.ON,
                 DiskModel.defaultFor(Draws.of(seed, "disk.model")),
@@ -158,7 +160,8 @@ public record ProductionScenario(String text) implements PlanSource {
             case FILLING_DISK -> List.of(Kind.FILLING_DISK.generate("", draws));
             case ROLLING_RESTART -> List.of(Kind.ROLLING_RESTART.generate("", draws));
             case ROGUE_CLIENT -> {
-                List<String> lines = new ArrayList<>(List.of(Kind.ROGUE_CLIENT.generate("", draws), Kind.ROGUE_CLIENT.generate("", draws)));
+                List<String> lines = new ArrayList<>(
+                        List.of(Kind.ROGUE_CLIENT.generate("", draws), Kind.ROGUE_CLIENT.generate("", draws)));
                 lines.add(draws.nextBoolean() ? 0 : lines.size(), Kind.PARTIAL_RESTART.generate("", draws));
                 yield lines;
             }
@@ -179,8 +182,6 @@ public record ProductionScenario(String text) implements PlanSource {
     private String handover(Draws draws) {
         return text.equals(REPLICA_NAME) && draws.nextBoolean() ? "by=abdication" : "";
     }
-
-    
 
     /** Returns short faults of the ordinary kinds. Some aim at the leader, whose pending requests are the hardest to get right. */
     private static List<TimedFault> burst(ProductionSettings settings, Draws draws) {

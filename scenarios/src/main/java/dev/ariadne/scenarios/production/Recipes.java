@@ -139,6 +139,4 @@ final class Recipes {
         node.machine().environment("ARIADNE_LISTEN", address(node));
         cluster.start(node, Membership.VOTER);
     }
-
-    
 }

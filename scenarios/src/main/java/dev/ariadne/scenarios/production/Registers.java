@@ -108,8 +108,6 @@ final class Registers implements ReplicatedState<String> {
         return numbers != null && numbers.get(stamp.number);
     }
 
-    
-
     @Nullable
     Register get(String key) {
         return registers.get(key);

@@ -55,7 +55,8 @@ final class ReplicaRoutes {
                 case "status" -> text(200, status(replica.status()));
                 case "metrics" -> text(200, replica.metrics());
                 case "health" -> text(replica.status().diskHung() ? 503 : 200, "");
-                case "ready" -> replica.ready().thenApply(ready -> text(200, "")).join();
+                case "ready" ->
+                    replica.ready().thenApply(ready -> text(200, "")).join();
                 case "abdication" ->
                     replica.transferLeadership()
                             .thenApply(done -> text(204, ""))
@@ -65,22 +66,23 @@ final class ReplicaRoutes {
             };
         } catch (CompletionException e) {
             if (e.getCause() instanceof ReplicaException failure) {
-                boolean isFinal = failure.reason() == ReplicaException.Reason.INVALID && path.get(0).equals("members");
-                return text(failure.mayHaveEffect() ? 504 : isFinal ? 409 : 503, failure.reason() + ": " + failure.getMessage());
+                boolean isFinal = failure.reason() == ReplicaException.Reason.INVALID
+                        && path.get(0).equals("members");
+                return text(
+                        failure.mayHaveEffect() ? 504 : isFinal ? 409 : 503,
+                        failure.reason() + ": " + failure.getMessage());
             }
             throw new AssertionError(e);
         }
     }
 
-    
-
     private static String status(ReplicaStatus status) {
-        return "{\"term\":" + status.term() + ",\"leader\":" + status.leader().orElse(0) + ",\"commit\":" + status.commitIndex()
-                + ",\"applied\":" + status.appliedIndex() + ",\"diskFull\":" + status.diskFull() + ",\"diskHung\":" + status.diskHung()
+        return "{\"term\":" + status.term() + ",\"leader\":" + status.leader().orElse(0) + ",\"commit\":"
+                + status.commitIndex()
+                + ",\"applied\":" + status.appliedIndex() + ",\"diskFull\":" + status.diskFull() + ",\"diskHung\":"
+                + status.diskHung()
                 + ",\"log\":{\"snapshot\":" + status.snapshotIndex() + "}}";
     }
-
-    
 
     private HttpMessage key(String method, String key, String query, Bytes body) {
         if (method.equals("GET")) {
@@ -143,9 +145,13 @@ final class ReplicaRoutes {
                 case "GET" -> {
                     return member(replica.incarnation(id).join());
                 }
-                case "PUT", "add" -> (query.equals("learner") ? replica.addLearner(id, address) : replica.addVoter(id, address)).join();
-                case "move" -> (query.equals("force") ? replica.forceMoveMember(id, address) : replica.moveMember(id, address)).join();
-                case "DELETE" -> (tag.isEmpty() ? replica.removeMember(id) : replica.removeMember(id, Long.parseLong(tag))).join();
+                case "PUT", "add" ->
+                    (query.equals("learner") ? replica.addLearner(id, address) : replica.addVoter(id, address)).join();
+                case "move" ->
+                    (query.equals("force") ? replica.forceMoveMember(id, address) : replica.moveMember(id, address))
+                            .join();
+                case "DELETE" ->
+                    (tag.isEmpty() ? replica.removeMember(id) : replica.removeMember(id, Long.parseLong(tag))).join();
                 case "lead" -> replica.transferLeadership(id).join();
                 default -> {
                     return promote(id);
@@ -158,11 +164,15 @@ final class ReplicaRoutes {
     }
 
     private static HttpMessage member(long incarnation) {
-        return incarnation == -1 ? text(404, "") : new HttpMessage("HTTP/1.1 200 -\r\nETag: " + incarnation + "\r\n", Bytes.EMPTY);
+        return incarnation == -1
+                ? text(404, "")
+                : new HttpMessage("HTTP/1.1 200 -\r\nETag: " + incarnation + "\r\n", Bytes.EMPTY);
     }
 
     private HttpMessage promote(int id) {
-        Optional<Member> member = replica.members().join().stream().filter(listed -> listed.id() == id).findFirst();
+        Optional<Member> member = replica.members().join().stream()
+                .filter(listed -> listed.id() == id)
+                .findFirst();
         member.ifPresent(learner -> replica.addVoter(id, learner.address()).join());
         return member.isPresent() ? text(204, "") : text(404, "add the node first");
     }
@@ -178,7 +188,8 @@ final class ReplicaRoutes {
     }
 
     private static String json(Member member) {
-        return "{\"id\":" + member.id() + ",\"address\":\"" + member.address() + "\",\"role\":\"" + (member.voter() ? "voter" : "learner") + "\"}";
+        return "{\"id\":" + member.id() + ",\"address\":\"" + member.address() + "\",\"role\":\""
+                + (member.voter() ? "voter" : "learner") + "\"}";
     }
 
     private static HttpMessage text(int status, String body) {

@@ -9,7 +9,8 @@ import java.util.Objects;
  *
  * @param leader the ID of the leader, or zero if the node knows none
  */
-record ReportedState(long term, long leader, long commit, long applied, long snapshot, boolean diskFull, boolean diskHung) {
+record ReportedState(
+        long term, long leader, long commit, long applied, long snapshot, boolean diskFull, boolean diskHung) {
     static ReportedState of(Response status) {
         Map<?, ?> json = status.json();
         return new ReportedState(
@@ -35,6 +36,9 @@ record ReportedState(long term, long leader, long commit, long applied, long sna
 
     /** Returns whether one process can report this state after the given one. */
     boolean mayFollow(ReportedState earlier) {
-        return term >= earlier.term && commit >= earlier.commit && applied >= earlier.applied && snapshot >= earlier.snapshot;
+        return term >= earlier.term
+                && commit >= earlier.commit
+                && applied >= earlier.applied
+                && snapshot >= earlier.snapshot;
     }
 }

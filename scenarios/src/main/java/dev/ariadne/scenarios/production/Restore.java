@@ -108,7 +108,9 @@ final class Restore implements Situation {
     }
 
     private static Saved earlier(Deployment cluster) {
-        List<Saved> usable = cluster.backups.stream().filter(saved -> saved.ballastKib == cluster.ballast.kib()).toList();
+        List<Saved> usable = cluster.backups.stream()
+                .filter(saved -> saved.ballastKib == cluster.ballast.kib())
+                .toList();
         checkArgument(!usable.isEmpty(), "from=earlier needs an earlier restore with the same large values");
         return cluster.any(usable);
     }

@@ -34,11 +34,13 @@ final class RollingRestart implements Situation {
             }
             long missed = Math.max(cluster.ballast.lastRevision(), cluster.load.newestRevision());
             cluster.start(node, Membership.VOTER);
-            cluster.await(() -> cluster.get(node, "/ready").status() == 200, () -> node.machine() + " does not become ready");
+            cluster.await(
+                    () -> cluster.get(node, "/ready").status() == 200, () -> node.machine() + " does not become ready");
             cluster.check(
                     "Signals",
                     cluster.hasApplied(node, missed),
-                    () -> node.machine() + " is ready without entry " + missed + ", which was acknowledged before its start");
+                    () -> node.machine() + " is ready without entry " + missed
+                            + ", which was acknowledged before its start");
             cluster.restoreLinks(List.of(node));
             cluster.drained.remove(node);
         }

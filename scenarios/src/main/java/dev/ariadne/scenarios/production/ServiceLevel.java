@@ -58,7 +58,8 @@ final class ServiceLevel {
     Duration lostTime() {
         long missed = 0;
         for (long second = 1; second <= cluster.since(start).toSeconds(); second++) {
-            missed += usualPerSecond - throughput.perSecond(start + Duration.ofSeconds(second).toNanos());
+            missed += usualPerSecond
+                    - throughput.perSecond(start + Duration.ofSeconds(second).toNanos());
         }
         return Duration.ofSeconds(missed).dividedBy(usualPerSecond);
     }

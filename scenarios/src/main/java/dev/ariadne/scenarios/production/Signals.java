@@ -54,19 +54,30 @@ final class Signals {
 
     /** Waits for a signal that a situation has made due. */
     void expect(Server node, String signal, BooleanSupplier isGiven) {
-        cluster.check("Signals", new Polling(cluster.sim, NOTICE_MAX, Deployment.RETRY_PAUSE).until(isGiven), () -> node.machine() + " does not " + signal);
+        cluster.check(
+                "Signals",
+                new Polling(cluster.sim, NOTICE_MAX, Deployment.RETRY_PAUSE).until(isGiven),
+                () -> node.machine() + " does not " + signal);
     }
 
     /** Waits until the status, the metrics, the readiness and the log of a node all show a problem, such as {@code disk full}. */
     void expectProblem(Server node, String problem, long since, Predicate<ReportedState> shows) {
-        expect(node, "show '" + problem + "' in its status", () -> status(node).filter(shows).isPresent());
+        expect(
+                node,
+                "show '" + problem + "' in its status",
+                () -> status(node).filter(shows).isPresent());
         expect(node, "show '" + problem + "' in its metrics", () -> shows.test(ReportedState.of(metrics(node))));
-        expect(node, "show '" + problem + "' in /ready", () -> cluster.get(node, "/ready").status() == 503);
+        expect(
+                node,
+                "show '" + problem + "' in /ready",
+                () -> cluster.get(node, "/ready").status() == 503);
         expect(node, "log '" + problem + "'", () -> node.log().hasWarned(since, problem));
     }
 
     Optional<ReportedState> status(Server node) {
-        return Optional.of(cluster.get(node, "/v1/status")).filter(status -> status.status() == 200).map(ReportedState::of);
+        return Optional.of(cluster.get(node, "/v1/status"))
+                .filter(status -> status.status() == 200)
+                .map(ReportedState::of);
     }
 
     Metrics metrics(Server node) {
@@ -122,17 +133,24 @@ final class Signals {
                             + ", although entry " + due + " was acknowledged " + NOTICE_MAX.toMillis() + " ms earlier");
             cluster.reached(Condition.LAGGING_NODE_QUERIED, state.applied() < due);
             require(state.applied() <= state.commit(), () -> "reports " + state);
-            earlier.before(start).ifPresent(last -> require(state.mayFollow(last), () -> "reports " + state + " after " + last));
-            cluster.servers.winnerOf(state.term()).ifPresent(winner -> require(
-                    state.leader() == 0 || state.leader() == winner,
-                    () -> "reports " + state + ", but node " + winner + " has won that term"));
+            earlier.before(start)
+                    .ifPresent(last -> require(state.mayFollow(last), () -> "reports " + state + " after " + last));
+            cluster.servers
+                    .winnerOf(state.term())
+                    .ifPresent(winner -> require(
+                            state.leader() == 0 || state.leader() == winner,
+                            () -> "reports " + state + ", but node " + winner + " has won that term"));
             if (isCutOff()) {
                 cluster.reached(Condition.CUT_OFF_NODE_QUERIED, true);
-                require(state.leader() == 0 || state.diskHung() || state.diskFull(), () -> "reports a leader long after it was cut off from the majority");
+                require(
+                        state.leader() == 0 || state.diskHung() || state.diskFull(),
+                        () -> "reports a leader long after it was cut off from the majority");
                 require(hasWarned("leader|majority|disk"), () -> "has not logged that it is cut off from the majority");
             }
             for (Server peer : silentPeers(state)) {
-                require(hasWarned("peer=" + peer.id() + "\\b"), () -> "has not logged that " + peer.machine() + " is silent");
+                require(
+                        hasWarned("peer=" + peer.id() + "\\b"),
+                        () -> "has not logged that " + peer.machine() + " is silent");
             }
             checkSnapshots(state);
             earlier.states.put(cluster.now(), state);
@@ -144,15 +162,21 @@ final class Signals {
             boolean isOverdue = applied > state.snapshot() + 2L * cluster.settings.snapshotEntries()
                     && state.applied() > applied + cluster.settings.snapshotEntries()
                     && hasRunSince(dueSince);
-            require(!isOverdue || hasWarned("snapshot|slow sync|disk hung"), () -> "takes no snapshots, and has not logged why: " + state);
+            require(
+                    !isOverdue || hasWarned("snapshot|slow sync|disk hung"),
+                    () -> "takes no snapshots, and has not logged why: " + state);
         }
 
         /** Returns the members whose silence this node must have noticed as their leader. */
         private List<Server> silentPeers(ReportedState state) {
             boolean hasLed = state.leader() == node.id()
                     && hasRunSince(horizon)
-                    && earlier.before(horizon).filter(old -> old.term() == state.term() && old.leader() == node.id()).isPresent();
-            return cluster.others(node).stream().filter(peer -> hasLed && cluster.truth.of(peer).audible < horizon).toList();
+                    && earlier.before(horizon)
+                            .filter(old -> old.term() == state.term() && old.leader() == node.id())
+                            .isPresent();
+            return cluster.others(node).stream()
+                    .filter(peer -> hasLed && cluster.truth.of(peer).audible < horizon)
+                    .toList();
         }
 
         void check(Metrics metrics) {
@@ -162,14 +186,19 @@ final class Signals {
             ReportedState state = ReportedState.of(metrics);
             check(state);
             for (String counter : earlierMetrics.names("_total")) {
-                require(metrics.get(counter) >= earlierMetrics.get(counter), () -> "has decreased its counter " + counter);
+                require(
+                        metrics.get(counter) >= earlierMetrics.get(counter),
+                        () -> "has decreased its counter " + counter);
             }
             metrics.samples().forEach((name, value) -> require(value >= 0, () -> "reports " + value + " for " + name));
             // Entries that were in flight when the peer fell silent may have reached it.
             long missed = cluster.truth.acknowledgedAt(start) - cluster.truth.acknowledgedAt(horizon);
             for (Server peer : silentPeers(state)) {
                 long lag = metrics.get(Metrics.lagOf(peer.id()));
-                require(lag >= missed / 2 - Load.CLIENTS, () -> "reports a lag of " + lag + " for " + peer.machine() + ", which has missed " + missed + " entries");
+                require(
+                        lag >= missed / 2 - Load.CLIENTS,
+                        () -> "reports a lag of " + lag + " for " + peer.machine() + ", which has missed " + missed
+                                + " entries");
             }
             earlier.metrics = metrics;
         }

@@ -70,7 +70,8 @@ final class SlowNodes implements Situation {
         if (nodes == Nodes.ALL) {
             // The slowness may reach the leader first, so one change of the leader is reasonable.
             level.checkElections(1, cause);
-            cluster.handovers.compare(cluster, level.start(), new HandoverComparison.Service(level.lostTime(), Duration.ZERO));
+            cluster.handovers.compare(
+                    cluster, level.start(), new HandoverComparison.Service(level.lostTime(), Duration.ZERO));
             cluster.reached(Condition.SLOW_CLUSTER, true);
             cluster.reached(Condition.SLOW_CLUSTER_HALVED, level.halvedSeconds() > 0);
         } else {
@@ -96,8 +97,7 @@ final class SlowNodes implements Situation {
             case DISK -> {
                 for (Server node : slow) {
                     cluster.counts.add(Count.FAULTS, 1);
-                    cluster.diskOf(node)
-                            .delaySyncs(cluster.now(), cluster.now() + DURATION.toNanos(), nanos);
+                    cluster.diskOf(node).delaySyncs(cluster.now(), cluster.now() + DURATION.toNanos(), nanos);
                 }
             }
             case LINK -> cluster.degradeLinks(slow, Deployment.latency(nanos / 2), DURATION);

@@ -50,7 +50,8 @@ final class Stalls implements Situation {
         }
         cluster.runUntil(level.start() + duration.toNanos());
         cluster.handovers.compare(cluster, level.start(), new HandoverComparison.Service(level.lostTime(), catchUp));
-        level.checkElections(1, "a stall of " + stall.toMillis() + " ms on each node every " + period.toMillis() + " ms");
+        level.checkElections(
+                1, "a stall of " + stall.toMillis() + " ms on each node every " + period.toMillis() + " ms");
         cluster.reached(Condition.EQUAL_STALLS, true);
         if (joining != null) {
             cluster.recipes.awaitPromotion(joining);

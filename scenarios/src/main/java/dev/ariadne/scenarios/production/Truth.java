@@ -67,12 +67,20 @@ final class Truth {
     }
 
     private boolean hearsMajority(Server leader) {
-        return 2 * cluster.members.stream().filter(voter -> reaches(voter, leader)).count() > cluster.members.size();
+        return 2
+                        * cluster.members.stream()
+                                .filter(voter -> reaches(voter, leader))
+                                .count()
+                > cluster.members.size();
     }
 
     private boolean reaches(Server from, Server to) {
-        return runs(from) && runs(to)
-                && (from == to || !cluster.sim.network().isCut(from.machine().id(), to.machine().id()));
+        return runs(from)
+                && runs(to)
+                && (from == to
+                        || !cluster.sim
+                                .network()
+                                .isCut(from.machine().id(), to.machine().id()));
     }
 
     private boolean runs(Server node) {

@@ -17,7 +17,9 @@ enum Victims {
             case LEADER -> List.of(leader);
             case FOLLOWER -> List.of(cluster.anyFollower());
             case FOLLOWERS -> cluster.others(leader);
-            case ALL -> Stream.concat(Stream.of(leader), cluster.others(leader).stream()).toList();
+            case ALL ->
+                Stream.concat(Stream.of(leader), cluster.others(leader).stream())
+                        .toList();
         };
     }
 }

@@ -84,6 +84,10 @@ final class WrongDirectory implements Situation {
         cluster.reached(Condition.WIPED_AND_ISOLATED, mistake == Mistake.WIPED_AND_ISOLATED);
         cluster.reached(Condition.OLD_COPY_STARTED, mistake == Mistake.OLD_COPY);
         cluster.recipes.remove(node);
-        cluster.recipes.join(node, cluster.draws.nextBoolean() && !cluster.operator.hasPendingRemoval() ? node.id() : cluster.recipes.newId());
+        cluster.recipes.join(
+                node,
+                cluster.draws.nextBoolean() && !cluster.operator.hasPendingRemoval()
+                        ? node.id()
+                        : cluster.recipes.newId());
     }
 }

@@ -99,8 +99,10 @@ public final class ZooKeeperRun {
         ZooKeeperRun run = new ZooKeeperRun(plan);
         Release release = release(run.settings.version());
         List<List<Due>> calls = run.calls();
-        run.finished = MachineRun.of(plan, trace, until, EVENTS_MAX, (sim, counts) -> run.prepare(sim, counts, release, calls));
-        run.counts().add(Count.TERMS_WITH_LEADER, Objects.requireNonNull(run.ledger).epochs());
+        run.finished = MachineRun.of(
+                plan, trace, until, EVENTS_MAX, (sim, counts) -> run.prepare(sim, counts, release, calls));
+        run.counts()
+                .add(Count.TERMS_WITH_LEADER, Objects.requireNonNull(run.ledger).epochs());
         return run;
     }
 
@@ -128,7 +130,8 @@ public final class ZooKeeperRun {
         return calls;
     }
 
-    private MachineRun.Phases prepare(Sim playing, Counts counts, Release release, List<List<Due>> calls) throws ReflectiveOperationException {
+    private MachineRun.Phases prepare(Sim playing, Counts counts, Release release, List<List<Due>> calls)
+            throws ReflectiveOperationException {
         ClassLoader programs = release.programs();
         Class<?> type = programs.loadClass("zookeeper.Clients");
         TestClasses classes = TestClasses.of(type);

@@ -31,8 +31,10 @@ class OperatorOraclesTest {
 
     @Test
     void rejection_needs_a_next_step() {
-        assertThat(AdminRequest.namesNextStep(response(404, "node 9 is not a member"))).isFalse();
-        assertThat(AdminRequest.namesNextStep(response(404, "node 9 is not a member; check the ID"))).isTrue();
+        assertThat(AdminRequest.namesNextStep(response(404, "node 9 is not a member")))
+                .isFalse();
+        assertThat(AdminRequest.namesNextStep(response(404, "node 9 is not a member; check the ID")))
+                .isTrue();
     }
 
     @Test
@@ -41,14 +43,18 @@ class OperatorOraclesTest {
         Duration longer = Duration.ofSeconds(5);
         var reference = new HandoverComparison.Service(usual, usual);
 
-        assertThat(new HandoverComparison.Service(usual, usual).isAsGoodAs(reference)).isTrue();
-        assertThat(new HandoverComparison.Service(longer, usual).isAsGoodAs(reference)).isFalse();
-        assertThat(new HandoverComparison.Service(usual, longer).isAsGoodAs(reference)).isFalse();
+        assertThat(new HandoverComparison.Service(usual, usual).isAsGoodAs(reference))
+                .isTrue();
+        assertThat(new HandoverComparison.Service(longer, usual).isAsGoodAs(reference))
+                .isFalse();
+        assertThat(new HandoverComparison.Service(usual, longer).isAsGoodAs(reference))
+                .isFalse();
     }
 
     @Test
     void applied_index_must_not_go_back_even_after_a_restore() {
-        ReportedState first = ReportedState.of(Metrics.of(response(200, "ariadne_raft_applied_index 1.099511627869E12")));
+        ReportedState first =
+                ReportedState.of(Metrics.of(response(200, "ariadne_raft_applied_index 1.099511627869E12")));
         ReportedState next = ReportedState.of(Metrics.of(response(200, "ariadne_raft_applied_index 1099511627870")));
 
         assertThat(next.mayFollow(first)).isTrue();

@@ -59,7 +59,8 @@ public final class DisputedValues {
                 .mapToInt(Activity::machine)
                 .distinct()
                 .forEach(machine -> machines.add(chronicle.nameOf(machine)));
-        String message = chronicle.violation().map(end -> end.failedCheck().detail()).orElse("");
+        String message =
+                chronicle.violation().map(end -> end.failedCheck().detail()).orElse("");
         String detail = message.replaceFirst("(?s)\nLast log lines of .*", "");
         DisputedValues all = in(detail);
         return new DisputedValues(all.values.stream().filter(value -> !machines.contains(value)), all.relevantText);

@@ -100,8 +100,7 @@ final class Disruptions {
             }
         }
         if (latest != null && !latest.is(EventKind.START)) {
-            String what =
-                    latest.isPowerLoss() ? " lost power" : latest.is(EventKind.HALT) ? " exited" : " was killed";
+            String what = latest.isPowerLoss() ? " lost power" : latest.is(EventKind.HALT) ? " exited" : " was killed";
             return Optional.of(chronicle.nameOf(server) + what + " at " + Quantities.seconds(latest.time()));
         }
         for (Pause pause : pauses) {

@@ -90,8 +90,8 @@ final class Experiment {
             Reruns.Rerun run = vary(line, new TimedFault(time, moved));
             // A slightly shorter fault changes less than a moved one.
             if (run.passes() && isNear && passingNanos == 0) {
-                nearest =
-                        new Conclusion.PassingRun("With the fault at " + Quantities.millis(time) + " ms", run.chronicle());
+                nearest = new Conclusion.PassingRun(
+                        "With the fault at " + Quantities.millis(time) + " ms", run.chronicle());
             }
             return run.result();
         });

@@ -362,8 +362,7 @@ final class FileLosses {
         Optional<Activity> death = run.after(look)
                 .takeWhile(next -> next.time() - look.time() <= REACTION_NANOS)
                 .filter(next -> next.machine() == look.machine())
-                .filter(next -> next.kind() == Kind.UNCAUGHT
-                        || (next.kind() == Kind.EXIT && !next.isNormalExit()))
+                .filter(next -> next.kind() == Kind.UNCAUGHT || (next.kind() == Kind.EXIT && !next.isNormalExit()))
                 .filter(next -> next.origin().thread().equals(look.origin().thread()))
                 .findFirst();
         finding.concernsFailureIf(death.isPresent());

@@ -47,8 +47,8 @@ final class FirstDifference {
         /** The report shows an exception elsewhere, and other binary data in the same call says nothing. */
         boolean isInformative() {
             Activity first = first();
-            boolean isException = first.kind() == Kind.TIMEOUT
-                    || (first.kind() == Kind.DISCONNECT && !first.isEndOfStream());
+            boolean isException =
+                    first.kind() == Kind.TIMEOUT || (first.kind() == Kind.DISCONNECT && !first.isEndOfStream());
             boolean isSameCall = !actual.isEmpty() && !expected.isEmpty() && Places.isSameStack(first, expected.get(0));
             return !isException && !(isSameCall && first.peer() != 0 && Excerpts.isBinary(first.text()));
         }

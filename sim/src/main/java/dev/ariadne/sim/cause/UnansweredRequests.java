@@ -91,7 +91,8 @@ final class UnansweredRequests {
                 delivery,
                 "A request that " + run.name(old.client()) + " had abandoned reached " + server + " "
                         + Quantities.duration(delivery.time() - old.request.time()) + " late, after "
-                        + Quantities.count(newer.size(), "newer request") + ", and " + server + " still processed it."));
+                        + Quantities.count(newer.size(), "newer request") + ", and " + server
+                        + " still processed it."));
     }
 
     // A lost response.

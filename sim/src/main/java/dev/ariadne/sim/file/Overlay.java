@@ -66,7 +66,8 @@ final class Overlay {
         if (!MachinePaths.DIFFER_FROM_HOST) {
             return readableOutside.test(path);
         }
-        return MachinePaths.hasDrive(path) && files.services.outside(() -> readableOutside.test(MachinePaths.onHost(path)));
+        return MachinePaths.hasDrive(path)
+                && files.services.outside(() -> readableOutside.test(MachinePaths.onHost(path)));
     }
 
     /** If a path is a real file in the project's folder, copies the file to the disk so that the program can change it. */

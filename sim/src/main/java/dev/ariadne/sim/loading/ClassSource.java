@@ -102,7 +102,9 @@ public final class ClassSource {
     /** Returns whether the loader defines a class that is part of the project or of a package that the test has declared as its own. */
     boolean isUserCode(String type) {
         return file(type)
-                .filter(file -> ownPackages.contain(type.replace('/', '.')) || file.location.isOfProject() || application.types().contains(type))
+                .filter(file -> ownPackages.contain(type.replace('/', '.'))
+                        || file.location.isOfProject()
+                        || application.types().contains(type))
                 .isPresent();
     }
 

@@ -27,7 +27,9 @@ record LaunchedApplication(Set<String> types) {
         }
         Path executable = classPath.get(0);
         Path folder = executable.resolveSibling("app");
-        if (!Files.isDirectory(folder) || !Files.isRegularFile(executable) || !typesIn(executable).isEmpty()) {
+        if (!Files.isDirectory(folder)
+                || !Files.isRegularFile(executable)
+                || !typesIn(executable).isEmpty()) {
             return NONE;
         }
         List<Path> ofLauncher = Manifests.withReferences(classPath);

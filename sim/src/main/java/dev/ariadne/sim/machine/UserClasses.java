@@ -21,7 +21,8 @@ final class UserClasses {
         Optional<CodeLocation> location = locationOf(name);
         return location.isPresent()
                 && (space.isUserCode(name.replace('.', '/'))
-                        || (!space.program().hasSeparateLauncher() && location.equals(locationOf(body.command().get(0)))));
+                        || (!space.program().hasSeparateLauncher()
+                                && location.equals(locationOf(body.command().get(0)))));
     }
 
     Optional<byte[]> fileOf(String className) {

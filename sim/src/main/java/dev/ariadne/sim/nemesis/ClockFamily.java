@@ -38,7 +38,12 @@ final class ClockFamily implements FaultFamily {
     public Fault generate(FaultKind kind, int node, long nanos, RandomFault random) {
         Draws draws = random.draws();
         return switch (kind) {
-            case DRIFT -> new Fault.Drift(node, draws.nextLong(-random.limits().driftMaxPpm(), random.limits().driftMaxPpm() + 1), nanos);
+            case DRIFT ->
+                new Fault.Drift(
+                        node,
+                        draws.nextLong(
+                                -random.limits().driftMaxPpm(), random.limits().driftMaxPpm() + 1),
+                        nanos);
             case CLOCK_JUMP ->
                 draws.nextBoolean() ? new Fault.Drift(node, -1_000_000, nanos) : new Fault.SkipClock(node, nanos);
             case WALL_CLOCK -> new Fault.SetClock(node, draws.nextBoolean() ? nanos : -nanos);
@@ -67,8 +72,8 @@ final class ClockFamily implements FaultFamily {
         } else if (fault instanceof Fault.SkipClock f) {
             return "the clock of " + names.apply(f.node()) + " jumps forward by " + duration(f.nanos());
         } else if (fault instanceof Fault.SetClock f) {
-            return "the wall clock of " + names.apply(f.node()) + " is set " + (f.nanos() < 0 ? "back" : "forward") + " by "
-                    + duration(Math.abs(f.nanos()));
+            return "the wall clock of " + names.apply(f.node()) + " is set " + (f.nanos() < 0 ? "back" : "forward")
+                    + " by " + duration(Math.abs(f.nanos()));
         }
         throw new AssertionError(fault);
     }

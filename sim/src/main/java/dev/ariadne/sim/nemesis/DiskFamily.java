@@ -58,7 +58,8 @@ final class DiskFamily implements FaultFamily {
     @Override
     public List<FaultForm> forms() {
         return List.of(
-                new FaultForm("crash-in-call", Group.CRASH, Fault.CrashInCall.class, "node call count permille kind down"),
+                new FaultForm(
+                        "crash-in-call", Group.CRASH, Fault.CrashInCall.class, "node call count permille kind down"),
                 new FaultForm("fail-disk", Group.DISK, Fault.FailDisk.class, "node call times for"),
                 new FaultForm("slow-disk", Group.DISK, Fault.SlowDisk.class, "node factor for"),
                 new FaultForm("stall-disk", Group.DISK, Fault.StallDisk.class, "node for"),
@@ -175,7 +176,8 @@ final class DiskFamily implements FaultFamily {
         } else if (fault instanceof Fault.MisdirectedWrite f) {
             return disk(f.node(), names) + " overwrites one sector with another";
         } else if (fault instanceof Fault.MisdirectedReads f) {
-            return disk(f.node(), names) + " returns a wrong sector in " + calls(f.times(), DiskCall.READ) + within(f.nanos());
+            return disk(f.node(), names) + " returns a wrong sector in " + calls(f.times(), DiskCall.READ)
+                    + within(f.nanos());
         } else if (fault instanceof Fault.Wipe f) {
             return names.apply(f.node()) + " loses its whole disk" + restart(f.downNanos());
         }

@@ -35,8 +35,7 @@ public final class FaultDescription {
         if (timed.fault() instanceof Fault.PowerLoss loss) {
             List<String> hit = chronicle.events().stream()
                     .filter(event -> event.time() == timed.at() && chronicle.isMachine(event.subject()))
-                    .filter(event ->
-                            event.isAnyOf(EventKind.CRASH, EventKind.POWER_LOSS))
+                    .filter(event -> event.isAnyOf(EventKind.CRASH, EventKind.POWER_LOSS))
                     .map(event -> chronicle.nameOf(event.subject()))
                     .distinct()
                     .toList();

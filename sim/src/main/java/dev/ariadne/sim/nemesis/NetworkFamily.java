@@ -42,7 +42,12 @@ final class NetworkFamily implements FaultFamily {
                 row(FaultKind.RESET, "Breaks connections noticeably.", LINK, WITH_PEERS, SEND),
                 row(FaultKind.LATE_DELIVERY, "Delays one connection or datagram.", LINK, WITH_PEERS, SEND),
                 row(FaultKind.BLACK_HOLE, "Loses one connection silently and permanently.", LINK, WITH_PEERS, SEND),
-                row(FaultKind.PARTITION_SHAPE, "Isolates a minority, or forms a ring or bridge.", TWO_SERVERS, NEVER, SEND),
+                row(
+                        FaultKind.PARTITION_SHAPE,
+                        "Isolates a minority, or forms a ring or bridge.",
+                        TWO_SERVERS,
+                        NEVER,
+                        SEND),
                 row(FaultKind.ISOLATION, "Isolates a role, such as the leader.", ROLE, NEVER),
                 row(FaultKind.CUT_LINK, "Drops messages in one direction.", LINK, NEVER, SEND),
                 row(FaultKind.CLOG, "Delays a link.", LINK, NEVER, SEND),
@@ -80,14 +85,13 @@ final class NetworkFamily implements FaultFamily {
             case LATE_DELIVERY -> lateDelivery(node, random.peerOf(node), nanos, draws);
             case BLACK_HOLE -> blackHole(node, random.peerOf(node), draws);
             case PARTITION_SHAPE -> shape(random.nodes(), nanos, draws);
-            case ISOLATION ->
-                new Fault.Isolate(
-                        random.target(), nanos);
+            case ISOLATION -> new Fault.Isolate(random.target(), nanos);
             case CUT_LINK -> new Fault.CutLink(node, random.peerOf(node), nanos);
             case CLOG -> new Fault.Clog(links(node, random.peerOf(node), draws), nanos);
             case HANG -> hang(node, random.peerOf(node), random);
             case NETWORK -> new Fault.Network(within(random.limits(), quality(draws)), nanos);
-            case BAD_LINK -> new Fault.BadLink(node, random.peerOf(node), within(random.limits(), badLink(draws)), nanos);
+            case BAD_LINK ->
+                new Fault.BadLink(node, random.peerOf(node), within(random.limits(), badLink(draws)), nanos);
             case CORRUPTION ->
                 new Fault.BadLink(
                         node,
@@ -116,7 +120,8 @@ final class NetworkFamily implements FaultFamily {
     @Override
     public List<TimedFault> generateInWindow(FaultKind kind, FaultScope scope, RandomFault random) {
         if (kind == FaultKind.PARTITION) {
-            Fault fault = partitionWithClients(scope, random.node(), random.limits().outageMaxNanos(), random.draws());
+            Fault fault =
+                    partitionWithClients(scope, random.node(), random.limits().outageMaxNanos(), random.draws());
             return List.of(new TimedFault(random.at(), fault));
         }
         return generateLines(kind, kind == FaultKind.PARTITION_SHAPE ? random.among(scope.servers()) : random);
@@ -245,7 +250,12 @@ final class NetworkFamily implements FaultFamily {
         List<Integer> all = others(step, Stream.concat(step.space.servers().stream(), step.space.clients().stream()));
         boolean keepsClients = step.space.servers().contains(step.machine) && !servers.isEmpty();
         if (keepsClients) {
-            step.add(StepFaults.PARTITION, EARLY, separation(step, servers), FaultKind.PARTITION, FaultKind.PARTITION_SHAPE);
+            step.add(
+                    StepFaults.PARTITION,
+                    EARLY,
+                    separation(step, servers),
+                    FaultKind.PARTITION,
+                    FaultKind.PARTITION_SHAPE);
         }
         if (!all.isEmpty() && !(keepsClients && all.equals(servers))) {
             step.add(
@@ -257,7 +267,10 @@ final class NetworkFamily implements FaultFamily {
     }
 
     private static List<Integer> others(StepFaults step, Stream<Integer> machines) {
-        return machines.filter(other -> other != step.machine).distinct().sorted().toList();
+        return machines.filter(other -> other != step.machine)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static Fault separation(StepFaults step, List<Integer> others) {
@@ -266,7 +279,8 @@ final class NetworkFamily implements FaultFamily {
 
     @Override
     public void placeAtMessage(StepFaults step, int peer) {
-        if (step.space.takesPart(peer) && (step.isVictim() || step.space.victims().contains(peer))) {
+        if (step.space.takesPart(peer)
+                && (step.isVictim() || step.space.victims().contains(peer))) {
             Fault late = new Fault.LateDelivery(step.machine, peer, step.outage);
             step.add(StepFaults.LATE_DELIVERY, EARLY, late, FaultKind.LATE_DELIVERY, FaultKind.CLOG, FaultKind.HANG);
             step.add("lost connection", EARLY, new Fault.BlackHole(step.machine, peer), FaultKind.BLACK_HOLE);
@@ -283,23 +297,25 @@ final class NetworkFamily implements FaultFamily {
     @Override
     public String describe(Fault fault, LongFunction<String> names) {
         if (fault instanceof Fault.Partition f) {
-            return "partition between " + f.sides().stream().map(side -> side(side, names)).collect(Collectors.joining(" and "))
+            return "partition between "
+                    + f.sides().stream().map(side -> side(side, names)).collect(Collectors.joining(" and "))
                     + lasting(f.nanos());
         } else if (fault instanceof Fault.CutLink f) {
-            return "messages from " + names.apply(f.from()) + " to " + names.apply(f.to()) + " are dropped" + lasting(f.nanos());
+            return "messages from " + names.apply(f.from()) + " to " + names.apply(f.to()) + " are dropped"
+                    + lasting(f.nanos());
         } else if (fault instanceof Fault.Cut f) {
             return "messages " + describeLinks(f.links(), names) + " are dropped" + lasting(f.nanos());
         } else if (fault instanceof Fault.Clog f) {
             return "messages " + describeLinks(f.links(), names) + " are held back" + lasting(f.nanos());
         } else if (fault instanceof Fault.LateDelivery f) {
-            return "one message from " + names.apply(f.from()) + " to " + names.apply(f.to()) + " arrives " + duration(f.nanos())
-                    + " late";
+            return "one message from " + names.apply(f.from()) + " to " + names.apply(f.to()) + " arrives "
+                    + duration(f.nanos()) + " late";
         } else if (fault instanceof Fault.BlackHole f) {
             return "one connection from " + names.apply(f.from()) + " to " + names.apply(f.to())
                     + " is lost silently and permanently";
         } else if (fault instanceof Fault.StallConnection f) {
-            return "one connection from " + names.apply(f.from()) + " to " + names.apply(f.to()) + " is silent" + lasting(f.nanos())
-                    + ", and permanently if " + names.apply(f.from()) + " keeps using it";
+            return "one connection from " + names.apply(f.from()) + " to " + names.apply(f.to()) + " is silent"
+                    + lasting(f.nanos()) + ", and permanently if " + names.apply(f.from()) + " keeps using it";
         } else if (fault instanceof Fault.Isolate f) {
             return "the current " + f.target() + " is isolated" + lasting(f.nanos());
         } else if (fault instanceof Fault.Hang f) {

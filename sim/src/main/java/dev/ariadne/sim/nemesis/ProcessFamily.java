@@ -37,7 +37,13 @@ final class ProcessFamily implements FaultFamily {
                 row(FaultKind.PAUSE, "Suspends a process.", NOTHING, WITH_PEERS, SEND, CHANGE),
                 row(FaultKind.POWER_LOSS, "Cuts the power of all targeted servers.", SERVER, WITH_FILES, SEND, CHANGE),
                 row(FaultKind.KILL, "Kills a process.", SERVER, NEVER, SEND, CHANGE),
-                row(FaultKind.CRASH_IN_RECOVERY, "Crashes a process again during recovery.", SERVER, NEVER, SEND, CHANGE),
+                row(
+                        FaultKind.CRASH_IN_RECOVERY,
+                        "Crashes a process again during recovery.",
+                        SERVER,
+                        NEVER,
+                        SEND,
+                        CHANGE),
                 row(FaultKind.ROLLING_RESTART, "Kills the servers in turn.", SERVER, NEVER, SEND, CHANGE),
                 row(FaultKind.LATE_START, "Starts servers at different times.", SCENARIO, NEVER),
                 row(FaultKind.SLOW_CPU, "Slows a process.", NOTHING, NEVER));
@@ -48,7 +54,7 @@ final class ProcessFamily implements FaultFamily {
         return List.of(
                 new FaultForm("crash", Group.CRASH, Fault.Crash.class, "node kind down"),
                 new FaultForm(
-                    "crash-in-recovery", Group.CRASH, Fault.CrashInRecovery.class, "node count permille kind down"),
+                        "crash-in-recovery", Group.CRASH, Fault.CrashInRecovery.class, "node count permille kind down"),
                 new FaultForm("stop", Group.STOP, Fault.Stop.class, "node down"),
                 new FaultForm("stop-target", Group.STOP, Fault.StopTarget.class, "target down"),
                 new FaultForm("restart", Group.OTHER, Fault.Restart.class, "node"),
@@ -73,7 +79,10 @@ final class ProcessFamily implements FaultFamily {
             case CRASH_IN_RECOVERY ->
                 new Fault.CrashInRecovery(
                         node, 1 + draws.nextInt(1 << draws.nextInt(6)), draws.nextInt(1500), random.crash(), nanos);
-            case ROLLING_RESTART -> new Fault.RollingRestart(nanos / random.nodes().size(), random.outage() / random.nodes().size());
+            case ROLLING_RESTART ->
+                new Fault.RollingRestart(
+                        nanos / random.nodes().size(),
+                        random.outage() / random.nodes().size());
             case SLOW_CPU -> new Fault.SlowCpu(node, 2 << draws.nextInt(7), 10_000L << draws.nextInt(8), nanos);
             default -> throw new AssertionError(kind);
         };
@@ -147,7 +156,8 @@ final class ProcessFamily implements FaultFamily {
                     FaultKind.CRASH,
                     FaultKind.CRASH_IN_RECOVERY,
                     FaultKind.ROLLING_RESTART);
-            step.add(StepFaults.POWER_LOSS, powerLossRank, powerLoss(step, down), FaultKind.POWER_LOSS, FaultKind.CRASH);
+            step.add(
+                    StepFaults.POWER_LOSS, powerLossRank, powerLoss(step, down), FaultKind.POWER_LOSS, FaultKind.CRASH);
         }
     }
 
@@ -174,8 +184,8 @@ final class ProcessFamily implements FaultFamily {
         if (fault instanceof Fault.Crash f) {
             return crashOf(f.kind(), names.apply(f.node())) + restart(f.downNanos());
         } else if (fault instanceof Fault.CrashInRecovery f) {
-            return crashOf(f.kind(), names.apply(f.node())) + ", and again in disk call " + f.count() + " of its recovery"
-                    + restart(f.downNanos());
+            return crashOf(f.kind(), names.apply(f.node())) + ", and again in disk call " + f.count()
+                    + " of its recovery" + restart(f.downNanos());
         } else if (fault instanceof Fault.PowerLoss f) {
             return "power loss on all nodes" + restart(f.downNanos());
         } else if (fault instanceof Fault.Stop f) {

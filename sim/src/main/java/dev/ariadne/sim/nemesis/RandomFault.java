@@ -13,7 +13,8 @@ import java.util.List;
  * @param outageOctaves an outage lasts as long as the longest outage divided by 2^n, where n is a random number below this value
  * @param at the time at which the fault begins
  */
-record RandomFault(List<Integer> nodes, List<Integer> peers, FaultLimits limits, int outageOctaves, long at, Draws draws) {
+record RandomFault(
+        List<Integer> nodes, List<Integer> peers, FaultLimits limits, int outageOctaves, long at, Draws draws) {
     static <T> T any(List<T> items, Draws draws) {
         return items.get(draws.nextInt(items.size()));
     }

@@ -21,9 +21,11 @@ final class SiteFamily implements FaultFamily {
     @Override
     public String describe(Fault fault, LongFunction<String> names) {
         if (fault instanceof Fault.AtSite f && FaultVariants.waitsForStep(f)) {
-            return "when " + names.apply(f.node()) + step(Step.Name.parse(f.site()), names) + ": " + FaultDescription.of(f.fault(), names);
+            return "when " + names.apply(f.node()) + step(Step.Name.parse(f.site()), names) + ": "
+                    + FaultDescription.of(f.fault(), names);
         } else if (fault instanceof Fault.AtSite f) {
-            return "when " + names.apply(f.node()) + " reaches " + site(f.site(), f.nth()) + ": " + FaultDescription.of(f.fault(), names);
+            return "when " + names.apply(f.node()) + " reaches " + site(f.site(), f.nth()) + ": "
+                    + FaultDescription.of(f.fault(), names);
         } else if (fault instanceof Fault.AtStep f) {
             return "during the startup of " + names.apply(f.node()) + ", after "
                     + f.step().replaceFirst(":", " ") + (f.nth() == 1 ? "" : " (number " + f.nth() + ")") + ": "

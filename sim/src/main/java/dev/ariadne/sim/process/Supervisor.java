@@ -134,7 +134,9 @@ public final class Supervisor {
             end(incarnation, crash);
             Event.Lifecycle ended =
                     new Event.Lifecycle(incarnation.incarnation(), crash.name(), crash == Crash.POWER_FAILURE);
-            world.trace().recordLifecycle(world.now(), EventKind.CRASH, id, process.disk().digest(), ended);
+            world.trace()
+                    .recordLifecycle(
+                            world.now(), EventKind.CRASH, id, process.disk().digest(), ended);
             process.disk().lostLast().forEach(what -> world.trace().tell(world.now(), EventKind.LOST, id, id, what));
             listener.crashed(process, crash);
         } else if (crash == Crash.POWER_FAILURE) {

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.story;
 
 import dev.ariadne.sim.story.TimelineEntry.ActivityKey;
-import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.EntryKey;
+import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.Arrays;

@@ -86,7 +86,8 @@ public final class Explanation {
         Stream<String> without =
                 Stream.ofNullable(otherwise.get(fault.planned())).map(other -> "without it: " + other);
         return Stream.concat(
-                Stream.of(Lines.timed(fault.time(), fault.description() + (fault.planned() == null ? " (scripted)" : ""))),
+                Stream.of(Lines.timed(
+                        fault.time(), fault.description() + (fault.planned() == null ? " (scripted)" : ""))),
                 Stream.concat(notes.getOrDefault(fault, List.of()).stream(), without)
                         .map(Lines.INDENT::concat));
     }

@@ -18,9 +18,7 @@ import java.util.TreeSet;
 record FaultSpan(Event event, Fault fault, long endNanos) {
     static List<FaultSpan> allOf(Chronicle chronicle) {
         TreeSet<Long> heals = new TreeSet<>(List.of(Long.MAX_VALUE));
-        chronicle.events().stream()
-                .filter(event -> event.is(EventKind.HEAL))
-                .forEach(event -> heals.add(event.time()));
+        chronicle.events().stream().filter(event -> event.is(EventKind.HEAL)).forEach(event -> heals.add(event.time()));
         List<FaultSpan> spans = new ArrayList<>();
         for (Event event : chronicle.events()) {
             if (event.is(EventKind.NEMESIS) && event.value() instanceof Fault fault) {

@@ -14,7 +14,17 @@ import java.util.TreeMap;
 public final class MachineLogs {
     private static final ImmutableSet<EventKind> PRINTED = Sets.immutableEnumSet(EventKind.OUT, EventKind.ERR);
     private static final ImmutableSet<EventKind> LIFECYCLE = Sets.immutableEnumSet(
-            EventKind.START, EventKind.CRASH, EventKind.LOST, EventKind.HALT, EventKind.FAIL, EventKind.BOOT_FAIL, EventKind.POWER_LOSS, EventKind.PAUSE, EventKind.RESUME, EventKind.UNCAUGHT, EventKind.EXIT);
+            EventKind.START,
+            EventKind.CRASH,
+            EventKind.LOST,
+            EventKind.HALT,
+            EventKind.FAIL,
+            EventKind.BOOT_FAIL,
+            EventKind.POWER_LOSS,
+            EventKind.PAUSE,
+            EventKind.RESUME,
+            EventKind.UNCAUGHT,
+            EventKind.EXIT);
 
     private MachineLogs() {}
 

@@ -247,7 +247,8 @@ public final class Page {
 
     /** Returns the script elements with the data. The other run has its own element, which the page parses only when it shows that run. */
     private String data(String header) {
-        DifferingEntries divergence = comparison == null ? DifferingEntries.NONE : DifferingEntries.of(run, comparison.other);
+        DifferingEntries divergence =
+                comparison == null ? DifferingEntries.NONE : DifferingEntries.of(run, comparison.other);
         Timeline timeline = Timeline.of(run, Section.keyActivities(evidence, cause), title, divergence.first());
         RunData columns = new RunData(run, timeline);
         List<Timeline> timelines = new ArrayList<>(List.of(timeline));

@@ -90,7 +90,8 @@ public final class PerfettoTrace {
     private void addStates() {
         Map<Long, Event> current = new LinkedHashMap<>();
         for (TimelineEntry entry : entries) {
-            Event before = entry instanceof OfEvent shown && STATES.containsKey(shown.event().type())
+            Event before = entry instanceof OfEvent shown
+                            && STATES.containsKey(shown.event().type())
                     ? current.put(shown.subject(), shown.event())
                     : null;
             if (before != null) {

@@ -3,8 +3,8 @@ package dev.ariadne.sim.story;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultDescription;
-import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.EntryKey;
+import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.OfEvent;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
@@ -76,7 +76,9 @@ final class RunData {
         json.put("l", hasPrograms ? column(entry -> number(texts, entry.origin().line())) : List.of());
         json.put("kinds", List.copyOf(kinds.keySet()));
         json.put("texts", List.copyOf(texts.keySet()));
-        json.put("incarnations", valuesOf(EventKind.START, start -> start.lifecycle().incarnation()));
+        json.put(
+                "incarnations",
+                valuesOf(EventKind.START, start -> start.lifecycle().incarnation()));
         json.put("faultLabels", valuesOf(EventKind.NEMESIS, this::describeFault));
         json.put("faults", faults());
         json.put("replication", Replication.json(chronicle, lanes));
@@ -88,7 +90,10 @@ final class RunData {
                         .toList());
         json.put(
                 "violation",
-                chronicle.violation().map(end -> index(new EventKey(end.number()))).orElse(-1));
+                chronicle
+                        .violation()
+                        .map(end -> index(new EventKey(end.number())))
+                        .orElse(-1));
         json.put("difference", index(difference));
         return json;
     }

@@ -58,15 +58,16 @@ public final class Sentences {
             case POWER_LOSS -> "loses power while it is down";
             case LOST -> "lost from " + event.text();
             case START ->
-                event.isFirstStart() ? "starts" : "restarts, incarnation " + event.lifecycle().incarnation();
+                event.isFirstStart()
+                        ? "starts"
+                        : "restarts, incarnation " + event.lifecycle().incarnation();
             case BOOT -> event.text().equals(Event.BOOTED) ? "is up" : "fails to start";
             case ROLE, NOTE, HEAL, OUT, ERR -> text;
             case PAUSE -> "is paused";
             case RESUME -> "resumes";
             case HALT -> "stops: " + event.lifecycle().reason();
             case FAIL -> "fails: " + event.lifecycle().reason();
-            case BOOT_FAIL ->
-                "fails to start: " + event.lifecycle().reason();
+            case BOOT_FAIL -> "fails to start: " + event.lifecycle().reason();
             case INVOKE -> "requests: " + text;
             case OUTCOME -> "receives: " + text;
             case WRITE -> "writes " + event.text();

@@ -30,10 +30,12 @@ public final class Slice {
     private static final int FAULTS_MAX = 8;
 
     /** State changes that do not depend on the previous state. */
-    private static final ImmutableSet<EventKind> EXTERNAL = Sets.immutableEnumSet(EventKind.NEMESIS, EventKind.CRASH, EventKind.PAUSE, EventKind.RESUME, EventKind.HEAL);
+    private static final ImmutableSet<EventKind> EXTERNAL = Sets.immutableEnumSet(
+            EventKind.NEMESIS, EventKind.CRASH, EventKind.PAUSE, EventKind.RESUME, EventKind.HEAL);
 
     private static final ImmutableSet<EventKind> SILENT = Sets.immutableEnumSet(EventKind.SEND, EventKind.TIMER);
-    private static final ImmutableSet<EventKind> UNDELIVERED = Sets.immutableEnumSet(EventKind.CUT, EventKind.LOSE, EventKind.HOLD, EventKind.RESET, EventKind.OVERFLOW);
+    private static final ImmutableSet<EventKind> UNDELIVERED =
+            Sets.immutableEnumSet(EventKind.CUT, EventKind.LOSE, EventKind.HOLD, EventKind.RESET, EventKind.OVERFLOW);
 
     private final List<Event> events;
     private final Event end;

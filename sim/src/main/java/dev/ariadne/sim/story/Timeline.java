@@ -2,8 +2,8 @@ package dev.ariadne.sim.story;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
-import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.EntryKey;
+import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.OfEvent;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
@@ -29,8 +29,15 @@ record Timeline(List<TimelineEntry> entries, Map<EntryKey, List<EntryKey>> steps
     static final int ENTRIES_MAX = 120_000;
 
     /** The kinds that are omitted first if there are too many entries. */
-    private static final ImmutableSet<EventKind> DETAILS =
-            Sets.immutableEnumSet(EventKind.CORE, EventKind.JOB, EventKind.BOOT, EventKind.DISK, EventKind.OPEN, EventKind.LIST, EventKind.SIZE, EventKind.READ);
+    private static final ImmutableSet<EventKind> DETAILS = Sets.immutableEnumSet(
+            EventKind.CORE,
+            EventKind.JOB,
+            EventKind.BOOT,
+            EventKind.DISK,
+            EventKind.OPEN,
+            EventKind.LIST,
+            EventKind.SIZE,
+            EventKind.READ);
 
     /**
      * @param title describes the violation of a run with machines
@@ -50,7 +57,9 @@ record Timeline(List<TimelineEntry> entries, Map<EntryKey, List<EntryKey>> steps
             Map<Integer, List<Integer>> causes = slice.causes();
             for (Event event : slice.events()) {
                 List<Integer> numbers = causes.getOrDefault(event.number(), List.of());
-                steps.put(new EventKey(event.number()), numbers.stream().<EntryKey>map(EventKey::new).toList());
+                steps.put(
+                        new EventKey(event.number()),
+                        numbers.stream().<EntryKey>map(EventKey::new).toList());
             }
         });
         Predicate<Event> isStep = event -> steps.containsKey(new EventKey(event.number()));

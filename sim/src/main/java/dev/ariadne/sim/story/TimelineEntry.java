@@ -126,7 +126,10 @@ sealed interface TimelineEntry {
                 case WRITE, TRUNCATE, RENAME, DELETE, CREATE -> "write";
                 case SYNC -> "sync";
                 case TIMEOUT -> "timeout";
-                default -> activity.kind().isLoss() ? "lost" : activity.kind().category().name().toLowerCase(Locale.ROOT);
+                default ->
+                    activity.kind().isLoss()
+                            ? "lost"
+                            : activity.kind().category().name().toLowerCase(Locale.ROOT);
             };
         }
 

@@ -61,7 +61,8 @@ final class FailureAnalysis {
         if (failed.setup().conditions.equals(settings.conditions) || failed.doesNotEnd()) {
             return failed;
         }
-        Attempt usual = new FailureExperiments(failed, settings).once(failed.setup().with(settings.conditions));
+        Attempt usual =
+                new FailureExperiments(failed, settings).once(failed.setup().with(settings.conditions));
         return usual != null && usual.failsLike(failed) ? usual : failed;
     }
 

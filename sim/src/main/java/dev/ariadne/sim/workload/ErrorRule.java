@@ -62,7 +62,8 @@ final class ErrorRule {
         return held.hasStalledSince(time)
                 || harness.hasUnlistedFaults()
                 || harness.faults().begun().stream()
-                        .anyMatch(fault -> fault.end() >= time || FaultVariants.isPermanent(FaultVariants.immediate(fault.fault())));
+                        .anyMatch(fault -> fault.end() >= time
+                                || FaultVariants.isPermanent(FaultVariants.immediate(fault.fault())));
     }
 
     /** Must be called when a recovery has accepted failures because the reference run has some too. */

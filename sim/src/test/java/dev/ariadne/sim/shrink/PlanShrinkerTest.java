@@ -123,7 +123,9 @@ class PlanShrinkerTest {
         Toy toy = new Toy(true, plan -> wipes(plan, 3) && wipes(plan, 6) ? "both" : "");
         List<Shrunk> results = IntStream.of(1, 4)
                 .mapToObj(threads -> PlanShrinker.shrink(
-                        new Variants(toy, RunBudget.of(1, Deadline.none()).share(1)), toy.run(1, WHOLE).asEnded(), threads))
+                        new Variants(toy, RunBudget.of(1, Deadline.none()).share(1)),
+                        toy.run(1, WHOLE).asEnded(),
+                        threads))
                 .toList();
         assertThat(results).noneMatch(Shrunk::isMinimal);
         assertThat(results.get(0).run().plan())
@@ -225,7 +227,8 @@ class PlanShrinkerTest {
                 };
         RunResult failed = runner.run(1, WHOLE.withFaults(faults));
 
-        Shrunk shrunk = PlanShrinker.shrink(new Variants(runner, RunBudget.of(60, Deadline.none())), failed.asEnded(), 1);
+        Shrunk shrunk =
+                PlanShrinker.shrink(new Variants(runner, RunBudget.of(60, Deadline.none())), failed.asEnded(), 1);
 
         assertThat(shrunk.run().plan().faults()).containsExactly(faults.get(99));
         assertThat(runs)

@@ -47,7 +47,9 @@ public final class KeepAliveClient {
                 machine,
                 new HttpMessage(head + call.headers(), call.body()),
                 timeout,
-                response -> then.accept(new Response(response.status(), response.number("revision"), response.header("etag"), response.body())),
-                (reason, wasSent) -> then.accept(new Response(wasSent ? Response.NONE : Response.NOT_SENT, 0, Bytes.utf8(reason))));
+                response -> then.accept(new Response(
+                        response.status(), response.number("revision"), response.header("etag"), response.body())),
+                (reason, wasSent) ->
+                        then.accept(new Response(wasSent ? Response.NONE : Response.NOT_SENT, 0, Bytes.utf8(reason))));
     }
 }

@@ -84,7 +84,8 @@ public final class Operator {
         HttpCall call = step.call;
         transport.send(machine, call, TIMEOUT, response -> {
             boolean hasData = response.status() == 200 && !call.target().startsWith("/v1/members");
-            lastExchange = call.method() + " " + call.target() + " on " + NodeServers.host(machine) + " got " + (hasData ? "200" : response.toString());
+            lastExchange = call.method() + " " + call.target() + " on " + NodeServers.host(machine) + " got "
+                    + (hasData ? "200" : response.toString());
             sim.world().trace().record(sim.world().now(), "operator", 0, 0, 0, lastExchange);
             hasPendingRemoval |= call.method().equals("DELETE") && response.isIndeterminate();
             if (step.succeeds.test(response)) {

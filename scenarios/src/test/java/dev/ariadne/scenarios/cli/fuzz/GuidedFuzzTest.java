@@ -16,7 +16,6 @@ import dev.ariadne.sim.nemesis.Effect;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.run.OutputFolder;
-import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.settings.Options;
@@ -131,7 +130,7 @@ class GuidedFuzzTest {
         Batches batches = (Batches) fuzz.getMixins().get("batches");
         Runner runner = batches.runner(Scenario.CRASHES, List.of("crashes"));
         // The batch has thousands of runs, so this runner ends it after the third.
-        List<RunResult> runs = new ArrayList<>();
+        List<Ended> runs = new ArrayList<>();
         Runner firstThree = new Runner(new OutputFolder("crashes"), Reproduction.of(List.of()), Options.UNLIMITED) {
             @Override
             protected Ended play(Branch branch, Trace trace) {
@@ -146,7 +145,7 @@ class GuidedFuzzTest {
                 .isInstanceOf(CancellationException.class);
         assertThat(runs).allMatch(run -> run.failure() == null);
         assertThat(runs)
-                .extracting(run -> run.asEnded().sim().nemesis().effects().values().stream()
+                .extracting(run -> run.sim().nemesis().effects().values().stream()
                         .mapToLong(Effect::felt)
                         .sum())
                 .containsExactly(0L, 1L, 1L);

@@ -21,7 +21,8 @@ public final class PreloadedLibraries {
         String key = owner.getName() + "/" + sourceName;
         Path library = libraries.get(key);
         if (library == null) {
-            library = ServerFolder.publishLibrary(NativeCode.program(owner, sourceName, "-shared", "-fPIC", "-ldl", "-pthread"));
+            library = ServerFolder.publishLibrary(
+                    NativeCode.program(owner, sourceName, "-shared", "-fPIC", "-ldl", "-pthread"));
             libraries.put(key, library);
         }
         return library;

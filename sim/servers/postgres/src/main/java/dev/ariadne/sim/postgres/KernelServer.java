@@ -95,12 +95,7 @@ final class KernelServer implements Server, LinuxServer.Product {
 
     /** Adds a primary, and a standby for each further host name. */
     static List<KernelServer> add(
-            Sim sim,
-            List<String> hosts,
-            Installation installation,
-            Initdb initdb,
-            Recipe recipe,
-            Settings settings) {
+            Sim sim, List<String> hosts, Installation installation, Initdb initdb, Recipe recipe, Settings settings) {
         Supplier<DiskImage> data = () -> new DataDirectories(installation, initdb).of(sim, recipe, settings);
         List<KernelServer> all = new ArrayList<>();
         for (String host : hosts) {

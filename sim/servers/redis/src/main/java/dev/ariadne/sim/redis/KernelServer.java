@@ -67,7 +67,11 @@ final class KernelServer implements Server, LinuxServer.Product {
         trace = sim.world().trace();
         module = module();
         var program = new LinuxServer.Program(
-                "Redis", Server.PROTOCOL, Linux.program(ServerProgram.find().toString()), List.of(SETTINGS_FILE), READY);
+                "Redis",
+                Server.PROTOCOL,
+                Linux.program(ServerProgram.find().toString()),
+                List.of(SETTINGS_FILE),
+                READY);
         server = new LinuxServer(sim, name, program, this);
         if (primary != null) {
             leases = primary.leases;

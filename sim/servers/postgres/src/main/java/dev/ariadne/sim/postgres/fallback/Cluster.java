@@ -61,7 +61,8 @@ final class Cluster implements Closeable {
     private Map<String, String> environment(long epochMicros) throws IOException {
         Map<String, String> environment = new TreeMap<>(initdb.environment());
         environment.put(
-                "LD_PRELOAD", PreloadedLibraries.library(Cluster.class, "gate.c").toString());
+                "LD_PRELOAD",
+                PreloadedLibraries.library(Cluster.class, "gate.c").toString());
         environment.put("ARIADNE_EPOCH_MICROS", Long.toString(epochMicros));
         environment.putIfAbsent("TZ", "UTC");
         return environment;

@@ -41,8 +41,7 @@ final class Images {
     }
 
     /** Returns a cluster that is shut down, and whose database "app" has the given contents. */
-    static synchronized Cluster of(
-            Installation installation, Initdb initdb, Recipe recipe, Settings serverSettings)
+    static synchronized Cluster of(Installation installation, Initdb initdb, Recipe recipe, Settings serverSettings)
             throws IOException {
         Settings settings = recipe.equals(EMPTY) ? new Settings(true) : serverSettings.forSchema();
         Key key = new Key(installation, initdb, recipe, settings.options(installation));
