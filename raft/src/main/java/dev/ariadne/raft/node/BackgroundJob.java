@@ -1,6 +1,6 @@
 package dev.ariadne.raft.node;
 
-import dev.ariadne.raft.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** A kind of work that a node can abandon without failing a request. */
 @Internal

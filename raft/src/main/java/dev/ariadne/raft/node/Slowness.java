@@ -1,6 +1,6 @@
 package dev.ariadne.raft.node;
 
-import dev.ariadne.raft.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** A way in which a leader can be slower than the other voters, although it misses no timeout. */
 @Internal
