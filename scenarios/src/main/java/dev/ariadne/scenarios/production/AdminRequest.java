@@ -60,7 +60,7 @@ record AdminRequest(Verb verb, int id, String address) {
         };
     }
 
-    /** Returns whether a rejection tells the operator what to do. Status 503 always means that the request can be repeated. */
+    /** Returns whether a rejection names a next step. Status 503 always means that the request can be repeated. */
     static boolean namesNextStep(Response rejection) {
         return rejection.status() == 503
                 || NEXT_STEP.matcher(rejection.toString()).find();
