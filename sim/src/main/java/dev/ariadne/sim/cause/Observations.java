@@ -40,7 +40,10 @@ final class Observations {
     /** Returns the lines that follow the fault in the report. */
     List<String> lines() {
         List<String> lines = new ArrayList<>(interruptedThreads());
-        experiment.window().ifPresent(window -> lines.add("the run fails if the fault begins " + window.description()));
+        experiment
+                .window()
+                .filter(window -> window.before() == null || !precedesFault(window.before()))
+                .ifPresent(window -> lines.add("the run fails if the fault begins " + window.description()));
         TimedFault planned = experiment.listed.planned();
         if (lines.isEmpty() && (planned == null || !FaultVariants.waitsForStep(planned.fault()))) {
             precedingCall(run, fault).ifPresent(lines::add);
@@ -60,6 +63,23 @@ final class Observations {
                 .findFirst()
                 .map(call -> "it began " + Quantities.duration(fault.time() - call.time()) + " after "
                         + run.nameOf(call.machine()) + " " + new Places(run).describe(call));
+    }
+
+    /**
+     * Returns whether an activity of the run without the fault has also happened before the fault. A fault at a step can stop a process between two calls
+     * that have the same time.
+     */
+    private boolean precedesFault(Activity step) {
+        boolean stopsProcess = fault.group() == FaultVariants.Group.CRASH || fault.group() == FaultVariants.Group.PAUSE;
+        if (step.time() != fault.time() || !stopsProcess || !fault.victims().contains(step.machine())) {
+            return step.time() < fault.time();
+        }
+        return run.activities().stream()
+                .anyMatch(done -> done.time() == step.time()
+                        && done.machine() == step.machine()
+                        && done.kind() == step.kind()
+                        && done.id() == step.id()
+                        && done.position() == step.position());
     }
 
     /** Returns the threads that were in the middle of an operation when the fault paused or ended their process. */
@@ -87,7 +107,7 @@ final class Observations {
             boolean isOfThread = step.machine() == path.machine()
                     && step.time() >= path.start()
                     && step.origin().thread().equals(thread);
-            if (isOfThread && step.kind().isEffect() && step.time() < fault.time()) {
+            if (isOfThread && step.kind().isEffect() && precedesFault(step)) {
                 done = fault.time() - step.time() < OPERATION_GAP_NANOS ? step : null;
             } else if (isOfThread && step.kind().isEffect() && step.time() - latest < OPERATION_GAP_NANOS) {
                 rest.add(step);

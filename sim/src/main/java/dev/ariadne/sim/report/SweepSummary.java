@@ -104,7 +104,7 @@ public final class SweepSummary {
             case AFTER_WINDOW -> "after the fault window";
             case BEFORE_WINDOW -> "before the fault window";
             case SPARED_MACHINE -> "on machines that the faults spare";
-            case NO_SUITABLE_FAULT -> "that no requested fault suits";
+            case NO_SUITABLE_FAULT -> "without a suitable fault";
             case OTHER_RUNS -> "that only some runs reach";
             case SIMILAR_QUERY -> "that are further queries of a line";
         };

@@ -77,7 +77,7 @@ final class RecoveryConfirmation {
             load.reportGap(
                     "recovery",
                     "The recovery check of " + load.workload.name + " ended after " + share().all()
-                            + " operations, so it can miss a broken slot in a larger pool. Extend it with Workload.confirmingRecovery");
+                            + " operations, so it can miss a broken connection in a larger pool. Extend it with Workload.confirmingRecovery");
         }
     }
 
