@@ -41,12 +41,7 @@ public final class CheckedWorkload {
         this.sim = sim;
         historyCheck = new HistoryCheck(counts, violation(sim, "Linearizability"));
         workload = new Workload(
-                sim.world(),
-                knobs,
-                historyCheck.perKey(),
-                historyCheck.allKeys(),
-                violation(sim, "Reply"),
-                newClient::apply);
+                sim.world(), knobs, historyCheck.perKey(), historyCheck.allKeys(), violation(sim, "Reply"), newClient);
     }
 
     /** Returns a consumer that fails the run with the message that it receives. */
