@@ -1,5 +1,6 @@
 package dev.ariadne.raft.host;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.common.net.InetAddresses;
 import dev.ariadne.raft.core.Message;
@@ -66,6 +67,9 @@ final class PeerLinks {
 
     /** The latest open incoming connection from each node. */
     private final Map<NodeId, Socket> incoming = new TreeMap<>();
+
+    /** The address from the handshake of each {@link #incoming} connection that has announced a port. */
+    private final Map<NodeId, Address> announced = new TreeMap<>();
 
     /**
      * A leader whose incarnation differs from the member's, with its incoming connection and the link for responses.
@@ -168,6 +172,7 @@ final class PeerLinks {
             hangUp(link);
         }
         TcpTransport.close(incoming.remove(id));
+        announced.remove(id);
         unrecognized.stream()
                 .filter(leader -> leader.identity.nodeId().equals(id))
                 .forEach(this::hangUp);
@@ -203,6 +208,9 @@ final class PeerLinks {
             hangUp(id); // its address may have changed
         }
         TcpTransport.close(incoming.put(id, socket));
+        if (hello.peerPort() != 0) {
+            announced.put(id, addressOf(hello, socket));
+        }
         if (!links.containsKey(id) && hello.peerPort() != 0) {
             if (guests.size() == GUESTS_MAX) {
                 hangUp(guests.iterator().next());
@@ -226,6 +234,22 @@ final class PeerLinks {
                 address,
                 welcome -> welcome.from().equals(leader) ? null : "the peer at " + address + " is not " + leader);
         unrecognized.add(new UnrecognizedLeader(leader, socket, link));
+    }
+
+    /** Returns the announced address of each member that is connected to this node, but that this node cannot reach. */
+    synchronized Map<NodeId, Address> unreachableCallers() {
+        return new TreeMap<>(Maps.filterKeys(
+                announced, id -> incoming.containsKey(id) && book.get(id) != null && trouble(id) != null));
+    }
+
+    /** Connects to a member at a newer address than that of the address book, until the book changes the member's contact. */
+    synchronized void redirect(NodeId id, Address address) {
+        PeerLink link = links.get(id);
+        if (link != null && book.get(id) != null && !link.address().equals(address)) {
+            refusals.accept("node " + id + " has moved from " + link.address() + " to " + address);
+            hangUp(link);
+            dial(id, port, address);
+        }
     }
 
     /** Returns the address at which the sender of a handshake accepts connections. */

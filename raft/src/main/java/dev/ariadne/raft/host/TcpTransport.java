@@ -48,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  * the transport accepts from it only the kinds of message that leaders send.
  */
 public final class TcpTransport implements Outbox, Closeable {
+    private static final int MOVE_QUERY_MILLIS = 500;
+
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int TOLD_MAX = 100;
 
@@ -221,6 +223,33 @@ public final class TcpTransport implements Outbox, Closeable {
     public @Nullable Address clientAddress(NodeId peer) {
         PeerLinks running = links;
         return running == null ? null : running.clientAddress(peer);
+    }
+
+    /**
+     * Asks each member that reaches this node, but is unreachable itself, for its committed address. A node that has
+     * missed the move of its leader could otherwise never acknowledge the entries that contain the move. This method blocks.
+     *
+     * @param applied the index of this node's own membership
+     */
+    @Internal
+    public void followMoves(long clusterId, long applied) {
+        PeerLinks running = links;
+        if (running == null) {
+            return;
+        }
+        running.unreachableCallers().forEach((id, announced) -> {
+            try {
+                Roster roster = Roster.ask(announced, wire, MOVE_QUERY_MILLIS);
+                Contact contact = roster.membership().addresses().get(id);
+                if (contact != null
+                        && roster.from().clusterId() == clusterId
+                        && roster.membership().index() >= applied) {
+                    running.redirect(id, Address.parse(contact.address()));
+                }
+            } catch (IOException | IllegalArgumentException e) {
+                // The link keeps reporting its own trouble, and the next call asks again.
+            }
+        });
     }
 
     /** Returns a one-line reason why a member is unreachable, or null if it is reachable or no attempt was made yet. */

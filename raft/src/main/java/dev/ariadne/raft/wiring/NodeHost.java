@@ -191,14 +191,19 @@ public final class NodeHost implements Closeable {
         resources.register(monitor).start();
     }
 
-    /** Updates the records and the free space, and returns the node's view of the cluster. The monitor calls this periodically. */
+    /** Updates the records, the free space and the links to moved members, and returns the node's view of the cluster. The monitor calls this periodically. */
     private @Nullable ClusterView saveAndView(RaftNode node, RollbackRecords records) {
         space.check(loop.now());
         RollbackRecords.Values values = query(now -> RollbackRecords.Values.of(node));
         if (values != null) {
             records.write(values);
         }
-        return query(now -> new ClusterView(node.isLeaderSilent() ? null : node.leader(), membershipOf(node)));
+        ClusterView view =
+                query(now -> new ClusterView(node.isLeaderSilent() ? null : node.leader(), membershipOf(node)));
+        if (view != null && view.membership() != null) {
+            transport.followMoves(node.identity().clusterId(), view.membership().index());
+        }
+        return view;
     }
 
     /** Returns the membership at the last applied entry, or null if there are no members yet. */

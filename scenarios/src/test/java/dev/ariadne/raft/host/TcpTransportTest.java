@@ -12,11 +12,16 @@ import dev.ariadne.raft.core.Message.Heartbeat;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
+import dev.ariadne.raft.log.Snapshot;
+import dev.ariadne.raft.membership.AddressBook;
+import dev.ariadne.raft.membership.Configuration;
+import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.Identity;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("live")
 class TcpTransportTest extends TransportFixture {
@@ -182,5 +188,45 @@ class TcpTransportTest extends TransportFixture {
             socket.getOutputStream().write(frame);
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
+    }
+
+    @Test
+    void node_that_missed_a_move_reaches_the_member_at_its_committed_address(@TempDir Path other) throws IOException {
+        two.close();
+        TcpTransport moved = new TcpTransport(
+                new Address("127.0.0.1", 0),
+                Wire.PLAIN,
+                Map.of(ONE, new Address("127.0.0.1", transport.port())),
+                refusals::add,
+                (reason, bug) -> {});
+        open.push(moved);
+        moved.start(PEER, 0, KnownPeers.open(other), new Receiver() {
+            @Override
+            public void receive(Identity from, Message message) {
+                received.add(message);
+            }
+
+            @Override
+            public Snapshot membership() {
+                return new Snapshot(
+                        new EntryId(3, 14),
+                        Configuration.of(2),
+                        AddressBook.of(TWO, new Contact("127.0.0.1:" + moved.port(), 22)));
+            }
+        });
+        eventually("only node 2 reaches its peer", () -> {
+            moved.send(new Heartbeat(TWO, ONE, 5, 0, 0, 0));
+            return !received.isEmpty() && transport.trouble(TWO) != null;
+        });
+
+        transport.followMoves(77, 15);
+        assertThat(refusals).as("an older membership changes no link").noneMatch(line -> line.contains("has moved"));
+
+        transport.followMoves(77, 13);
+        Heartbeat heartbeat = new Heartbeat(ONE, TWO, 5, 0, 0, 0);
+        eventually("node 1 reaches node 2", () -> {
+            transport.send(heartbeat);
+            return received.contains(heartbeat);
+        });
     }
 }
