@@ -41,7 +41,9 @@ class KvNodeTest extends KvNodeFixture {
                             "200 \\{\"id\":" + id
                                     + ",\"role\":\"[A-Z]+\",\"term\":\\d+,\"leader\":\\d,\"commit\":\\d+,\"applied\":\\d+,\"diskFull\":false,\"dropped\":\\{\"damaged\":0,\"stale\":\\d+,\"foreign\":0,\"strangers\":0,\"unwritable\":0,\"overflow\":0}"
                                     + ",\"log\":\\{\"first\":\\d+,\"last\":\\d+,\"snapshot\":\\d+,\"terms\":\\[[1-9]\\d*(,[1-9]\\d*){0,31}]}"
-                                    + ",\"diskHung\":false,\"store\":\\{\"bytes\":\\d+,\"quota\":\\d+,\"quotaNode\":\\d,\"rejected\":0}}\n");
+                                    + ",\"diskHung\":false,\"store\":\\{\"bytes\":\\d+,\"quota\":\\d+,\"quotaNode\":\\d,\"rejected\":0}"
+                                    + ",\"caughtUp\":(true|false),\"leaderCommit\":\\d+,\"disk\":\\{\"free\":\\d+,\"needed\":\\d+,\"low\":false}"
+                                    + ",\"abandoned\":\\{\"snapshot\":0,\"snapshot_send\":0,\"snapshot_receive\":0,\"leadership_transfer\":0}}\n");
         }
     }
 

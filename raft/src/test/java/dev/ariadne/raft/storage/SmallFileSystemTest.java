@@ -71,11 +71,10 @@ class SmallFileSystemTest {
                             StorageScript.IDENTITY.clusterId(),
                             new Snapshot(new EntryId(1, 1), StorageScript.MEMBERS)))
                     .isInstanceOf(DiskFullException.class);
-            assertThatThrownBy(() -> Recovered.recover(disk, WalOptions.DEFAULT))
-                    .isInstanceOf(DiskFullException.class)
-                    .hasMessageStartingWith("cannot ");
+            Recovered restarted = Recovered.recover(disk, WalOptions.DEFAULT);
+            assertThat(restarted.image().entries()).isEqualTo(written);
             Files.delete(ballast);
-            append(wal, written);
+            append(restarted.wal(), written);
             assertThat(Recovered.recover(disk, WalOptions.DEFAULT).image().entries())
                     .isEqualTo(written);
         }
