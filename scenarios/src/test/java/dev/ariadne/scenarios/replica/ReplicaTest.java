@@ -40,7 +40,8 @@ class ReplicaTest {
                 .isZero();
         leader.fails(Reason.LEADERSHIP_LOST, true, command);
         assertThat(leader.rejects(Reason.TIMEOUT, node -> node.submit(Tally.ONE)))
-                .hasMessageEndingWith("found no leader within 5000 ms; the request had no effect");
+                .hasMessageEndingWith(
+                        "found no leader within 5000 ms, so check that a majority of the voters is running; the request had no effect");
         leader.fails(Reason.TIMEOUT, false, staleRead);
 
         ReplicaMachine successor = follower.leader() == follower.id ? follower : nodes.get(2);

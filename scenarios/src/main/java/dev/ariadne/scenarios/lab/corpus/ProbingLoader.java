@@ -75,7 +75,9 @@ final class ProbingLoader extends ClassLoader {
                     int access, String name, String descriptor, String signature, String[] exceptions) {
                 MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
                 boolean isInitializer = name.equals("<clinit>");
-                return isProbed || isInitializer
+                // The JDK caches the values of an enum, so only the first seed would call that method.
+                boolean isEnumValues = name.equals("values") && (access & Opcodes.ACC_STATIC) != 0;
+                return (isProbed && !isEnumValues) || isInitializer
                         ? new ProbeInserter(next, type + "." + name + descriptor, isInitializer, counters)
                         : next;
             }

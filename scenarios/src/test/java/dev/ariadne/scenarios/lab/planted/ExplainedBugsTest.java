@@ -58,7 +58,7 @@ class ExplainedBugsTest {
         String unbroken = screen.stream().map(String::strip).collect(Collectors.joining(" "));
         assertThat(unbroken).contains(causes.split("; ", -1)).contains("BROKEN " + oracle);
         assertThat(events(screen)).hasSizeLessThanOrEqualTo(EVENTS_MAX);
-        assertThat(Files.readString(page)).contains("<h1>Check \"" + oracle, "BROKEN " + oracle);
+        assertThat(Files.readString(page)).contains("<h1>Check &quot;" + oracle, "BROKEN " + oracle);
     }
 
     @Test
