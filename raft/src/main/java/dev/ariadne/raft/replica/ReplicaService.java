@@ -156,7 +156,10 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
             if (node.isDiskFull()) {
                 Proposals.reject(node, request, ProposeResult.Reason.DISK_FULL, node.leader());
             } else {
-                reads.<@Nullable Void>add(request, () -> null);
+                reads.<@Nullable Void>add(request, () -> {
+                    publisher.publish(); // otherwise the status of a ready node could still show a lag
+                    return null;
+                });
             }
         });
     }
