@@ -31,16 +31,17 @@ class InterruptedResponseTest {
             }
         }
 
+        private static String fetch(String host) throws IOException {
+            try (Socket socket = new Socket(host, 80)) {
+                socket.setSoTimeout(1_000);
+                return new String(socket.getInputStream().readAllBytes(), UTF_8);
+            }
+        }
+
         @SimTest(seeds = 12)
         void response_is_whole(Sim sim) {
             sim.server("stock", Samples::serve).readyOnPort(80);
-            sim.workload("app", id -> {
-                        try (Socket socket = new Socket("stock", 80)) {
-                            socket.setSoTimeout(1_000);
-                            assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
-                                    .isNotEqualTo("north");
-                        }
-                    })
+            sim.workload("app", id -> assertThat(fetch("stock")).isNotEqualTo("north"))
                     .threads(1);
             sim.run(Faults.of(FaultKind.KILL).during(Duration.ofSeconds(3)));
         }
