@@ -21,7 +21,8 @@ final class ServiceLevel {
         throughput = cluster.load.throughput();
         start = cluster.now();
         elections = cluster.elections();
-        usualPerSecond = throughput.perSecond(start);
+        // The last second may include the additional writers of the previous situation.
+        usualPerSecond = Math.min(throughput.perSecond(start), cluster.load.writesPerSecond());
     }
 
     /** Waits until every member is up to date and the cluster has served nearly the whole load for a second, and starts to measure. */
