@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -414,14 +413,6 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         released.complete(null);
     }
 
-    private static boolean overridesApply(ReplicatedState<?> state) {
-        long inherited = Arrays.stream(state.getClass().getMethods())
-                .filter(method ->
-                        method.getName().equals("apply") && method.getDeclaringClass() == ReplicatedState.class)
-                .count();
-        return inherited < 2;
-    }
-
     /** Parses a list of initial members. */
     static List<Address> parse(List<String> members) {
         List<Address> addresses = members.stream().map(Replica::parse).toList();
@@ -460,10 +451,6 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
 
         private Builder(S state, Path directory, int id, List<String> members) {
             this.state = Objects.requireNonNull(state, "state");
-            checkArgument(
-                    overridesApply(state),
-                    "%s must override one of the apply methods",
-                    state.getClass().getName());
             this.directory = Objects.requireNonNull(directory, "directory");
             this.id = id;
             checkArgument(id >= 1, "the node ID must be positive, not %s", id);

@@ -16,11 +16,9 @@ import org.jspecify.annotations.Nullable;
 public interface ReplicatedState<R extends @Nullable Object> {
     /**
      * Applies a committed command. Report an invalid command in the result: an exception would stop every replica, and
-     * would recur after a restart. Override either this method or {@link #apply(long, Bytes)}.
+     * would recur after a restart.
      */
-    default R apply(Bytes command) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not override apply(command)");
-    }
+    R apply(Bytes command);
 
     /**
      * Applies a committed command with its log index. The replica calls this method, which by default calls

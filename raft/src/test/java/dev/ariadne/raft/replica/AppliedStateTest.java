@@ -12,7 +12,6 @@ import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.ConfChange;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.replica.Sessions.Verdict;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -42,16 +41,6 @@ class AppliedStateTest {
         public void restore(Iterator<Bytes> pieces) {
             commands = Lists.newArrayList(pieces);
         }
-    }
-
-    private static class Stateless implements ReplicatedState<Long> {
-        @Override
-        public Iterable<Bytes> snapshot() {
-            return List.of();
-        }
-
-        @Override
-        public void restore(Iterator<Bytes> pieces) {}
     }
 
     private static final Bytes A = Bytes.utf8("a");
@@ -200,19 +189,6 @@ class AppliedStateTest {
         restart();
         assertThat(apply(envelope(id, Bytes.utf8("BB"), 9))).isEqualTo(Verdict.CONFLICT);
         assertThat(apply(envelope(id, Bytes.utf8("Aa"), 9))).isEqualTo(Verdict.DUPLICATE);
-    }
-
-    @Test
-    void state_machine_needs_only_one_of_the_apply_methods() {
-        assertThatThrownBy(() -> Replica.builder(new Stateless(), Path.of("data"), 1, List.of("a:1")))
-                .hasMessageContaining("must override one of the apply methods");
-        Stateless indexed = new Stateless() {
-            @Override
-            public Long apply(long entry, Bytes command) {
-                return entry;
-            }
-        };
-        assertThat(Replica.builder(indexed, Path.of("data"), 1, List.of("a:1"))).isNotNull();
     }
 
     @Test
