@@ -4,11 +4,14 @@ import dev.ariadne.raft.core.Message.InstallSnapshot;
 import dev.ariadne.raft.core.Message.SnapshotChunk;
 import dev.ariadne.raft.core.Message.SnapshotChunkResponse;
 import dev.ariadne.raft.core.RawNode;
+import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.StorageJob.DropIncomplete;
 import dev.ariadne.raft.node.StorageJob.DropReceived;
 import dev.ariadne.raft.node.StorageJob.KeepChunk;
 import dev.ariadne.raft.node.StorageResult.ChunkKept;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives a snapshot from the leader. The storage worker stores the chunks, and the core gets an
@@ -19,6 +22,9 @@ final class IncomingSnapshots {
     private final RawNode raw;
     private final Outbox outbox;
     private final Consumer<StorageJob> storage;
+
+    /** The last entry of the snapshot that is partly stored, or null. */
+    private @Nullable EntryId incomplete;
 
     IncomingSnapshots(NodeId id, RawNode raw, Outbox outbox, Consumer<StorageJob> storage) {
         this.id = id;
@@ -43,11 +49,21 @@ final class IncomingSnapshots {
 
     /** Acknowledges a chunk that the storage worker has stored. */
     void onChunkKept(ChunkKept kept) {
+        incomplete = kept.chunk().snapshot().last();
         respond(kept.chunk(), kept.received());
+    }
+
+    /** Abandons the transfer if this node has caught up in another way, for example from the log of a new leader. */
+    void tick() {
+        if (incomplete != null && incomplete.index() <= raw.commit()) {
+            storage.accept(new DropIncomplete(incomplete));
+            incomplete = null;
+        }
     }
 
     /** Passes a complete snapshot to the core, and deletes its file if the core does not install it. */
     void onSnapshotReceived(SnapshotChunk chunk) {
+        incomplete = null;
         respond(chunk, chunk.size());
         if (!raw.isRestoring()) {
             raw.step(install(chunk));

@@ -55,6 +55,9 @@ sealed interface StorageJob {
     /** Deletes a received snapshot that is no longer needed. */
     record DropReceived(EntryId last) implements StorageJob {}
 
+    /** Deletes the received part of a snapshot that is no longer needed, unless the snapshot is complete by now. */
+    record DropIncomplete(EntryId last) implements StorageJob {}
+
     /** Retries the writes that are waiting for free space. */
     record TryAgain() implements StorageJob {}
 }

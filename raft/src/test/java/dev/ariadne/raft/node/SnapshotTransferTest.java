@@ -10,6 +10,7 @@ import dev.ariadne.raft.core.Message.SnapshotChunk;
 import dev.ariadne.raft.core.Message.SnapshotChunkResponse;
 import dev.ariadne.raft.core.ProgressState;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.storage.MemoryDisk.Outcome;
@@ -17,6 +18,7 @@ import dev.ariadne.raft.storage.SnapshotFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** A leader sends a snapshot in 64-byte chunks to a follower that missed 30 entries, under various faults. */
@@ -244,6 +246,26 @@ class SnapshotTransferTest {
         cluster.tick(2);
         assertThat(cluster.replicas.values())
                 .allSatisfy(r -> assertThat(r.machine.data).hasSize(40));
+    }
+
+    @Test
+    void incomplete_file_is_deleted_if_the_follower_catches_up_from_a_log() throws IOException {
+        cluster.lost = message -> message instanceof SnapshotChunk chunk && chunk.offset() == 128;
+        transfer();
+        three.tick(1);
+        three.finishJobs();
+        assertThat(three.disk.list()).anyMatch(name -> name.endsWith(".part"));
+
+        long last = first.snapshot().index();
+        List<Entry> log = LongStream.rangeClosed(NodeCluster.FORMATTED.index() + 1, last)
+                .mapToObj(index -> new Entry(new EntryId(first.term(), index), Bytes.EMPTY, null))
+                .toList();
+        three.receive(new AppendEntries(TWO, THREE, first.term() + 1, NodeCluster.FORMATTED, log, last));
+        three.tick(1);
+        three.finishJobs();
+
+        assertThat(three.disk.list()).noneMatch(name -> name.endsWith(".part"));
+        assertThat(three.node.abandoned(BackgroundJob.SNAPSHOT_RECEIVE)).isOne();
     }
 
     @Test
