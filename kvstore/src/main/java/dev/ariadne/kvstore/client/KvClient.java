@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,8 @@ public final class KvClient {
     private long attempt;
 
     private @Nullable Call call;
+
+    private boolean renewsSessions;
 
     /**
      * The state of the current operation. If the operation needs a session, it first sends a command that opens one.
@@ -119,6 +122,15 @@ public final class KvClient {
         this.random = random;
         this.nodes = config.nodes();
         this.leader = anyNode();
+    }
+
+    /**
+     * Makes the client repeat an update in a new session, if the old session has expired and no attempt can have taken effect. The transport must
+     * deliver each attempt at most once.
+     */
+    @Internal
+    public void renewExpiredSessions() {
+        renewsSessions = true;
     }
 
     public boolean isIdle() {
@@ -216,6 +228,11 @@ public final class KvClient {
             }
             return Optional.empty(); // this result does not match the request
         }
+        if (result instanceof Result.SessionExpired && mayRenewSession(call)) {
+            session = 0;
+            call.unrefused.clear();
+            return now < call.deadline ? begin(call, now, new Command.OpenSession()) : giveUp(call);
+        }
         boolean isLost = result instanceof Result.SessionExpired || result instanceof Result.Superseded;
         if (isLost && call.operation instanceof KvOperation) {
             session = 0; // the session held the only record of the earlier attempts
@@ -247,6 +264,11 @@ public final class KvClient {
         if (call.backoffNanos >= config.backoffNanosMax() && call.lastRefusal != KvReply.Reason.CHANGE_REFUSED) {
             turnTo(call, anyNode());
         }
+    }
+
+    /** Whether servers have rejected all attempts except the one that found the session expired. */
+    private boolean mayRenewSession(Call call) {
+        return renewsSessions && call.operation instanceof KvOperation && call.unrefused.size() == 1;
     }
 
     private KvRequest.Body body(Operation operation) {

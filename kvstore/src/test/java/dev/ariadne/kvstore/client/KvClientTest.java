@@ -359,6 +359,26 @@ class KvClientTest {
     }
 
     @Test
+    void renewing_client_repeats_an_update_that_had_no_effect() {
+        client.renewExpiredSessions();
+        openSession(42);
+        Send put = sent(client.start(now, PUT));
+        Send open = sent(done(put, new Result.SessionExpired()));
+        assertThat(sent(done(open, new Result.SessionOpened(77))).request().body())
+                .isEqualTo(inSession(77, 1));
+    }
+
+    @Test
+    void renewing_client_does_not_repeat_an_update_after_an_attempt_without_a_reply() {
+        client.renewExpiredSessions();
+        openSession(42);
+        client.onDisconnected(now, sent(client.start(now, PUT)).to());
+        now = client.nextWake();
+        Send retry = sent(client.wake(now));
+        assertThat(outcome(done(retry, new Result.SessionExpired()))).isEqualTo(new Outcome.Unknown());
+    }
+
+    @Test
     void a_superseded_operation_ends_unknown() {
         openSession(42);
         Send put = sent(client.start(now, PUT));

@@ -85,6 +85,16 @@ final class Identifiers {
         checkApplied(key, retry);
     }
 
+    /** Requires that each node of the store accepts a plain write, for which it uses a session of its own. */
+    void writeWithoutSession() {
+        if (cluster.runsStore) {
+            for (Server node : cluster.members) {
+                Response write = cluster.send(node, "PUT", "/v1/kv/plain", VALUE);
+                cluster.check("ClientIsolation", write.status() == 204, () -> "a write without a session got " + write);
+            }
+        }
+    }
+
     private Response writeOrExpire(String target) {
         return cluster.request(
                 "PUT",

@@ -39,6 +39,10 @@ final class RogueClient implements Situation {
         ServiceLevel.whenHealthy(cluster);
         Server node = clock == Clock.LEADER ? cluster.leader() : cluster.anyFollower();
         Duration nodeError = clock == Clock.CLIENT ? Duration.ZERO : error;
+        if (cluster.runsStore) {
+            cluster.load.use(Load.Intensity.PAUSED); // the load would keep the sessions of the nodes from being evicted
+        }
+        cluster.identifiers.writeWithoutSession();
         node.machine().setClock(nodeError);
         for (int i = 0; i < requests; i++) {
             // With a node's wrong clock, the client runs on that node's computer.
@@ -46,6 +50,8 @@ final class RogueClient implements Situation {
             Duration patience = cluster.draws.nextInt(4) == 0 ? Duration.ofMillis(1) : Deployment.RETRY_PAUSE;
             cluster.send(node, "PUT", target, Bytes.utf8("flood"), patience);
         }
+        cluster.identifiers.writeWithoutSession();
+        cluster.load.use(Load.Intensity.LIGHT);
         cluster.sim.runFor(Deployment.RETRY_PAUSE);
         cluster.identifiers.useNewClient();
         node.machine().setClock(nodeError.negated());
