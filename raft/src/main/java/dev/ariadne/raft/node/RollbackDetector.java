@@ -54,9 +54,8 @@ final class RollbackDetector {
         return message instanceof Message.Heartbeat heartbeat
                         && message.term() >= raw.term()
                         && isBeyondLog(heartbeat.commit())
-                ? "its disk went back in time: node " + heartbeat.from()
-                        + ", which leads, was told that the log here held entry "
-                        + heartbeat.commit() + ", and it ends at "
+                ? "its disk went back in time: the leader, node " + heartbeat.from()
+                        + ", has an acknowledgement of entry " + heartbeat.commit() + ", but the log ends at "
                         + raw.status().last()
                         + ". Remove node " + id
                         + " from the cluster, add it again, and start it with an empty directory"

@@ -145,8 +145,7 @@ class RaftNodeFailureTest {
     void heartbeat_that_commits_beyond_the_log_reveals_a_rolled_back_disk() {
         one.node.receive(one.now, new Heartbeat(TWO, ONE, 2, 99, 0, 0));
         assertThat(one.node.failure())
-                .startsWith(
-                        "its disk went back in time: node 2, which leads, was told that the log here held entry 99");
+                .startsWith("its disk went back in time: the leader, node 2, has an acknowledgement of entry 99");
     }
 
     @Test

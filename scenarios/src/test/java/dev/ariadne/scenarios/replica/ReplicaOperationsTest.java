@@ -21,6 +21,24 @@ import java.util.OptionalInt;
 /** Checks the methods with which an operator observes, moves, backs up and recovers a cluster. */
 class ReplicaOperationsTest {
     @SimTest(seeds = 1)
+    void transfer_fails_if_another_node_than_its_target_is_elected(Sim sim) {
+        List<ReplicaMachine> nodes = ReplicaMachine.cluster(sim, 3);
+        ReplicaMachine leader = nodes.get(0);
+        ReplicaMachine winner = nodes.get(1);
+        ReplicaMachine lagging = nodes.get(2);
+        leader.machine.disconnect(lagging.machine);
+        leader.add();
+        leader.machine.disconnect(winner.machine);
+        sim.runFor(ofMillis(900)); // the leader steps down before the transfer times out
+        var transfer = leader.call(node -> node.transferLeadership(lagging.id));
+        sim.runFor(ofMillis(1_500));
+        leader.machine.reconnect(winner.machine);
+
+        assertThat(leader.fails(Reason.TRANSFER_FAILED, false, transfer))
+                .hasMessageContaining("node " + winner.id + " won the election");
+    }
+
+    @SimTest(seeds = 1)
     void status_shows_the_lag_and_a_transfer_reports_its_outcome(Sim sim) {
         List<ReplicaMachine> nodes = ReplicaMachine.cluster(sim, 3);
         ReplicaMachine leader = nodes.get(0);
