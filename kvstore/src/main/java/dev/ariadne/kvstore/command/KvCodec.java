@@ -6,6 +6,7 @@ import dev.ariadne.kvstore.command.Administration.ExchangeQuotas;
 import dev.ariadne.kvstore.command.Administration.Promote;
 import dev.ariadne.kvstore.command.Administration.TransferLeadership;
 import dev.ariadne.kvstore.command.Command.InSession;
+import dev.ariadne.kvstore.command.Command.OpenOffsetSession;
 import dev.ariadne.kvstore.command.Command.OpenSession;
 import dev.ariadne.kvstore.command.KvOperation.CompareAndSet;
 import dev.ariadne.kvstore.command.KvOperation.Delete;
@@ -146,6 +147,8 @@ public final class KvCodec {
         } else if (body instanceof ChangeMember one) {
             MemberChangeCodec.write(out.int8(7), one.change());
             writeChangeMembers(out.int8(one.forced() ? 1 : 0), one.fallback());
+        } else if (body instanceof OpenOffsetSession open) {
+            out.int8(8).int64(open.offset());
         } else {
             throw new AssertionError(body);
         }
@@ -162,6 +165,7 @@ public final class KvCodec {
             case 5 -> new Promote(NodeId.of(in.int64("node")));
             case 6 -> new ExchangeQuotas(NodeId.of(in.int64("node")), in.int64("quota"));
             case 7 -> new ChangeMember(MemberChangeCodec.readChange(in), in.bool("forced"), readChangeMembers(in));
+            case 8 -> new OpenOffsetSession(in.int64("offset"));
             default -> throw new CodecException("no request has tag " + tag);
         };
     }

@@ -1,10 +1,13 @@
 package dev.ariadne.kvstore.host;
 
+import dev.ariadne.kvstore.command.Command.OpenOffsetSession;
 import dev.ariadne.kvstore.machine.KvState;
 import dev.ariadne.kvstore.machine.NewCluster;
+import dev.ariadne.kvstore.machine.SessionIds;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.log.Snapshot;
+import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.wiring.BackupFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -78,8 +81,16 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
      * @return the revision after which the new cluster starts
      */
     public long restore(int id, List<Address> cluster, String name, long after, Path directory) throws IOException {
-        BackupFiles.Origin origin = new BackupFiles.Origin(clusterId, snapshot, state.digest());
-        return BackupFiles.restore(origin, start -> state.movedTo(start).pieces(), id, cluster, name, after, directory);
+        // Several members need offset session IDs, because identical arguments give them the indexes of an earlier
+        // restore.
+        int format = Math.max(snapshot.addresses().format(), cluster.size() > 1 ? OpenOffsetSession.FORMAT : 0);
+        Snapshot source = new Snapshot(
+                snapshot.last(),
+                snapshot.configuration(),
+                new AddressBook(snapshot.addresses().contacts(), format));
+        BackupFiles.Origin origin = new BackupFiles.Origin(clusterId, source, state.digest());
+        return BackupFiles.restore(
+                origin, start -> SessionIds.restoredAt(start, state).pieces(), id, cluster, name, after, directory);
     }
 
     /**

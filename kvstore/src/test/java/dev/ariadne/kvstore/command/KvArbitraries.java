@@ -38,6 +38,7 @@ final class KvArbitraries {
         Arbitrary<Long> positive = Arbitraries.longs().greaterOrEqual(1);
         return Arbitraries.oneOf(
                 Arbitraries.create(Command.OpenSession::new),
+                positive.map(Command.OpenOffsetSession::new),
                 Combinators.combine(positive, positive, updates()).as(Command.InSession::new));
     }
 

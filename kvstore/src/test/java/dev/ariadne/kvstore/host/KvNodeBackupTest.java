@@ -52,6 +52,62 @@ class KvNodeBackupTest extends KvNodeFixture {
     }
 
     @Test
+    void old_client_cannot_use_a_new_session_after_an_identical_restore() throws Exception {
+        startThree();
+        Path file = backUp("backup");
+        List<Long> sessions = new ArrayList<>();
+        for (String key : List.of("first", "second")) {
+            stop_all();
+            restore(file, "");
+            startThree();
+            List<Long> old = List.copyOf(sessions);
+            for (int i = 0; i < 10; i++) {
+                sessions.add(openSession());
+            }
+            for (long session : old) {
+                assertThat(ask(1, "PUT", "/v1/kv/old?sequence=1&session=" + session, "v"))
+                        .startsWith("409 ");
+            }
+            long session = sessions.get(old.size() + 5);
+            assertThat(ask(2, "PUT", "/v1/kv/" + key + "?sequence=1&session=" + session, "v"))
+                    .isEqualTo("204 ");
+            assertThat(ask(3, "GET", "/v1/kv/" + key, "")).isEqualTo("200 v");
+        }
+        assertThat(sessions).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void session_ids_increase_along_a_quick_series_of_restores() throws Exception {
+        List<Address> three = cluster;
+        startThree();
+        List<Long> sessions = new ArrayList<>();
+        for (int size : List.of(3, 1, 1, 1)) {
+            Path file = backUp("backup-" + sessions.size());
+            sessions.add(openSession()); // the backup lacks this session
+            stop_all();
+            nodes.clear();
+            cluster = three.subList(0, size);
+            restore(file, "");
+            for (int id = 1; id <= size; id++) {
+                start(id);
+            }
+            sessions.add(openSession());
+        }
+        assertThat(sessions).isSorted().doesNotHaveDuplicates();
+    }
+
+    private long openSession() throws Exception {
+        return Long.parseLong(send(1, "POST", "/v1/sessions", "").body().replaceAll("\\D", ""));
+    }
+
+    private Path backUp(String name) throws Exception {
+        assertThat(ask(1, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
+        return BackupCall.to(nodes.get(1).clients())
+                .into(temporary.resolve(name))
+                .file();
+    }
+
+    @Test
     void nodes_restored_with_different_names_reject_each_other() throws Exception {
         Path file = smallBackup();
         choose_ports();
@@ -140,7 +196,7 @@ class KvNodeBackupTest extends KvNodeFixture {
     }
 
     private void restore(Path file, String name) throws IOException {
-        for (int id = 1; id <= 3; id++) {
+        for (int id = 1; id <= cluster.size(); id++) {
             wipe(id);
             Backup.read(file).restore(id, cluster, name, data(id));
         }

@@ -40,7 +40,7 @@ public final class Restoration {
      * fencing tokens that the old cluster derived from its indexes after the backup. The gap is larger than any cluster
      * could have advanced, so the new cluster never reuses them.
      */
-    private static final long GAP = 1L << 40;
+    public static final long GAP = 1L << 40;
 
     private Restoration() {}
 

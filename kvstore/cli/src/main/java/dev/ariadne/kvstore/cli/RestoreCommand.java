@@ -97,9 +97,8 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
                     + backup.state().map().size() + ", revision "
                     + revision);
             if (addresses.size() > 1 && name.isEmpty() && after == 0) {
-                warn(
-                        "if this backup has been restored to these addresses before, revisions and session IDs will repeat;"
-                                + " in that case, restore all nodes again with a new --name");
+                warn("if this backup has been restored to these addresses before, revisions will repeat;"
+                        + " in that case, restore all nodes again with a new --name");
             }
             return CommandLine.ExitCode.OK;
         } catch (IllegalArgumentException e) {
