@@ -12,6 +12,7 @@ import dev.ariadne.sim.settings.ReplayLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
@@ -45,8 +46,11 @@ public final class Reproduction {
             scenario.forEach(word -> words.add(BuildTool.quoted(word)));
         }
         options.forEach((name, value) -> words.add(Options.flag(name) + " " + BuildTool.quoted(value)));
-        return String.join(" ", words) + "    # "
-                + (Launcher.isInstalled() ? CommandLines.VERSION : "on commit " + commit());
+        Optional<String> version = Launcher.isInstalled()
+                ? Optional.of(CommandLines.VERSION)
+                : BuildTool.commit().map(commit -> "on commit " + commit);
+        return String.join(" ", words)
+                + version.map(comment -> "    # " + comment).orElse("");
     }
 
     /** Describes a seed's random choices: its non-default settings, and the number of faults of each kind. */
