@@ -31,6 +31,7 @@ public final class BlockingKvClient {
     public BlockingKvClient(ClientConfig config, Calls calls) {
         this.calls = calls;
         this.core = new KvClient(config, IDS.nextLong(), new SplittableRandom(IDS.nextLong()));
+        core.renewExpiredSessions();
     }
 
     /**
