@@ -103,7 +103,8 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         transfers = new Transfers(host, node);
         snapshots = new SnapshotRequests(node);
         outages = new OutageDetector(log, config.raft(), host.transport()::trouble);
-        publisher = new StatusPublisher(node, host, state, listeners.onLeaderChange(), listeners.callbacks());
+        publisher = new StatusPublisher(
+                node, host, config.raft(), state, listeners.onLeaderChange(), listeners.callbacks());
     }
 
     private void happened(RaftEvent event) {
@@ -153,7 +154,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
 
     CompletableFuture<@Nullable Void> ready() {
         return add(0, (request, now) -> {
-            if (node.isDiskFull()) {
+            if (node.isDiskFull() || status().diskFull()) { // the status also considers the free space
                 Proposals.reject(node, request, ProposeResult.Reason.DISK_FULL, node.leader());
             } else {
                 reads.<@Nullable Void>add(request, () -> {

@@ -10,6 +10,7 @@ import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.replica.ReplicaStatus.Follower;
 import dev.ariadne.raft.wiring.MetricsText;
 import dev.ariadne.raft.wiring.NodeHost;
@@ -31,13 +32,17 @@ import org.jspecify.annotations.Nullable;
  * leader. Any thread may call {@link #status} and {@link #metrics}. Only the node loop may call the other methods.
  */
 final class StatusPublisher {
-    private record Sample(RaftSample raft, AddressBook addresses, int sessions) {}
+    private record Sample(RaftSample raft, AddressBook addresses, int sessions, long takenNanos) {}
 
     private final RaftNode node;
     private final NodeHost host;
     private final AppliedState<?> state;
     private final Consumer<LeaderChange> listener;
     private final Executor inOrder;
+
+    /** The loop publishes on each tick, so a sample that is older than an election timeout shows that the loop is blocked. */
+    private final long ageNanosMax;
+
     private final long startedNanos = System.nanoTime();
     private final Map<NodeId, Long> respondedNanos = new ConcurrentHashMap<>();
     private volatile Sample sample;
@@ -47,12 +52,18 @@ final class StatusPublisher {
     private long fromNonMembers;
 
     StatusPublisher(
-            RaftNode node, NodeHost host, AppliedState<?> state, Consumer<LeaderChange> listener, Executor callbacks) {
+            RaftNode node,
+            NodeHost host,
+            RaftNodeConfig config,
+            AppliedState<?> state,
+            Consumer<LeaderChange> listener,
+            Executor callbacks) {
         this.node = node;
         this.host = host;
         this.state = state;
         this.listener = listener;
         inOrder = MoreExecutors.newSequentialExecutor(callbacks);
+        ageNanosMax = config.electionTicks() * config.tickNanos();
         sample = sample(null);
     }
 
@@ -60,7 +71,8 @@ final class StatusPublisher {
         return new Sample(
                 RaftSample.of(node, failure, host, fromNonMembers),
                 node.addresses(),
-                state.sessions().size());
+                state.sessions().size(),
+                System.nanoTime());
     }
 
     void droppedMessage() {
@@ -119,7 +131,8 @@ final class StatusPublisher {
 
     String metrics(RaftMetrics counters, long pendingRequests) {
         Sample now = sample;
-        MetricsText out = counters.text(now.raft());
+        boolean isBlocked = System.nanoTime() - now.takenNanos() > ageNanosMax;
+        MetricsText out = counters.text(isBlocked ? now.raft().asUnresponsive() : now.raft());
         out.gauge("ariadne_sessions", "Clients whose last request the cluster remembers.", now.sessions());
         out.gauges(
                 "ariadne_waiting",

@@ -53,12 +53,27 @@ public record RaftSample(
         return new RaftSample(
                 node.status(),
                 failure,
-                node.isDiskFull(),
+                node.isDiskFull() || host.diskSpace().isExhausted(),
                 node.isDiskHung(),
                 node.snapshotIndex(),
                 failure == null && node.isCaughtUp(),
                 node.leaderCommit(),
                 host.diskSpace(),
+                abandoned,
+                dropped);
+    }
+
+    /** Returns this sample for a node whose loop has not responded since. */
+    public RaftSample asUnresponsive() {
+        return new RaftSample(
+                status,
+                "the node is not responding",
+                diskFull,
+                diskHung,
+                snapshotIndex,
+                false,
+                leaderCommit,
+                space,
                 abandoned,
                 dropped);
     }
