@@ -79,6 +79,11 @@ final class OutgoingSnapshots {
         return snapshots;
     }
 
+    /** See {@link SnapshotTransfers#isProgressing}. */
+    boolean isProgressing() {
+        return transfers.isProgressing();
+    }
+
     void disconnected(NodeId peer) {
         transfers.hurry(peer);
     }
@@ -125,7 +130,7 @@ final class OutgoingSnapshots {
 
     private void giveUp(NodeId to, String reason) {
         abandoned.add(BackgroundJob.SNAPSHOT_SEND, reason);
-        transfers.stop(to);
+        transfers.abandon(to);
         raw.reportSnapshot(to, false);
     }
 }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Nodes may also be slow in turn. After a recent transfer in the {@link TransferHistory}, the slowness must
  *       therefore last longer. The backoff never forbids a handover, because the successor may really be sick.
  *   <li>While a follower receives a snapshot, only a continuously slow disk counts. The required time doubles with each
- *       recent transfer, so that the snapshot gets ever more time to arrive.
+ *       recent transfer, so that the snapshot gets ever more time to arrive. A transfer that keeps failing does not count.
  * </ul>
  *
  * <p>A slow leader whose transfer fails steps down, and {@link ElectionTimerPause} keeps it from winning the election.
@@ -53,6 +53,7 @@ final class Resignation {
 
     private final RawNode raw;
     private final DiskHealth disk;
+    private final OutgoingSnapshots snapshots;
     private final Succession succession;
     private final ElectionTimerPause electionPause;
     private final RaftNodeConfig config;
@@ -86,12 +87,14 @@ final class Resignation {
     Resignation(
             RawNode raw,
             DiskHealth disk,
+            OutgoingSnapshots snapshots,
             Succession succession,
             ElectionTimerPause electionPause,
             AbandonedJobs abandoned,
             RaftNodeConfig config) {
         this.raw = raw;
         this.disk = disk;
+        this.snapshots = snapshots;
         this.succession = succession;
         this.electionPause = electionPause;
         this.config = config;
@@ -136,7 +139,7 @@ final class Resignation {
 
     private long toleratedMillis(Slowness slowness) {
         int recent = history.recent(nanos());
-        if (isSendingSnapshot()) {
+        if (snapshots.isProgressing()) {
             return slowness == Slowness.DISK ? BACKOFF_MILLIS << recent : Long.MAX_VALUE;
         }
         return switch (slowness) {
@@ -144,10 +147,6 @@ final class Resignation {
             case STALLS -> recent == 0 ? 1_500 : BACKOFF_MILLIS;
             case ROUND_TRIPS -> recent == 0 ? 2_000 : 4_000; // the trial and the transfer are slow too
         };
-    }
-
-    private boolean isSendingSnapshot() {
-        return raw.status().progress().values().stream().anyMatch(peer -> peer.state() == ProgressState.SNAPSHOT);
     }
 
     /** See {@link RaftNode#reportSlowness}. */

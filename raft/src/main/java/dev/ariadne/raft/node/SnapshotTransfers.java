@@ -33,6 +33,9 @@ final class SnapshotTransfers {
     private final int patienceTicks;
     private final Map<NodeId, Transfer> transfers = new TreeMap<>();
 
+    /** The highest offset at which a transfer to each follower was abandoned or restarted, since its last complete transfer. */
+    private final Map<NodeId, Long> failedOffsets = new TreeMap<>();
+
     SnapshotTransfers(int patienceTicks) {
         this.patienceTicks = patienceTicks;
     }
@@ -49,6 +52,10 @@ final class SnapshotTransfers {
     }
 
     void moveTo(NodeId to, long offset) {
+        Transfer current = transfers.get(to);
+        if (current != null && offset < current.offset()) {
+            failedOffsets.merge(to, current.offset(), Math::max);
+        }
         transfers.computeIfPresent(
                 to, (id, transfer) -> new Transfer(transfer.term(), transfer.snapshot(), offset, 0, 0));
     }
@@ -61,14 +68,30 @@ final class SnapshotTransfers {
 
     void stop(NodeId to) {
         transfers.remove(to);
+        failedOffsets.remove(to);
+    }
+
+    void abandon(NodeId to) {
+        failedOffsets.merge(to, get(to).offset(), Math::max);
+        transfers.remove(to);
+    }
+
+    /** Whether any transfer is further than the failed attempts before it. A follower without disk space fails at the same offset repeatedly. */
+    boolean isProgressing() {
+        return transfers.entrySet().stream()
+                .anyMatch(each -> each.getValue().offset() > failedOffsets.getOrDefault(each.getKey(), -1L));
     }
 
     /**
      * Drops the transfers from other terms. This node may no longer be the leader, so it must not send their chunks.
      *
+     * @param term the term in which this node leads, or zero
      * @return the number of dropped transfers
      */
     int keepOnly(long term) {
+        if (term == 0) {
+            failedOffsets.clear();
+        }
         int before = transfers.size();
         transfers.values().removeIf(transfer -> transfer.term() != term);
         return before - transfers.size();

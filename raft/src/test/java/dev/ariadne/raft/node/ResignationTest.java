@@ -51,6 +51,18 @@ class ResignationTest {
     }
 
     @Test
+    void snapshot_transfer_that_keeps_failing_does_not_delay_a_handover() {
+        cluster.isolate(3);
+        cluster.propose(1, 1, 30);
+        cluster.lost = message -> message instanceof Message.SnapshotChunk chunk && chunk.offset() >= 128;
+        cluster.tick(2);
+        assertThat(report(1, Slowness.STALLS, 2, 2)).isFalse();
+
+        cluster.tick(80);
+        assertThat(report(1, Slowness.STALLS, 2, 2)).isTrue();
+    }
+
+    @Test
     void slow_leader_counts_a_failed_transfer_and_steps_down() {
         cluster.lost = Message.TimeoutNow.class::isInstance;
         report(1, Slowness.DISK, 3, 2);
