@@ -66,6 +66,11 @@ final class AppliedState<R extends @Nullable Object> {
                 if (format >= Formats.PROTECTED_SESSIONS && !sessions.isProtected()) {
                     sessions.protect();
                 }
+                for (ConfChange.Single single : change.changes()) {
+                    if (single.kind() == ConfChange.Kind.REMOVE && single.node() != null) {
+                        sessions.memberRemoved(single.node().value());
+                    }
+                }
             }
             if (entry.data().isEmpty()) {
                 return new Outcome<>(null, 0, Verdict.NEW, null);

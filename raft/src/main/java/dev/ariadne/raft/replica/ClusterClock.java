@@ -72,6 +72,11 @@ final class ClusterClock {
         return new ClusterClock(readings.get(0), readings.get(1));
     }
 
+    /** Forgets a removed member's reading, which its replacement could otherwise confirm with the same fast clock. */
+    ClusterClock without(long member) {
+        return highest.member() == member ? new ClusterClock(second, new Reading(0, second.millis())) : this;
+    }
+
     void write(ByteWriter out) {
         out.int64(highest.member())
                 .int64(highest.millis())

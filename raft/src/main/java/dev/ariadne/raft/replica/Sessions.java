@@ -177,6 +177,10 @@ final class Sessions {
         evict(report.sessionsMax());
     }
 
+    void memberRemoved(long member) {
+        clock = clock.without(member);
+    }
+
     private void evict(int sessionsMax) {
         long latestMillis = isProtected ? clock.millis() - RETENTION_MILLIS : Long.MAX_VALUE;
         while (size() > Math.max(1, sessionsMax) && byAge.first().last().createdMillis() <= latestMillis) {

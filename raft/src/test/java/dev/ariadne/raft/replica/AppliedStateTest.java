@@ -11,6 +11,7 @@ import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.ConfChange;
 import dev.ariadne.raft.membership.Configuration;
+import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.replica.Sessions.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -70,6 +71,21 @@ class AppliedStateTest {
         apply(envelope(new RequestId("c", 1, 1), lookalike, 9));
         restart();
         assertThat(journal.commands).containsExactly(A, lookalike, lookalike);
+    }
+
+    @Test
+    void replacement_cannot_confirm_the_fast_clock_of_a_removed_member() {
+        raiseFormat(Formats.PROTECTED_SESSIONS);
+        reportTime(1, 1_000);
+        reportTime(3, 9_000_000);
+        ConfChange removal = new ConfChange.V2(
+                ConfChange.Transition.AUTO,
+                List.of(new ConfChange.Single(ConfChange.Kind.REMOVE, NodeId.of(3))),
+                RecordCodec.encode(AddressBook.EMPTY).buffer());
+        state.apply(new Entry(new EntryId(1, ++index), Bytes.EMPTY, removal));
+        reportTime(4, 9_000_000);
+
+        assertThat(state.sessions().creationMillis(0)).isEqualTo(1_000);
     }
 
     @Test
