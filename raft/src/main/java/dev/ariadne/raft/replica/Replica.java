@@ -234,7 +234,7 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
 
     /**
      * Like {@link #removeMember(int)}, but fails with {@link Reason#INVALID} if the member has another
-     * {@link #incarnation}. A delayed or repeated call therefore cannot remove a replacement with the same ID.
+     * {@link #incarnation}. A delayed or repeated call therefore cannot remove a replacement that has joined with the same ID.
      */
     public CompletableFuture<@Nullable Void> removeMember(int id, long incarnation) {
         return service.change(new MemberChange.Remove(NodeId.of(id), OptionalLong.of(incarnation)));

@@ -99,6 +99,11 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
             if (addresses.size() > 1 && name.isEmpty() && after == 0) {
                 warn("if this backup has been restored to these addresses before, revisions will repeat;"
                         + " in that case, restore all nodes again with a new --name");
+            } else if (after > 0 && after <= backup.snapshot().index()) {
+                warn(
+                        "--after " + after + " is not newer than " + file
+                                + "; if it is the revision of a key that an earlier restore has kept,"
+                                + " fencing tokens can decrease; in that case, restore all nodes again with the revision of a later write");
             }
             return CommandLine.ExitCode.OK;
         } catch (IllegalArgumentException e) {
