@@ -41,12 +41,17 @@ final class DiskSpaceMonitor {
     }
 
     void record(long now, DiskSpace space) {
+        boolean wasExhausted = latest.isExhausted();
         latest = space;
         if (space.isLow() && (warnedAt.isEmpty() || now - warnedAt.getAsLong() >= PAUSE_NANOS)) {
             warnedAt = OptionalLong.of(now);
             warnings.accept("disk space is low: " + directory + " has " + (space.freeBytes() >> 10)
                     + " KiB free, but the next snapshot and the log may need " + (space.neededBytes() >> 10)
                     + " KiB; free some space or enlarge the disk");
+        }
+        if (space.isExhausted() && !wasExhausted) {
+            warnings.accept("disk full: " + directory
+                    + " has no free space, so the node is not ready; free some space or enlarge the disk");
         }
     }
 }
