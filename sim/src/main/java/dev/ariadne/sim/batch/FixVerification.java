@@ -187,6 +187,7 @@ final class FixVerification {
         List<TimedFault> happened = new ArrayList<>();
         Iterator<TimedFault> inOrder = neighbours.iterator();
         runAll(
+                "2 of 6 (neighbouring steps)",
                 Lists.transform(neighbours, other -> Branch.replaying(replacing(line, List.of(other)))),
                 "the plan passes, but the same " + (Switches.isSwitch(line) ? "thread switch" : "fault")
                         + " at a neighbouring step fails",
@@ -223,7 +224,11 @@ final class FixVerification {
                             Stream.of(new Reseed(from, salt)))
                     .toList())));
         }
-        runAll(runs, "the plan passes, but fails with other delays and thread switches", run -> {});
+        runAll(
+                "3 of 6 (other delays)",
+                runs,
+                "the plan passes, but fails with other delays and thread switches",
+                run -> {});
         passed.add(RESEEDS + " runs of the plan with other delays and thread switches");
     }
 
@@ -238,7 +243,11 @@ final class FixVerification {
             }
         }
         if (!runs.isEmpty()) {
-            runAll(runs, "the plan passes, but fails if its faults are repeated", run -> {});
+            runAll(
+                    "4 of 6 (repeated faults)",
+                    runs,
+                    "the plan passes, but fails if its faults are repeated",
+                    run -> {});
             passed.add(Quantities.count(runs.size(), "run") + " with repeated faults");
         }
     }
@@ -247,6 +256,7 @@ final class FixVerification {
         long count = number(KeptPlans.SEEDS_KNOB);
         if (count > 0) {
             runAll(
+                    "5 of 6 (new seeds)",
                     Lists.transform(Seeds.range(FIRST_NEW_SEED, count), Branch::ofSeed),
                     "the plan passes, but a new seed fails",
                     run -> {});
@@ -254,10 +264,11 @@ final class FixVerification {
         }
     }
 
-    private void runAll(List<Branch> runs, String ifFailed, Consumer<Sim> onPass) {
+    private void runAll(String part, List<Branch> runs, String ifFailed, Consumer<Sim> onPass) {
         requireTime();
         List<RunResult> failed = new ArrayList<>();
         ProgressLine progress = runner.progress(runs.size());
+        progress.namePart("verification, part " + part);
         Search.of(runner, Strategy.of(runs), options.threads(), run -> {
             if (run.failure() == null) {
                 onPass.accept(run.asEnded().sim());

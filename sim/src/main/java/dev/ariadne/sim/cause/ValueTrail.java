@@ -80,12 +80,30 @@ final class ValueTrail {
         for (Activity step : steps) {
             lines.add(Lines.timed(
                     step.time(),
-                    run.nameOf(step.machine()) + " " + places.describe(step) + outcome(exchanges.get(step), places)));
+                    run.nameOf(step.machine()) + " " + places.describe(step)
+                            + (wasInterrupted(run, step)
+                                    ? ", but it crashed before that call returned"
+                                    : outcome(exchanges.get(step), places))));
         }
         if (omitted > 1) {
             lines.add(END_LENGTH, "... " + omitted + " more");
         }
         return new Section(Section.Kind.VALUE, "History of \"" + value + "\":", lines, steps);
+    }
+
+    /** The time of a file change is the time of its completion, so the machine is already down then if a crash has interrupted the call. */
+    private static boolean wasInterrupted(Chronicle run, Activity step) {
+        return step.kind().isEffect()
+                && step.kind().category() == Activity.Category.FILE
+                && run.events().stream()
+                        .filter(event -> event.is(EventKind.CRASH) || event.is(EventKind.START))
+                        .filter(event -> event.subject() == step.machine()
+                                && (event.is(EventKind.START)
+                                        ? event.time() <= step.time()
+                                        : event.time() < step.time()))
+                        .reduce((earlier, later) -> later)
+                        .filter(latest -> latest.is(EventKind.CRASH))
+                        .isPresent();
     }
 
     /** Keeps only the first and the last mention of each call, because a program may poll a value or rewrite it with every change of a file. */

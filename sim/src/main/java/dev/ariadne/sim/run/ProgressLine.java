@@ -23,7 +23,7 @@ public final class ProgressLine {
     private final long intervalNanos;
     private long total;
     private final PrintWriter out;
-    private final String label;
+    private String label;
     private final long begun = System.nanoTime();
     private long done;
     private double limitSeconds = Double.POSITIVE_INFINITY;
@@ -39,6 +39,11 @@ public final class ProgressLine {
         intervalNanos = TERMINAL ? TERMINAL_NANOS : intervalSeconds * 1_000_000_000L;
         this.total = total;
         this.out = out;
+    }
+
+    /** Names the part of a longer job that these runs belong to. */
+    public void namePart(String part) {
+        label += part + ": ";
     }
 
     public void expectAtLeast(long runs) {
