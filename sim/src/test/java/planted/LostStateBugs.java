@@ -1,13 +1,19 @@
 package planted;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.machine.Machine;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -104,5 +110,32 @@ final class LostStateBugs {
         sim.server("app", () -> Lines.serve(request -> "" + Counters.SERVED.incrementAndGet()))
                 .readyOnPort(Lines.PORT);
         assertThat(sim.call(() -> Lines.call("app", "a"))).isEmpty();
+    }
+
+    static void file_rewritten_in_place(Sim sim) {
+        Machine stock = sim.server("stock", () -> {
+                    Path file = Path.of("items");
+                    List<String> items = new ArrayList<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
+                    try (ServerSocket listener = new ServerSocket(Lines.PORT)) {
+                        while (true) {
+                            try (Socket client = listener.accept()) {
+                                items.add(new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8))
+                                        .readLine());
+                                client.getOutputStream().write((items + "\n").getBytes(UTF_8));
+                                try (var out = Files.newOutputStream(file)) {
+                                    Thread.sleep(200);
+                                    out.write(String.join("\n", items).getBytes(UTF_8));
+                                }
+                            }
+                        }
+                    }
+                })
+                .readyOnPort(Lines.PORT);
+        sim.call(() -> Lines.call("stock", "first"));
+        sim.call(() -> Lines.call("stock", "second"));
+        sim.runFor(Duration.ofMillis(50));
+        stock.kill();
+        stock.start();
+        assertThat(sim.call(() -> Lines.call("stock", "third"))).contains("first");
     }
 }

@@ -86,6 +86,11 @@ class RestartedStateTest {
     }
 
     @Test
+    void variable_is_not_blamed_if_the_crash_has_emptied_its_file() {
+        assertThat(find("file_rewritten_in_place")).isEmpty();
+    }
+
+    @Test
     void collection_of_one_request_is_not_tried() {
         assertThat(find("list_of_one_request")).isEmpty();
         assertThat(reruns).hasSize(1);

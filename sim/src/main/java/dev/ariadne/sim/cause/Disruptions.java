@@ -91,6 +91,19 @@ final class Disruptions {
                 .orElse(0);
     }
 
+    /** Returns whether a crash interrupted a change of a file. The activity has the time of the call's completion, when the machine was down. */
+    boolean hasInterrupted(Activity change) {
+        return change.kind().isEffect()
+                && change.kind().category() == Activity.Category.FILE
+                && since(0, change.machine(), EventKind.CRASH, EventKind.START).stream()
+                        .filter(event -> event.is(EventKind.START)
+                                ? event.time() <= change.time()
+                                : event.time() < change.time())
+                        .reduce((earlier, later) -> later)
+                        .filter(latest -> latest.is(EventKind.CRASH))
+                        .isPresent();
+    }
+
     /** Describes what kept a client and a server from communicating during an interval, as a clause in the past tense. */
     Optional<String> between(int client, int server, long from, long to) {
         Event latest = null;

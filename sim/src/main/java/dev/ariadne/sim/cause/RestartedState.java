@@ -35,12 +35,45 @@ public final class RestartedState {
             return Optional.empty();
         }
         for (StateLoss loss : candidates(survey.losses())) {
+            if (readsHalfReplacedFile(failing, loss)) {
+                continue;
+            }
             StateWatch keeping = new StateWatch(failing, ImmutableSet.of(loss.variable()));
             if (keeping.perform(reruns::with).passes() && !keeping.carried().isEmpty()) {
                 return Optional.of(describe(loss, failing.nameOf(loss.variable().machine())));
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Returns whether the new process looked for its state in a file whose replacement the crash had interrupted. Keeping the variable would then hide
+     * the loss of that file, and would not show that the variable exists only in memory.
+     */
+    private static boolean readsHalfReplacedFile(Chronicle run, StateLoss loss) {
+        Disruptions disruptions = new Disruptions(run);
+        // For each file whose contents the program has discarded, whether the new contents are incomplete.
+        Map<String, Boolean> isIncomplete = new LinkedHashMap<>();
+        for (Activity step : run.activities()) {
+            if (step.machine() != loss.variable().machine()
+                    || step.time() > loss.firstUse().time()) {
+                continue;
+            }
+            if (step.time() < loss.restart()) {
+                switch (step.kind()) {
+                    case TRUNCATE, DELETE -> isIncomplete.put(step.target(), true);
+                    case WRITE ->
+                        isIncomplete.computeIfPresent(step.target(), (file, old) -> disruptions.hasInterrupted(step));
+                    case RENAME ->
+                        isIncomplete.computeIfPresent(step.text(), (file, old) -> disruptions.hasInterrupted(step));
+                    default -> {}
+                }
+            } else if ((step.kind() == Activity.Kind.READ || step.kind() == Activity.Kind.STAT)
+                    && isIncomplete.getOrDefault(step.target(), false)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns whether a machine has started twice, and has run Java code. */

@@ -74,6 +74,7 @@ final class ValueTrail {
             steps.subList(END_LENGTH, END_LENGTH + omitted).clear();
         }
         Places places = new Places(run);
+        Disruptions disruptions = new Disruptions(run);
         Map<Activity, Exchange> exchanges = new LinkedHashMap<>();
         Exchange.allOf(run.activities()).forEach(exchange -> exchanges.put(exchange.request, exchange));
         List<String> lines = new ArrayList<>();
@@ -81,7 +82,7 @@ final class ValueTrail {
             lines.add(Lines.timed(
                     step.time(),
                     run.nameOf(step.machine()) + " " + places.describe(step)
-                            + (wasInterrupted(run, step)
+                            + (disruptions.hasInterrupted(step)
                                     ? ", but it crashed before that call returned"
                                     : outcome(exchanges.get(step), places))));
         }
@@ -89,21 +90,6 @@ final class ValueTrail {
             lines.add(END_LENGTH, "... " + omitted + " more");
         }
         return new Section(Section.Kind.VALUE, "History of \"" + value + "\":", lines, steps);
-    }
-
-    /** The time of a file change is the time of its completion, so the machine is already down then if a crash has interrupted the call. */
-    private static boolean wasInterrupted(Chronicle run, Activity step) {
-        return step.kind().isEffect()
-                && step.kind().category() == Activity.Category.FILE
-                && run.events().stream()
-                        .filter(event -> event.is(EventKind.CRASH) || event.is(EventKind.START))
-                        .filter(event -> event.subject() == step.machine()
-                                && (event.is(EventKind.START)
-                                        ? event.time() <= step.time()
-                                        : event.time() < step.time()))
-                        .reduce((earlier, later) -> later)
-                        .filter(latest -> latest.is(EventKind.CRASH))
-                        .isPresent();
     }
 
     /** Keeps only the first and the last mention of each call, because a program may poll a value or rewrite it with every change of a file. */
