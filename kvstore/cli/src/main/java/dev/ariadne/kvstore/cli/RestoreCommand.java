@@ -100,10 +100,9 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
                 warn("if this backup has been restored to these addresses before, revisions will repeat;"
                         + " in that case, restore all nodes again with a new --name");
             } else if (after > 0 && after <= backup.snapshot().index()) {
-                warn(
-                        "--after " + after + " is not newer than " + file
-                                + "; if it is the revision of a key that an earlier restore has kept,"
-                                + " fencing tokens can decrease; in that case, restore all nodes again with the revision of a later write");
+                warn("--after " + after + " is not newer than " + file
+                        + ", so fencing tokens can decrease if you replace an earlier restore;"
+                        + " in that case, restore all nodes again with the revision of a write to that cluster");
             }
             return CommandLine.ExitCode.OK;
         } catch (IllegalArgumentException e) {
