@@ -42,16 +42,16 @@ class ReplicaOperationsTest {
     @SimTest(seeds = 1)
     void idle_node_reports_a_full_disk_and_a_blocked_loop(Sim sim) {
         ReplicaMachine follower = ReplicaMachine.cluster(sim, 3).get(1);
-        follower.fillDisk(ofMillis(2_000));
-        sim.runFor(ofMillis(1_000));
+        follower.fillDisk(ofSeconds(2));
+        sim.runFor(ofSeconds(1));
         follower.rejects(Reason.DISK_UNAVAILABLE, Replica::ready);
         assertThat(follower.status().diskFull()).isTrue();
-        sim.runFor(ofMillis(2_000));
+        sim.runFor(ofSeconds(2));
         follower.get(Replica::ready);
         assertThat(follower.<String>call(Replica::metrics)).contains("\nariadne_up 1", "\nariadne_raft_caught_up 1");
 
         var slowQuery = follower.call(node -> node.read(tally -> {
-            Uninterruptibles.sleepUninterruptibly(ofMillis(2_000));
+            Uninterruptibles.sleepUninterruptibly(ofSeconds(2));
             return 0;
         }));
         sim.runFor(ofMillis(1_500));
