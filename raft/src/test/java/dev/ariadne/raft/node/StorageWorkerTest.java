@@ -16,6 +16,7 @@ import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.StorageJob.Compact;
 import dev.ariadne.raft.node.StorageJob.ContinueSnapshot;
+import dev.ariadne.raft.node.StorageJob.DropIncomplete;
 import dev.ariadne.raft.node.StorageJob.DropReceived;
 import dev.ariadne.raft.node.StorageJob.KeepChunk;
 import dev.ariadne.raft.node.StorageJob.ReadChunk;
@@ -80,6 +81,7 @@ class StorageWorkerTest {
                 new Compact(3),
                 new ReadChunk(TWO, snapshot(1, 3), 0),
                 new KeepChunk(chunk(snapshot(2, 9), file, 0, file.length())),
+                new DropIncomplete(snapshot(2, 9).last()),
                 new DropReceived(snapshot(2, 9).last()),
                 new TryAgain());
         assertThat(jobs.stream().map(Object::getClass))
