@@ -113,9 +113,20 @@ final class LostStateBugs {
     }
 
     static void file_rewritten_in_place(Sim sim) {
+        crashDuringRewrite(sim, "");
+    }
+
+    static void file_rewritten_in_two_writes(Sim sim) {
+        crashDuringRewrite(sim, "items\n");
+    }
+
+    /** Kills the server after it has written the header of its file, and before it writes the items. */
+    private static void crashDuringRewrite(Sim sim, String header) {
         Machine stock = sim.server("stock", () -> {
                     Path file = Path.of("items");
-                    List<String> items = new ArrayList<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
+                    List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+                    List<String> items = new ArrayList<>(
+                            lines.stream().skip(header.lines().count()).toList());
                     try (ServerSocket listener = new ServerSocket(Lines.PORT)) {
                         while (true) {
                             try (Socket client = listener.accept()) {
@@ -123,6 +134,7 @@ final class LostStateBugs {
                                         .readLine());
                                 client.getOutputStream().write((items + "\n").getBytes(UTF_8));
                                 try (var out = Files.newOutputStream(file)) {
+                                    out.write(header.getBytes(UTF_8));
                                     Thread.sleep(200);
                                     out.write(String.join("\n", items).getBytes(UTF_8));
                                 }

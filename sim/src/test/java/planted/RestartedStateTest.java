@@ -91,6 +91,11 @@ class RestartedStateTest {
     }
 
     @Test
+    void variable_is_not_blamed_if_the_crash_came_between_two_writes_of_its_file() {
+        assertThat(find("file_rewritten_in_two_writes")).isEmpty();
+    }
+
+    @Test
     void collection_of_one_request_is_not_tried() {
         assertThat(find("list_of_one_request")).isEmpty();
         assertThat(reruns).hasSize(1);

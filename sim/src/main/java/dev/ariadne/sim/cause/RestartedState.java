@@ -47,29 +47,20 @@ public final class RestartedState {
     }
 
     /**
-     * Returns whether the new process looked for its state in a file whose replacement the crash had interrupted. Keeping the variable would then hide
+     * Returns whether the new process looked for its state in a file whose replacement the crash may have interrupted. Keeping the variable would then hide
      * the loss of that file, and would not show that the variable exists only in memory.
      */
     private static boolean readsHalfReplacedFile(Chronicle run, StateLoss loss) {
-        Disruptions disruptions = new Disruptions(run);
-        // For each file whose contents the program has discarded, whether the new contents are incomplete.
-        Map<String, Boolean> isIncomplete = new LinkedHashMap<>();
+        FileReplacements files = new FileReplacements(new Disruptions(run));
         for (Activity step : run.activities()) {
             if (step.machine() != loss.variable().machine()
                     || step.time() > loss.firstUse().time()) {
                 continue;
             }
             if (step.time() < loss.restart()) {
-                switch (step.kind()) {
-                    case TRUNCATE, DELETE -> isIncomplete.put(step.target(), true);
-                    case WRITE ->
-                        isIncomplete.computeIfPresent(step.target(), (file, old) -> disruptions.hasInterrupted(step));
-                    case RENAME ->
-                        isIncomplete.computeIfPresent(step.text(), (file, old) -> disruptions.hasInterrupted(step));
-                    default -> {}
-                }
+                files.add(step);
             } else if ((step.kind() == Activity.Kind.READ || step.kind() == Activity.Kind.STAT)
-                    && isIncomplete.getOrDefault(step.target(), false)) {
+                    && files.mayBeIncomplete(step.target())) {
                 return true;
             }
         }
