@@ -169,6 +169,27 @@ class StoredDataTest {
 
     @Test
     @OnMachine
+    void restore_warns_if_revisions_may_repeat_or_decrease() {
+        assertThat(warningsOfRestore("--after=0"))
+                .contains("revisions will repeat")
+                .hasLineCount(1);
+        assertThat(warningsOfRestore("--after=1"))
+                .contains("--after 1 is not newer than " + backup())
+                .hasLineCount(1);
+        assertThat(warningsOfRestore("--after=1000000")).isEmpty();
+        assertThat(warningsOfRestore("--name=second")).isEmpty();
+    }
+
+    private String warningsOfRestore(String option) {
+        clear();
+        String directory = "--data=" + temporary.resolve("restored" + option);
+        assertThat(run("restore", backup(), "--cluster=127.0.0.1:1,127.0.0.1:2", "--id=1", directory, option))
+                .isZero();
+        return err.toString();
+    }
+
+    @Test
+    @OnMachine
     void backup_requires_an_administrator_if_authentication_is_enabled() throws Exception {
         Path tokens = Files.writeString(temporary.resolve("tokens"), "0123456789abcdef0123456789abcdef\n");
         Path file = temporary.resolve("another");
