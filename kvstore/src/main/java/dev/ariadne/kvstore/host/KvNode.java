@@ -23,6 +23,7 @@ import dev.ariadne.raft.wiring.HostedService;
 import dev.ariadne.raft.wiring.NodeHost;
 import dev.ariadne.raft.wiring.NodeLog;
 import dev.ariadne.raft.wiring.OutageDetector;
+import dev.ariadne.raft.wiring.RaftSample;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -135,8 +136,7 @@ public final class KvNode implements Closeable {
         view = new NodeView(server, host);
         outages = new OutageDetector(log, config.raft(), transport::trouble);
         log.recovered(server.node());
-        StoreFormat format =
-                new StoreFormat(server.node(), transport, config.security().wire());
+        StoreFormat format = new StoreFormat(server.node(), host);
         PeerCalls peers = new PeerCalls(
                 http.loops(), transport::clientAddress, config.security().accessTo(transport::clientAddress), refusals);
         NodeBackend backend = host.own(new NodeBackend(
@@ -211,7 +211,7 @@ public final class KvNode implements Closeable {
             }
             outbox.wake(now);
             if (outages.isDue(now)) {
-                outages.look(now, server.node().status());
+                outages.look(now, RaftSample.statusOf(server.node(), null));
             }
         }
 

@@ -77,7 +77,7 @@ final class NodeView {
         json.addProperty("leader", leader == null ? null : leader.value());
         json.addProperty("commit", status.hardState().commit());
         json.addProperty("applied", status.applied());
-        json.addProperty("diskFull", node.isDiskFull());
+        json.addProperty("diskFull", sample.diskFull());
         json.add("dropped", counts(sample.dropped()));
         json.add("log", log(node, status));
         json.addProperty("diskHung", node.isDiskHung());

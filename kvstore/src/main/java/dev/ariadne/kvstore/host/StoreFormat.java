@@ -1,10 +1,9 @@
 package dev.ariadne.kvstore.host;
 
 import dev.ariadne.kvstore.command.KvOperation.IfRevisionIn;
-import dev.ariadne.raft.host.Wire;
-import dev.ariadne.raft.node.Outbox;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.wiring.FormatUpgrade;
+import dev.ariadne.raft.wiring.NodeHost;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -21,9 +20,9 @@ final class StoreFormat {
     private volatile boolean isRaised;
     private volatile boolean isBlocked;
 
-    StoreFormat(RaftNode node, Outbox transport, Wire wire) {
+    StoreFormat(RaftNode node, NodeHost host) {
         this.node = node;
-        upgrade = new FormatUpgrade(node, transport, wire, query -> {
+        upgrade = host.formatUpgrade(query -> {
             Thread thread = new Thread(query, "format-query");
             thread.setDaemon(true);
             thread.start();

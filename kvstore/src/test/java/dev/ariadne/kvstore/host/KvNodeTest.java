@@ -43,7 +43,7 @@ class KvNodeTest extends KvNodeFixture {
                                     + ",\"log\":\\{\"first\":\\d+,\"last\":\\d+,\"snapshot\":\\d+,\"terms\":\\[[1-9]\\d*(,[1-9]\\d*){0,31}]}"
                                     + ",\"diskHung\":false,\"store\":\\{\"bytes\":\\d+,\"quota\":\\d+,\"quotaNode\":\\d,\"rejected\":0}"
                                     + ",\"caughtUp\":(true|false),\"leaderCommit\":\\d+,\"disk\":\\{\"free\":\\d+,\"needed\":\\d+,\"low\":false}"
-                                    + ",\"abandoned\":\\{\"snapshot\":0,\"snapshot_send\":0,\"snapshot_receive\":0,\"leadership_transfer\":0}}\n");
+                                    + ",\"abandoned\":\\{\"snapshot\":0,\"snapshot_send\":0,\"snapshot_receive\":0,\"leadership_transfer\":0,\"promotion\":0}}\n");
         }
     }
 

@@ -42,7 +42,7 @@ final class PromiseQuery {
         }
     }
 
-    /** Responds to the query, if the peer sends one. The peer may send a {@link Registration} instead. */
+    /** Responds to the query, if the peer sends one. The peer may send a {@link Notice} instead. */
     static void answer(DataInputStream in, OutputStream out, Receiver receiver) throws IOException {
         int opening;
         try {
@@ -50,8 +50,10 @@ final class PromiseQuery {
         } catch (EOFException none) {
             return;
         }
-        if (opening == Registration.OPENING) {
-            Registration.receive(in, receiver);
+        if (opening == Notice.REGISTRATION) {
+            Notice.receive(in, receiver::registrationRequested);
+        } else if (opening == Notice.UNWRITABLE) {
+            Notice.receive(in, receiver::unwritableReported);
         } else if (opening == QuorumTrial.OPENING) {
             QuorumTrial.answer(in, out, receiver);
         } else if (opening == QuorumTrial.ECHO) {

@@ -55,4 +55,8 @@ public interface Receiver {
     /** Called when a member asks this node to commit the member's incarnation. */
     @Internal
     default void registrationRequested(Identity member) {}
+
+    /** Called repeatedly while a member has a full or hung disk. */
+    @Internal
+    default void unwritableReported(Identity member) {}
 }

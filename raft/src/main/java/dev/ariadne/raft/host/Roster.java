@@ -72,10 +72,12 @@ public record Roster(Identity from, int clientPort, Snapshot membership) {
 
     /** Asks the node at an address to commit the incarnation of {@code self}. Only a leader acts on the request. */
     public static void register(Address address, Wire wire, int millisMax, Identity self) throws IOException {
-        ask(address, wire, millisMax, (roster, talk) -> {
-            talk.getOutputStream().write(Registration.encode(self));
-            return roster;
-        });
+        Notice.send(Notice.REGISTRATION, self, address, wire, millisMax);
+    }
+
+    /** Reports to the node at an address that {@code self} has a full or hung disk. */
+    public static void reportUnwritable(Address address, Wire wire, int millisMax, Identity self) throws IOException {
+        Notice.send(Notice.UNWRITABLE, self, address, wire, millisMax);
     }
 
     /** A further exchange on the same connection. */

@@ -8,7 +8,8 @@ public enum BackgroundJob {
     SNAPSHOT("snapshot"),
     SNAPSHOT_SEND("sending a snapshot"),
     SNAPSHOT_RECEIVE("receiving a snapshot"),
-    LEADERSHIP_TRANSFER("leadership transfer");
+    LEADERSHIP_TRANSFER("leadership transfer"),
+    PROMOTION("promotion of a learner");
 
     private final String text;
 

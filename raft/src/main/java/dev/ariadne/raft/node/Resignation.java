@@ -203,7 +203,7 @@ final class Resignation {
         electionPause.pauseFor(3L * config.electionTicks());
     }
 
-    private boolean isCommitStalled() {
+    boolean isCommitStalled() {
         return hasTimedOut(lastProgress) && (ticks - lastProgress) * config.tickNanos() >= config.diskTimeoutNanos();
     }
 

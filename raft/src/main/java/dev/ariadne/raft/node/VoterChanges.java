@@ -13,11 +13,15 @@ import dev.ariadne.raft.membership.ConfChangeException;
 import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.membership.VoteResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The leader sends a roll call (a request to respond) to all members, and counts only the members that respond after
  * the change was requested. A node that is to become a voter must also have caught up. A voter does not count if it has
- * lagged for an election timeout, as with a full disk, or if the change gives it a new address, which may be wrong.
+ * lagged for an election timeout, if it reports a full or hung disk, or if the change gives it a new address, which
+ * may be wrong.
  *
  * <p>This class also selects the learners that are due for automatic promotion.
  *
@@ -104,6 +109,9 @@ public final class VoterChanges<T> {
     /** The tick from which a roll call reflects the latest move of a member. */
     private long movedTick;
 
+    /** The latest promotion that {@link #tick} has requested. No caller waits for its outcome. */
+    private @Nullable Change automatic;
+
     /** @param patienceTicks how long a change waits for its majority */
     public VoterChanges(RaftNode node, Owner<T> owner, int patienceTicks) {
         this.node = node;
@@ -115,8 +123,8 @@ public final class VoterChanges<T> {
     /** Explains a rejection for the given missing voters, and names a safe next step. */
     public static String noMajority(List<NodeId> missing) {
         return "no majority would remain, because the voters " + missing
-                + " are unreachable, lagging or being moved; check the ID, and first start those that are down and"
-                + " wait until they are ready, or remove those that are permanently lost";
+                + " are unreachable, lagging, unable to write or being moved; check the ID, and first start or repair"
+                + " them and wait until they are ready, or remove those that are permanently lost";
     }
 
     public int size() {
@@ -212,11 +220,12 @@ public final class VoterChanges<T> {
         if (ticks % PROMOTION_TICKS != 0 || !node.isLeader() || node.isChanging() || !waiting.isEmpty()) {
             return null;
         }
-        return node.configuration().learners().stream()
+        automatic = node.configuration().learners().stream()
                 .filter(learner -> wantsToVote(learner) && hasCaughtUp(learner))
-                .findFirst()
+                .min(Comparator.comparing(learner -> node.isReportedUnwritable(now, learner)))
                 .map(this::promotion)
                 .orElse(null);
+        return automatic;
     }
 
     private boolean wantsToVote(NodeId learner) {
@@ -242,7 +251,7 @@ public final class VoterChanges<T> {
                 return; // Raft would ignore a second change while one is in progress
             }
             Configuration next = after(first.change());
-            List<NodeId> missing = next == null ? List.of() : missing(first.change(), next, first.call());
+            List<NodeId> missing = next == null ? List.of() : missing(now, first, next, isLate);
             if (!missing.isEmpty() && !isLate) {
                 return;
             }
@@ -251,16 +260,42 @@ public final class VoterChanges<T> {
                 owner.propose(now, first.request());
             } else {
                 owner.rejectWithoutMajority(first.request(), missing);
+                if (first.change().equals(automatic)) {
+                    node.abandon(BackgroundJob.PROMOTION, noMajority(missing));
+                }
             }
         }
     }
 
     /**
+     * Returns whether a change may rely on members that have reported a full or hung disk. That applies if the current
+     * quorum already needs them and the change keeps all healthy voters, so that the operator can still replace nodes.
+     */
+    private boolean mayCountUnwritable(Change change, Configuration next, List<NodeId> healthy) {
+        Configuration current = node.configuration();
+        List<NodeId> kept = new ArrayList<>(next.voters());
+        kept.removeAll(moved(change, next));
+        Map<NodeId, Boolean> votes = new TreeMap<>();
+        healthy.forEach(member -> votes.put(member, true));
+        return current.quorum().vote(votes) != VoteResult.WON
+                && healthy.stream().filter(current::isVoter).allMatch(kept::contains);
+    }
+
+    /**
      * Finds the new voter sets that lack a responsive majority, and returns their unavailable voters. The list is empty
      * if the change is safe.
+     *
+     * @param isLate whether the members that have not responded yet count as absent
      */
-    private List<NodeId> missing(Change change, Configuration next, long call) {
-        List<NodeId> present = new ArrayList<>(node.present(call));
+    private List<NodeId> missing(long now, Waiting<T> pending, Configuration next, boolean isLate) {
+        Change change = pending.change();
+        List<NodeId> present = new ArrayList<>(node.present(pending.call()));
+        List<NodeId> healthy = present.stream()
+                .filter(member -> !node.isReportedUnwritable(now, member))
+                .toList();
+        if (!isLate || !mayCountUnwritable(change, next, healthy)) {
+            present.retainAll(healthy);
+        }
         present.removeAll(moved(change, next));
         TreeSet<NodeId> missing = new TreeSet<>();
         for (List<NodeId> voters : newQuorums(change, next)) {

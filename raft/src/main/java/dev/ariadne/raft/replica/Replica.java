@@ -284,8 +284,8 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
 
     /**
      * Returns a future that completes when this node has applied every command that completed before this call. It
-     * fails if the disk is full or hung, or if the node does not catch up within the timeout. In a rolling restart,
-     * repeat this call until it succeeds before you stop the next node.
+     * fails if the disk is full or hung, if the node is a leader that cannot commit, or if it does not catch up within
+     * the timeout. In a rolling restart, repeat this call until it succeeds before you stop the next node.
      */
     public CompletableFuture<@Nullable Void> ready() {
         return service.ready();

@@ -19,13 +19,13 @@ import dev.ariadne.raft.replica.ReplicaException.Reason;
 import dev.ariadne.raft.replica.Requests.Request;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.wiring.Discovery;
-import dev.ariadne.raft.wiring.FormatUpgrade;
 import dev.ariadne.raft.wiring.HostConfig;
 import dev.ariadne.raft.wiring.HostedService;
 import dev.ariadne.raft.wiring.NodeHost;
 import dev.ariadne.raft.wiring.NodeLog;
 import dev.ariadne.raft.wiring.OutageDetector;
 import dev.ariadne.raft.wiring.RaftMetrics;
+import dev.ariadne.raft.wiring.RaftSample;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -98,7 +98,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
             log.info().with("entry", node.snapshotIndex()).log("snapshot restored");
         }
         changes = new MemberRequests(node);
-        formats = new Formats(node, new FormatUpgrade(node, host.transport(), wire, listeners.callbacks()));
+        formats = new Formats(node, host.formatUpgrade(listeners.callbacks()));
         executions = new Executions<>(node, host.transport(), state, formats, sessionsMax);
         transfers = new Transfers(host, node);
         snapshots = new SnapshotRequests(node);
@@ -156,6 +156,8 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         return add(0, (request, now) -> {
             if (node.isDiskFull() || status().diskFull()) { // the status also considers the free space
                 Proposals.reject(node, request, ProposeResult.Reason.DISK_FULL, node.leader());
+            } else if (node.isCommitStalled()) {
+                request.reject(Reason.BUSY, NodeLog.COMMIT_STALLED, node.leader());
             } else {
                 reads.<@Nullable Void>add(request, () -> {
                     publisher.publish(); // otherwise the status of a ready node could still show a lag
@@ -227,7 +229,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
             executions.tick(now);
         }
         if (outages.isDue(now)) {
-            outages.look(now, node.status());
+            outages.look(now, RaftSample.statusOf(node, null));
         }
     }
 
@@ -243,7 +245,7 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
 
     @Override
     public void flush() {
-        requests.setLeader(node.leader());
+        requests.setLeader(liveLeader());
         List<LongConsumer> batch = requests.take(mayStartRequests() ? BATCH_MAX : 0);
         long now = loop.now(); // a lease must be checked against a time after the arrival of the reads
         batch.forEach(start -> start.accept(now));
@@ -264,11 +266,15 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
             }
             publisher.publish();
             snapshots.advance();
-            requests.setLeader(node.leader());
+            requests.setLeader(liveLeader());
             commands.failIfDeposed(node);
             changes.failIfDeposed();
             transfers.reportOutcome();
         }
+    }
+
+    private @Nullable NodeId liveLeader() {
+        return node.isLeaderSilent() ? null : node.leader();
     }
 
     /**

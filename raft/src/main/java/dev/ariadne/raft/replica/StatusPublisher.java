@@ -4,7 +4,6 @@ import com.google.common.util.concurrent.MoreExecutors;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.ProgressState;
 import dev.ariadne.raft.core.ProgressView;
-import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.core.Status;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Configuration;
@@ -87,7 +86,7 @@ final class StatusPublisher {
 
     void publish() {
         sample = sample(sample.raft().failure());
-        report(node.leader());
+        report(sample.raft().status().leader());
     }
 
     void stop(String reason) {
@@ -108,12 +107,11 @@ final class StatusPublisher {
     ReplicaStatus status(int pendingRequests) {
         Sample now = sample;
         Status core = now.raft().status();
-        boolean isRunning = now.raft().failure() == null;
         return new ReplicaStatus(
                 (int) core.id().value(),
-                isRunning ? core.role() : Role.FOLLOWER,
+                core.role(),
                 core.hardState().term(),
-                id(isRunning ? core.leader() : null),
+                id(core.leader()),
                 core.hardState().commit(),
                 core.applied(),
                 core.last().index(),
@@ -123,7 +121,7 @@ final class StatusPublisher {
                 pendingRequests,
                 members(core.configuration(), now.addresses()),
                 core.progress().entrySet().stream()
-                        .filter(peer -> isRunning && !peer.getKey().equals(core.id()))
+                        .filter(peer -> !peer.getKey().equals(core.id()))
                         .map(peer -> follower(
                                 peer.getKey(), peer.getValue(), core.last().index()))
                         .toList());

@@ -51,7 +51,7 @@ final class DiskSpaceMonitor {
         }
         if (space.isExhausted() && !wasExhausted) {
             warnings.accept("disk full: " + directory
-                    + " has no free space, so the node is not ready; free some space or enlarge the disk");
+                    + " has almost no free space, so the node is not ready; free some space or enlarge the disk");
         }
     }
 }

@@ -17,8 +17,6 @@ import dev.ariadne.raft.node.Outbox;
 import dev.ariadne.raft.node.RaftNode;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -49,21 +47,25 @@ public final class FormatUpgrade {
     private final Outbox outbox;
     private final Wire wire;
     private final Executor background;
-    private final Map<NodeId, FormatQuery.Response> responses = new ConcurrentHashMap<>();
+    private final MemberFormats responses;
     private final AtomicInteger runningQueries = new AtomicInteger();
 
     /** The number of ticks until the next queries that no request is waiting for. */
     private int pauseTicks;
+
+    /** The members at the time of the latest queries. A saved response may be outdated, so the node also queries after each start. */
+    private AddressBook queried = AddressBook.EMPTY;
 
     /** Whether the members have been queried since the waiting requests arrived. */
     private boolean isFresh;
 
     private int blockedTicks;
 
-    public FormatUpgrade(RaftNode node, Outbox outbox, Wire wire, Executor background) {
+    FormatUpgrade(RaftNode node, Outbox outbox, Wire wire, MemberFormats responses, Executor background) {
         this.node = node;
         this.outbox = outbox;
         this.wire = wire;
+        this.responses = responses;
         this.background = background;
     }
 
@@ -93,7 +95,8 @@ public final class FormatUpgrade {
             return null;
         }
         if (!isFresh) {
-            if (isNeeded || (pauseTicks == 0 && !others().stream().allMatch(this::isCurrent))) {
+            boolean isRetryDue = pauseTicks == 0 && !others().stream().allMatch(this::isCurrent);
+            if (isNeeded || isRetryDue || !queried.equals(node.addresses())) {
                 isFresh = isNeeded;
                 queryMembers();
             }
@@ -121,6 +124,7 @@ public final class FormatUpgrade {
 
     private void queryMembers() {
         pauseTicks = 2 * node.electionTicks();
+        queried = node.addresses();
         long clusterId = node.identity().clusterId();
         node.addresses().contacts().forEach((member, contact) -> {
             if (!member.equals(node.id()) && Address.isOne(contact.address())) {
@@ -135,7 +139,7 @@ public final class FormatUpgrade {
             FormatQuery.Response response = FormatQuery.ask(Address.parse(address), wire, QUERY_MILLIS_MAX);
             if (response.from().clusterId() == clusterId
                     && response.from().nodeId().equals(member)) {
-                responses.put(member, response);
+                responses.add(response);
             }
         } catch (IOException unreachable) {
             // The member's previous response remains valid.
@@ -151,7 +155,7 @@ public final class FormatUpgrade {
 
     /** Returns the last response of the member's current incarnation, or null. */
     private FormatQuery.@Nullable Response response(NodeId member) {
-        FormatQuery.Response response = responses.get(member);
+        FormatQuery.Response response = responses.of(member);
         long expected = incarnation(member);
         return response != null && (expected == 0 || expected == response.from().incarnation()) ? response : null;
     }

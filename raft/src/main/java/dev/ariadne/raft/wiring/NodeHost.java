@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -72,6 +73,7 @@ public final class NodeHost implements Closeable {
     private final TcpTransport transport;
     private final LeaderDelays delays;
     private final DiskSpaceMonitor space;
+    private final MemberFormats formats;
 
     /** All resources, which are closed in reverse order of registration. */
     private final Closer resources = Closer.create();
@@ -101,6 +103,7 @@ public final class NodeHost implements Closeable {
         loop = new NodeLoop("node-" + config.id(), failures, clock);
         delays = new LeaderDelays(loop::now, config.raft());
         space = new DiskSpaceMonitor(config.data(), warnings);
+        formats = new MemberFormats(config.data());
         workers = new ThreadWorkers(loop, config.pollNanos());
         transport = new TcpTransport(config.listen(), config.wire(), Map.of(), warnings, loop::fail);
         resources.register(() -> closeInTime(files));
@@ -123,6 +126,15 @@ public final class NodeHost implements Closeable {
     /** Returns the latest measurement of the free space. Thread-safe. */
     public DiskSpace diskSpace() {
         return space.latest();
+    }
+
+    /**
+     * Returns an object that raises the format of the recovered node's cluster.
+     *
+     * @param background runs the queries to the other members
+     */
+    public FormatUpgrade formatUpgrade(Executor background) {
+        return new FormatUpgrade(storage().node(), transport, config.wire(), formats, background);
     }
 
     /** Makes the host close a resource of the service after the loop has stopped. Call this before {@link #start}. */
@@ -179,8 +191,12 @@ public final class NodeHost implements Closeable {
         disk.requireOurs(self, found);
         disk.requireWhole(node);
         disk.requireLiving(node, found);
-        RollbackRecords records = files.register(new RollbackRecords(config.data(), node, warnings));
+        NodeRecords records = files.register(new NodeRecords(config.data(), node, formats, warnings));
         disk.unexpected(self, found).forEach(warnings);
+        if (!config.raft().checkQuorum()) {
+            warnings.accept("checkQuorum is off, so a leader that receives no responses keeps its role and blocks all"
+                    + " writes, for example after a move to a wrong address; turn checkQuorum on");
+        }
         space.check(loop.now());
         transport.members(found);
         SlowLeaderMonitor slowLeader = new SlowLeaderMonitor(config, node, delays, loop, transport, warnings);
@@ -192,9 +208,9 @@ public final class NodeHost implements Closeable {
     }
 
     /** Updates the records, the free space and the links to moved members, and returns the node's view of the cluster. The monitor calls this periodically. */
-    private @Nullable ClusterView saveAndView(RaftNode node, RollbackRecords records) {
+    private @Nullable ClusterView saveAndView(RaftNode node, NodeRecords records) {
         space.check(loop.now());
-        RollbackRecords.Values values = query(now -> RollbackRecords.Values.of(node));
+        NodeRecords.Values values = query(now -> NodeRecords.Values.of(node));
         if (values != null) {
             records.write(values);
         }
@@ -297,6 +313,7 @@ public final class NodeHost implements Closeable {
         private final RaftNode node;
         private final HostedService service;
         private final SlowLeaderMonitor slowLeader;
+        private final DiskTroubleReporter diskTrouble;
 
         /** Updates the transport on a worker thread, because the update may wait for the disk. */
         private final Consumer<AddressBook> transportUpdates = workers.start(
@@ -311,6 +328,7 @@ public final class NodeHost implements Closeable {
             this.node = node;
             this.service = service;
             this.slowLeader = slowLeader;
+            diskTrouble = new DiskTroubleReporter(node, config.wire());
             follow(found);
         }
 
@@ -325,6 +343,7 @@ public final class NodeHost implements Closeable {
             service.wake(now);
             if (node.nextWake() != tick) {
                 node.promise();
+                diskTrouble.tick(now, space.latest());
             }
         }
 
@@ -439,6 +458,11 @@ public final class NodeHost implements Closeable {
         @Override
         public void registrationRequested(Identity member) {
             loop.offer(now -> service.registrationRequested(now, member));
+        }
+
+        @Override
+        public void unwritableReported(Identity member) {
+            loop.offer(now -> node.reportUnwritable(now, member));
         }
     }
 }

@@ -23,6 +23,10 @@ public final class NodeLog implements OutageDetector.Listener {
         void write(Level level, String message, Map<String, Object> fields);
     }
 
+    /** Explains {@link RaftNode#isCommitStalled}. */
+    public static final String COMMIT_STALLED =
+            "this leader cannot commit, because no majority stores its entries; check the disks and links of the voters";
+
     private static final long SLOW_SYNC_NANOS = 500_000_000;
 
     /** The minimum interval between two warnings about slow syncs. */
@@ -44,6 +48,7 @@ public final class NodeLog implements OutageDetector.Listener {
     private boolean leads;
     private boolean diskFull;
     private boolean diskHung;
+    private boolean commitStalled;
 
     /** Whether this node was the leader at the previous call of {@link #diskIsHung}. */
     private boolean led;
@@ -161,6 +166,10 @@ public final class NodeLog implements OutageDetector.Listener {
         if (node.nextWake() != nextTick || node.isDiskFull() != diskFull) {
             nextTick = node.nextWake();
             warnOfAbandonedJobs(node);
+            if (node.isCommitStalled() && !commitStalled) {
+                warn().log(COMMIT_STALLED);
+            }
+            commitStalled = node.isCommitStalled();
         }
         diskIsFull(node.isDiskFull());
         diskIsHung(node.isDiskHung());

@@ -114,8 +114,7 @@ public final class OutageDetector {
     }
 
     private void lookForLeader(long now, Status status) {
-        boolean isVoter = status.configuration().isVoter(status.id());
-        if (status.leader() != null || !isVoter) {
+        if (status.leader() != null || !status.configuration().members().contains(status.id())) {
             leaderlessSince = -1;
             leaderlessTold = -1;
             return;

@@ -90,6 +90,10 @@ public final class RaftMetrics {
                 "ariadne_raft_caught_up",
                 "1 if the node has applied the entries that the leader had recently committed.",
                 node.caughtUp() ? 1 : 0);
+        out.gauge(
+                "ariadne_raft_commit_stalled",
+                "1 if the node is a leader that cannot commit its entries.",
+                node.commitStalled() ? 1 : 0);
         out.counters(
                 "ariadne_raft_abandoned_jobs",
                 "Background jobs that this node has abandoned, by kind.",

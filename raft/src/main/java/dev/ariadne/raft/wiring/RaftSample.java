@@ -1,9 +1,11 @@
 package dev.ariadne.raft.wiring;
 
+import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.core.Status;
 import dev.ariadne.raft.host.TcpTransport;
 import dev.ariadne.raft.node.BackgroundJob;
 import dev.ariadne.raft.node.RaftNode;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure the reason why the node has stopped serving, or null while it is running
  * @param snapshotIndex the last index in the node's newest snapshot
  * @param caughtUp see {@link RaftNode#isCaughtUp}
+ * @param commitStalled see {@link RaftNode#isCommitStalled}
  * @param leaderCommit the highest commit index that a leader has reported
  * @param abandoned the number of abandoned background jobs, by kind
  * @param dropped the number of dropped messages between nodes, by kind
@@ -27,6 +30,7 @@ public record RaftSample(
         boolean diskHung,
         long snapshotIndex,
         boolean caughtUp,
+        boolean commitStalled,
         long leaderCommit,
         DiskSpace space,
         Map<BackgroundJob, Long> abandoned,
@@ -51,16 +55,39 @@ public record RaftSample(
         dropped.put("unwritable", node.unwritableMessages());
         dropped.put("overflow", transport.droppedMessages());
         return new RaftSample(
-                node.status(),
+                statusOf(node, failure),
                 failure,
                 node.isDiskFull() || host.diskSpace().isExhausted(),
                 node.isDiskHung(),
                 node.snapshotIndex(),
                 failure == null && node.isCaughtUp(),
+                node.isCommitStalled(),
                 node.leaderCommit(),
                 host.diskSpace(),
                 abandoned,
                 dropped);
+    }
+
+    /**
+     * Returns the status that an operator should see. It names no leader if the node has stopped, or if the node cannot
+     * campaign and therefore keeps a leader that has fallen silent.
+     */
+    public static Status statusOf(RaftNode node, @Nullable String failure) {
+        Status core = node.status();
+        if (failure == null && !node.isLeaderSilent()) {
+            return core;
+        }
+        return new Status(
+                core.id(),
+                Role.FOLLOWER,
+                null,
+                core.hardState(),
+                core.applied(),
+                core.firstIndex(),
+                core.last(),
+                core.configuration(),
+                null,
+                Collections.emptyMap());
     }
 
     /** Returns this sample for a node whose loop has not responded since. */
@@ -72,6 +99,7 @@ public record RaftSample(
                 diskHung,
                 snapshotIndex,
                 false,
+                commitStalled,
                 leaderCommit,
                 space,
                 abandoned,

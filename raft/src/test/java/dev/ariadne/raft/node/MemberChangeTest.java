@@ -71,6 +71,29 @@ class MemberChangeTest implements VoterChanges.Owner<Change> {
     }
 
     @Test
+    void reported_full_disk_blocks_a_change_only_if_the_quorum_does_not_need_it_yet() {
+        leader.node.reportUnwritable(leader.now, cluster.replica(3).node.identity());
+        request(new Remove(TWO, OptionalLong.empty()));
+        tick(8);
+        cluster.isolate(2);
+        leader.node.reportUnwritable(leader.now, cluster.replica(3).node.identity());
+        request(new Remove(TWO, OptionalLong.empty()));
+        tick(8);
+
+        assertThat(outcomes).containsExactly("missing [3]", "proposed");
+    }
+
+    @Test
+    void quorum_that_needs_a_full_disk_keeps_its_healthy_voter() {
+        leader.node.reportUnwritable(leader.now, cluster.replica(2).node.identity());
+        leader.node.reportUnwritable(leader.now, cluster.replica(3).node.identity());
+        request(new Remove(leader.id, OptionalLong.empty()));
+        tick(8);
+
+        assertThat(outcomes).containsExactly("missing [2, 3]");
+    }
+
+    @Test
     void request_that_does_not_fit_the_members_is_rejected() {
         assertThat(problem(new Add(TWO, new Contact("new", 0, true)))).contains(Problem.ALREADY_A_MEMBER);
         assertThat(problem(new Add(TWO, new Contact("room-2", 0, true)))).isEmpty();

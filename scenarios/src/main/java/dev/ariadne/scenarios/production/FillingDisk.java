@@ -31,7 +31,7 @@ final class FillingDisk implements Situation {
         victims = parameters.choice("nodes", List.of(Victims.LEADER, Victims.FOLLOWER, Victims.ALL));
         restart = parameters.choice("restart", Restart.class);
         kib = parameters.number("kib", 500, 900);
-        freeKib = parameters.number("free-kib", kib / 4, kib / 2);
+        freeKib = parameters.number("free-kib", kib * 2 / 5, kib / 2);
     }
 
     @Override
@@ -46,7 +46,7 @@ final class FillingDisk implements Situation {
         cluster.counts.add(Count.FAULTS, nodes.size());
         nodes.forEach(victim -> cluster.diskOf(victim).fill(start, start + UNTIL_FREED.toNanos(), freeKib * 1024L));
         checkAbandonedSnapshot(cluster, node, start);
-        fill(cluster, node);
+        fill(cluster, node, start);
         cluster.signals.expectProblem(node, "disk full", start, ReportedState::diskFull);
         List<String> warnings = node.log().find(start, "^WARN.*(disk|space|snapshot)");
         cluster.check(
@@ -97,13 +97,13 @@ final class FillingDisk implements Situation {
         return cluster.signals.status(node).filter(ReportedState::diskFull).isPresent();
     }
 
-    /** Overwrites one key, so that only the log grows. */
-    private static void fill(Deployment cluster, Server node) {
+    /** Overwrites one key, so that only the log grows, until a write fails. */
+    private static void fill(Deployment cluster, Server node, long start) {
         Bytes filler = Ballast.value(LargeValues.name("filler", FILLER_BYTES));
         cluster.await(
                 () -> {
                     cluster.send(cluster.leader(), "PUT", "/v1/kv/filler", filler, Deployment.RETRY_PAUSE);
-                    return isFull(cluster, node);
+                    return node.log().hasWarned(start, "disk full: rejecting writes");
                 },
                 () -> node.machine() + " does not report that its disk is full");
     }

@@ -85,13 +85,21 @@ final class Identifiers {
         checkApplied(key, retry);
     }
 
+    /** Requires that the store accepts a condition that only its state machine can evaluate, in the current format. */
+    void writeIfPresent() {
+        String target = "/v1/kv/" + open().next("conditional", Duration.ZERO);
+        cluster.write("conditional", VALUE);
+        HttpCall call = new HttpCall("PUT", target, VALUE).withHeader("If-Match", "*");
+        cluster.await(
+                () -> cluster.send(cluster.leader(), call, Operator.TIMEOUT).status() == 204,
+                () -> "the store rejects 'If-Match: *' in a session");
+    }
+
     /** Requires that each node of the store accepts a plain write, for which it uses a session of its own. */
     void writeWithoutSession() {
-        if (cluster.runsStore) {
-            for (Server node : cluster.members) {
-                Response write = cluster.send(node, "PUT", "/v1/kv/plain", VALUE);
-                cluster.check("ClientIsolation", write.status() == 204, () -> "a write without a session got " + write);
-            }
+        for (Server node : cluster.members) {
+            Response write = cluster.send(node, "PUT", "/v1/kv/plain", VALUE);
+            cluster.check("ClientIsolation", write.status() == 204, () -> "a write without a session got " + write);
         }
     }
 

@@ -10,6 +10,9 @@ import java.util.List;
 
 /** Stops an idle cluster, and starts only a bare majority, which must serve everything. As a plan's first situation, it precedes all requests. */
 final class PartialRestart implements Situation {
+    /** The time in which the members learn and save the formats that their peers support. */
+    private static final Duration FORMATS_KNOWN = Duration.ofMillis(2_500);
+
     private final Duration idle;
 
     PartialRestart(Parameters parameters) {
@@ -27,6 +30,9 @@ final class PartialRestart implements Situation {
         int majority = order.size() / 2 + 1;
         order.subList(0, majority).forEach(node -> cluster.start(node, Membership.VOTER));
         cluster.identifiers.useNewClient();
+        if (cluster.runsStore && idle.compareTo(FORMATS_KNOWN) >= 0) {
+            cluster.identifiers.writeIfPresent();
+        }
         cluster.perform(Step.backUp());
         cluster.reached(Condition.BARE_MAJORITY_RESTARTED, true);
         order.subList(majority, order.size()).forEach(node -> cluster.start(node, Membership.VOTER));

@@ -39,18 +39,15 @@ final class RogueClient implements Situation {
         ServiceLevel.whenHealthy(cluster);
         Server node = clock == Clock.LEADER ? cluster.leader() : cluster.anyFollower();
         Duration nodeError = clock == Clock.CLIENT ? Duration.ZERO : error;
-        if (cluster.runsStore) {
-            cluster.load.use(Load.Intensity.PAUSED); // the load would keep the sessions of the nodes from being evicted
-        }
-        cluster.identifiers.writeWithoutSession();
         node.machine().setClock(nodeError);
-        for (int i = 0; i < requests; i++) {
-            // With a node's wrong clock, the client runs on that node's computer.
-            String target = "/v1/kv/" + cluster.identifiers.open().next("rogue", error);
-            Duration patience = cluster.draws.nextInt(4) == 0 ? Duration.ofMillis(1) : Deployment.RETRY_PAUSE;
-            cluster.send(node, "PUT", target, Bytes.utf8("flood"), patience);
+        flood(cluster, node);
+        if (cluster.runsStore) {
+            // The load keeps the sessions of the nodes from being evicted, so a second flood runs without it.
+            cluster.load.use(Load.Intensity.PAUSED);
+            cluster.identifiers.writeWithoutSession();
+            flood(cluster, node);
+            cluster.identifiers.writeWithoutSession();
         }
-        cluster.identifiers.writeWithoutSession();
         cluster.load.use(Load.Intensity.LIGHT);
         cluster.sim.runFor(Deployment.RETRY_PAUSE);
         cluster.identifiers.useNewClient();
@@ -58,5 +55,14 @@ final class RogueClient implements Situation {
         cluster.perform(Step.lead(cluster.anyFollower().id()));
         cluster.identifiers.useNewClient();
         cluster.reached(Condition.SESSIONS_OVERFLOWED, requests > cluster.settings.sessions());
+    }
+
+    private void flood(Deployment cluster, Server node) {
+        for (int i = 0; i < requests; i++) {
+            // With a node's wrong clock, the client runs on that node's computer.
+            String target = "/v1/kv/" + cluster.identifiers.open().next("rogue", error);
+            Duration patience = cluster.draws.nextInt(4) == 0 ? Duration.ofMillis(1) : Deployment.RETRY_PAUSE;
+            cluster.send(node, "PUT", target, Bytes.utf8("flood"), patience);
+        }
     }
 }

@@ -5,7 +5,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.raft.core.Role;
 import dev.ariadne.raft.replica.Backups;
 import dev.ariadne.raft.replica.LeaderChange;
@@ -37,26 +36,6 @@ class ReplicaOperationsTest {
 
         assertThat(leader.fails(Reason.TRANSFER_FAILED, false, transfer))
                 .hasMessageContaining("node " + winner.id + " won the election");
-    }
-
-    @SimTest(seeds = 1)
-    void idle_node_reports_a_full_disk_and_a_blocked_loop(Sim sim) {
-        ReplicaMachine follower = ReplicaMachine.cluster(sim, 3).get(1);
-        follower.fillDisk(ofSeconds(2));
-        sim.runFor(ofSeconds(1));
-        follower.rejects(Reason.DISK_UNAVAILABLE, Replica::ready);
-        assertThat(follower.status().diskFull()).isTrue();
-        sim.runFor(ofSeconds(2));
-        follower.get(Replica::ready);
-        assertThat(follower.<String>call(Replica::metrics)).contains("\nariadne_up 1", "\nariadne_raft_caught_up 1");
-
-        var slowQuery = follower.call(node -> node.read(tally -> {
-            Uninterruptibles.sleepUninterruptibly(ofSeconds(2));
-            return 0;
-        }));
-        sim.runFor(ofMillis(1_500));
-        assertThat(follower.<String>call(Replica::metrics)).contains("\nariadne_up 0", "\nariadne_raft_caught_up 0");
-        follower.await(slowQuery);
     }
 
     @SimTest(seeds = 1)

@@ -3,6 +3,7 @@ package dev.ariadne.kvstore.internal.http;
 import dev.ariadne.kvstore.internal.metrics.NodeMetrics;
 import dev.ariadne.kvstore.internal.metrics.NodeSample;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.wiring.NodeLog;
 import dev.ariadne.raft.wiring.RaftSample;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -76,6 +77,8 @@ final class OperationsApi {
                     .atOnce();
         } else if (leader == null) {
             return ApiResponse.unavailable("this node has no leader").atOnce();
+        } else if (sample.get().commitStalled()) {
+            return ApiResponse.unavailable(NodeLog.COMMIT_STALLED).atOnce();
         } else if (sample.get().behind() > BEHIND_MAX) {
             return ApiResponse.unavailable(
                             "this node still has to apply " + sample.get().behind() + " entries")

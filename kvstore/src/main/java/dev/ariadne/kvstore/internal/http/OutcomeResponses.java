@@ -108,7 +108,7 @@ final class OutcomeResponses {
                     409,
                     "nothing was changed: without " + names(none.missing())
                             + " the new configuration has no responsive majority, and the cluster would stop permanently;"
-                            + " check the ID, then restart the missing nodes and wait for them to catch up, or first remove those that are permanently lost");
+                            + " check the ID, then start or repair the missing nodes until their /ready returns 200, or first remove those that are permanently lost");
         } else if (result instanceof Result.ChangeRejected rejected) {
             return ofObjection(rejected.objection());
         } else if (result instanceof Result.SessionExpired) {

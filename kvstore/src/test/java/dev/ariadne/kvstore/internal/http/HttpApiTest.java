@@ -533,6 +533,7 @@ class HttpApiTest implements EmptyBackend {
                 isHung,
                 0,
                 commit - status.applied() <= 10,
+                false,
                 commit,
                 new DiskSpace(1, 2),
                 Map.of(BackgroundJob.SNAPSHOT, 3L),

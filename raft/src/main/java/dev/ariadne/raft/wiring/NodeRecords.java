@@ -15,10 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Saves the commit index and the peers' acknowledgements next to the log. A failed write loses no data; it only weakens
- * the detection of truncated logs and rolled-back disks.
+ * Saves the commit index, and the acknowledgements and formats of the peers, next to the log. A failed write loses no
+ * data. It only weakens the detection of truncated logs and rolled-back disks, or delays an upgrade of the format.
  */
-final class RollbackRecords implements Closeable {
+final class NodeRecords implements Closeable {
     /** The values to save. Only the node loop may read them from a running node. */
     record Values(long commit, Map<Identity, Promised> promises) {
         static Values of(RaftNode node) {
@@ -30,10 +30,12 @@ final class RollbackRecords implements Closeable {
     private final Consumer<String> warnings;
     private final PromiseNote promises;
     private final CommittedMark committed;
+    private final MemberFormats formats;
 
     /** Opens the records, and passes the saved acknowledgements to the node. */
-    RollbackRecords(Path directory, RaftNode node, Consumer<String> warnings) throws IOException {
+    NodeRecords(Path directory, RaftNode node, MemberFormats formats, Consumer<String> warnings) throws IOException {
         this.node = node;
+        this.formats = formats;
         Set<String> reported = ConcurrentHashMap.newKeySet();
         this.warnings = line -> {
             if (reported.add(line)) {
@@ -42,6 +44,7 @@ final class RollbackRecords implements Closeable {
         };
         promises = new PromiseNote(directory);
         node.recall(promises.read(node.identity().clusterId()));
+        formats.load(node.identity().clusterId());
         committed = CommittedMark.open(directory, node.identity());
     }
 
@@ -55,6 +58,11 @@ final class RollbackRecords implements Closeable {
             promises.write(values.promises());
         } catch (IOException e) {
             warnings.accept("cannot record the state that peers have acknowledged: " + FileErrors.line(e));
+        }
+        try {
+            formats.save();
+        } catch (IOException e) {
+            warnings.accept("cannot record the formats that peers support: " + FileErrors.line(e));
         }
     }
 
