@@ -20,13 +20,13 @@ final class MemberChangeCodec {
     static void write(ByteWriter out, MemberChange change) {
         RecordCodec.write(out, change.member());
         if (change instanceof MemberChange.Add add) {
-            Contact contact = add.contact();
-            out.int8(0)
-                    .bytes(Bytes.utf8(contact.address()))
-                    .int64(contact.incarnation())
-                    .int8(contact.toVote() ? 1 : 0);
+            write(out.int8(0), add.contact());
         } else if (change instanceof MemberChange.Move move) {
-            out.int8(1).bytes(Bytes.utf8(move.address()));
+            Contact expected = move.expected();
+            out.int8(expected == null ? 1 : 4).bytes(Bytes.utf8(move.address()));
+            if (expected != null) {
+                write(out, expected);
+            }
         } else if (change instanceof MemberChange.Remove remove) {
             out.int8(remove.incarnation().isEmpty() ? 2 : 3);
             remove.incarnation().ifPresent(out::int64);
@@ -39,14 +39,21 @@ final class MemberChangeCodec {
         NodeId member = RecordCodec.readNodeId(in);
         int tag = in.uint8("tag");
         return switch (tag) {
-            case 0 ->
-                new MemberChange.Add(
-                        member, new Contact(readText(in, "address"), in.natural("incarnation"), in.bool("vote")));
+            case 0 -> new MemberChange.Add(member, readContact(in));
             case 1 -> new MemberChange.Move(member, readText(in, "address"));
             case 2 -> new MemberChange.Remove(member, OptionalLong.empty());
             case 3 -> new MemberChange.Remove(member, OptionalLong.of(in.natural("incarnation")));
+            case 4 -> new MemberChange.Move(member, readText(in, "address"), readContact(in));
             default -> throw new CodecException("no change of a member has tag " + tag);
         };
+    }
+
+    private static void write(ByteWriter out, Contact contact) {
+        out.bytes(Bytes.utf8(contact.address())).int64(contact.incarnation()).int8(contact.toVote() ? 1 : 0);
+    }
+
+    private static Contact readContact(ByteReader in) throws CodecException {
+        return new Contact(readText(in, "address"), in.natural("incarnation"), in.bool("vote"));
     }
 
     static void write(ByteWriter out, Objection objection) {

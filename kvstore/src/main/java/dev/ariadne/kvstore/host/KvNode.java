@@ -136,6 +136,9 @@ public final class KvNode implements Closeable {
         view = new NodeView(server, host);
         outages = new OutageDetector(log, config.raft(), transport::trouble);
         log.recovered(server.node());
+        if (server.node().snapshotIndex() == 0) {
+            SessionLimitNote.check(config.data(), config.server().sessionsMax(), refusals);
+        }
         StoreFormat format = new StoreFormat(server.node(), host);
         PeerCalls peers = new PeerCalls(
                 http.loops(), transport::clientAddress, config.security().accessTo(transport::clientAddress), refusals);
@@ -288,6 +291,12 @@ public final class KvNode implements Closeable {
             NodeId self = config.nodeId();
             return new ChangeMembers(
                     Transition.AUTO, List.of(new Single(Kind.UPDATE, self)), AddressBook.of(self, own));
+        }
+
+        @Override
+        public String sharedSettings() {
+            return "--sessions " + config.server().sessionsMax() + " --tick-millis "
+                    + TimeUnit.NANOSECONDS.toMillis(config.raft().tickNanos());
         }
 
         @Override

@@ -42,7 +42,7 @@ final class NodeView {
         RaftNode node = server.node();
         return node.configuration().members().isEmpty()
                 ? null
-                : new Membership(node.configuration(), node.addresses(), node.leader());
+                : new Membership(node.configuration(), node.addresses(), node.isLeaderSilent() ? null : node.leader());
     }
 
     NodeSample sample() {

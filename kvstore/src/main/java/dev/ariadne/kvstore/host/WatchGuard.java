@@ -6,6 +6,7 @@ import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.kvstore.server.KvServer;
 import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.raft.storage.Restoration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -18,6 +19,9 @@ import java.util.function.Consumer;
 final class WatchGuard implements RequestBridge.Server {
     /** No node lags by this many entries. A revision that is further ahead comes from another restore of a backup. */
     private static final long AHEAD_MAX = 1L << 32;
+
+    /** Likewise for a restored node that has caught up. The restores of a sole member are only this far apart for each second between them. */
+    private static final long RESTORED_AHEAD_MAX = 1_000_000;
 
     private record Held(KvRequest request, Consumer<KvReply> reply) {}
 
@@ -38,7 +42,7 @@ final class WatchGuard implements RequestBridge.Server {
     public void request(long now, KvRequest request, Consumer<KvReply> reply) {
         if (!(request.body() instanceof Watch watch)) {
             server.request(now, request, reply);
-        } else if (node.applied() > 0 && watch.after() - node.applied() > AHEAD_MAX) {
+        } else if (isOfAnotherCluster(watch.after())) {
             reply.accept(new KvReply.Done(request.id(), new Result.Forgotten(node.applied())));
         } else {
             server.request(now, request, response -> {
@@ -53,6 +57,11 @@ final class WatchGuard implements RequestBridge.Server {
                 }
             });
         }
+    }
+
+    private boolean isOfAnotherCluster(long revision) {
+        long aheadMax = node.applied() > Restoration.GAP && node.isCaughtUp() ? RESTORED_AHEAD_MAX : AHEAD_MAX;
+        return node.applied() > 0 && revision - node.applied() > aheadMax;
     }
 
     void tick() {

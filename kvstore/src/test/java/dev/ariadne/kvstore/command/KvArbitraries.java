@@ -152,6 +152,7 @@ final class KvArbitraries {
         return nodes().flatMap(node -> Arbitraries.of(
                 new MemberChange.Add(node, new Contact("a:1", 0, true)),
                 new MemberChange.Move(node, "b:2"),
+                new MemberChange.Move(node, "b:2", new Contact("a:1", 7)),
                 new MemberChange.Remove(node, OptionalLong.empty()),
                 new MemberChange.Remove(node, OptionalLong.of(7))));
     }

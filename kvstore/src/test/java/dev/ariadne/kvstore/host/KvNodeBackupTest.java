@@ -96,6 +96,21 @@ class KvNodeBackupTest extends KvNodeFixture {
         assertThat(sessions).isSorted().doesNotHaveDuplicates();
     }
 
+    @Test
+    void watch_from_a_restore_that_is_a_minute_newer_is_rejected() throws Exception {
+        restore(smallBackup(), "");
+        start(1);
+        long revision = send(1, "PUT", "/v1/kv/k", "v")
+                .headers()
+                .firstValueAsLong("Revision")
+                .orElseThrow();
+
+        assertThat(ask(1, "GET", "/v1/watch?wait=0&after=" + (revision + 10), ""))
+                .startsWith("200 ");
+        assertThat(ask(1, "GET", "/v1/watch?wait=0&after=" + (revision + 60_000_000), ""))
+                .startsWith("410 ");
+    }
+
     private long openSession() throws Exception {
         return Long.parseLong(send(1, "POST", "/v1/sessions", "").body().replaceAll("\\D", ""));
     }

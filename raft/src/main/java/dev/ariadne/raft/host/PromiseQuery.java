@@ -42,7 +42,7 @@ final class PromiseQuery {
         }
     }
 
-    /** Responds to the query, if the peer sends one. The peer may send a {@link Notice} instead. */
+    /** Responds to the query, if the peer sends one. The peer may send a {@link Notice} or another query instead. */
     static void answer(DataInputStream in, OutputStream out, Receiver receiver) throws IOException {
         int opening;
         try {
@@ -58,9 +58,10 @@ final class PromiseQuery {
             QuorumTrial.answer(in, out, receiver);
         } else if (opening == QuorumTrial.ECHO) {
             QuorumTrial.echo(in, out, receiver);
-        }
-        if (opening == FormatQuery.OPENING) {
+        } else if (opening == FormatQuery.OPENING) {
             FormatQuery.answer(out);
+        } else if (opening == SettingsQuery.OPENING) {
+            SettingsQuery.answer(out, receiver);
         }
         if (opening != QUESTION) {
             return;

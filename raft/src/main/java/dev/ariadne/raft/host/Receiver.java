@@ -59,4 +59,10 @@ public interface Receiver {
     /** Called repeatedly while a member has a full or hung disk. */
     @Internal
     default void unwritableReported(Identity member) {}
+
+    /** Returns the response to a {@link SettingsQuery}. */
+    @Internal
+    default String sharedSettings() {
+        return "";
+    }
 }

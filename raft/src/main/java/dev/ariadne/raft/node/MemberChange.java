@@ -64,13 +64,35 @@ public sealed interface MemberChange {
         }
     }
 
-    /** Changes the address of a member, which keeps its role and its incarnation. */
-    record Move(NodeId member, String address) implements MemberChange {
+    /**
+     * Changes the address of a member, which keeps its role and its incarnation.
+     *
+     * @param expected if not null, the incarnation and the address that the member must have before its move
+     */
+    record Move(NodeId member, String address, @Nullable Contact expected) implements MemberChange {
+        public Move(NodeId member, String address) {
+            this(member, address, null);
+        }
+
+        /** The new address is accepted too, because an earlier attempt at this request may have succeeded. */
+        private boolean isExpected(Contact known) {
+            return expected == null
+                    || (known.incarnation() == expected.incarnation()
+                            && List.of(expected.address(), address).contains(known.address()));
+        }
+
         @Override
         public @Nullable Objection objection(Configuration configuration, AddressBook addresses) {
-            return addresses.get(member) == null
-                    ? notAMember(member, configuration)
-                    : objectionToAddress(member, address, addresses);
+            Contact known = addresses.get(member);
+            if (known == null) {
+                return notAMember(member, configuration);
+            } else if (!isExpected(known)) {
+                return new Objection(
+                        Problem.OTHER_INCARNATION,
+                        "node " + member
+                                + " has joined, moved or been replaced in the meantime; list the members, and check its address");
+            }
+            return objectionToAddress(member, address, addresses);
         }
 
         @Override

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * majority, the cluster could not commit anything, not even a change that reverts the configuration.
  *
  * <p>The leader sends a roll call (a request to respond) to all members, and counts only the members that respond after
- * the change was requested. A node that is to become a voter must also have caught up. A voter does not count if it has
+ * the change was requested. A node that is to become a voter must also have caught up. A node does not count if it has
  * lagged for an election timeout, if it reports a full or hung disk, or if the change gives it a new address, which
  * may be wrong.
  *
@@ -310,11 +310,11 @@ public final class VoterChanges<T> {
     }
 
     private boolean mayVote(NodeId member) {
-        return node.configuration().isVoter(member) ? keepsUp(member) : hasCaughtUp(member);
+        return keepsUp(member) && (node.configuration().isVoter(member) || hasCaughtUp(member));
     }
 
-    private boolean keepsUp(NodeId voter) {
-        ProgressView progress = node.status().progress().get(voter);
+    private boolean keepsUp(NodeId member) {
+        ProgressView progress = node.status().progress().get(member);
         return progress != null && progress.match() >= recentCommits.element();
     }
 

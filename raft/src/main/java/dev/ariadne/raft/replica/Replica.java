@@ -176,7 +176,8 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
      */
     public CompletableFuture<R> execute(RequestId id, Bytes command) {
         if (id.createdMillis() > System.currentTimeMillis() + CLOCK_LEAD_MILLIS_MAX) {
-            String detail = "request " + id + " was created more than an hour in the future, so check the clocks";
+            String detail = "request " + id + " was created more than an hour in the future, so check the clocks;"
+                    + " if this node's clock is slow, retry on another node";
             return requests.rejected(Reason.INVALID, detail, null);
         }
         return ifSizeIsValid(command, Envelope.COMMAND_BYTES_MAX, () -> service.execute(id, command));

@@ -50,8 +50,7 @@ public final class FormatUpgrade {
     private final MemberFormats responses;
     private final AtomicInteger runningQueries = new AtomicInteger();
 
-    /** The number of ticks until the next queries that no request is waiting for. */
-    private int pauseTicks;
+    private long ticksSinceQueries;
 
     /** The members at the time of the latest queries. A saved response may be outdated, so the node also queries after each start. */
     private AddressBook queried = AddressBook.EMPTY;
@@ -89,14 +88,13 @@ public final class FormatUpgrade {
         boolean isNeeded = needed > current;
         NodeId leader = node.leader();
         isFresh &= isNeeded;
-        pauseTicks = Math.max(0, pauseTicks - 1);
+        ticksSinceQueries++;
         boolean knowsMembers = node.termAt(node.applied()) == node.term();
         if (leader == null || !knowsMembers || runningQueries.get() > 0) {
             return null;
         }
         if (!isFresh) {
-            boolean isRetryDue = pauseTicks == 0 && !others().stream().allMatch(this::isCurrent);
-            if (isNeeded || isRetryDue || !queried.equals(node.addresses())) {
+            if (isNeeded || ticksSinceQueries >= pauseTicks() || !queried.equals(node.addresses())) {
                 isFresh = isNeeded;
                 queryMembers();
             }
@@ -116,6 +114,11 @@ public final class FormatUpgrade {
         return null;
     }
 
+    /** Returns the interval of the queries that no request is waiting for. They never end, because a member may be downgraded. */
+    private long pauseTicks() {
+        return (others().stream().allMatch(this::isCurrent) ? 30L : 2L) * node.electionTicks();
+    }
+
     private List<NodeId> others() {
         return node.addresses().contacts().keySet().stream()
                 .filter(member -> !member.equals(node.id()))
@@ -123,7 +126,7 @@ public final class FormatUpgrade {
     }
 
     private void queryMembers() {
-        pauseTicks = 2 * node.electionTicks();
+        ticksSinceQueries = 0;
         queried = node.addresses();
         long clusterId = node.identity().clusterId();
         node.addresses().contacts().forEach((member, contact) -> {

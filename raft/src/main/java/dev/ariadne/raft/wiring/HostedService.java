@@ -38,6 +38,11 @@ public interface HostedService extends NodeLoop.Node {
     /** Handles the {@link Roster#register} request of a node. */
     default void registrationRequested(long now, Identity member) {}
 
+    /** Describes the settings that must be equal on all members, or returns an empty string. Thread-safe. */
+    default String sharedSettings() {
+        return "";
+    }
+
     /** Reports that the cluster has removed this node. A background thread calls this once. */
     void removed();
 }

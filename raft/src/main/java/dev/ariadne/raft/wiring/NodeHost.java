@@ -202,13 +202,19 @@ public final class NodeHost implements Closeable {
         SlowLeaderMonitor slowLeader = new SlowLeaderMonitor(config, node, delays, loop, transport, warnings);
         resources.register(loop).start(new LoopAdapter(node, service, slowLeader, found));
         transport.start(self, clientPort, storage().peers(), new PeerReceiver(node, service, slowLeader));
+        SettingsCheck settings = new SettingsCheck(config, service.sharedSettings(), warnings);
         MembershipMonitor monitor = new MembershipMonitor(
-                self, config.wire(), () -> saveAndView(node, records), service::register, service::removed, loop::fail);
+                self,
+                config.wire(),
+                () -> saveAndView(node, records, settings),
+                service::register,
+                service::removed,
+                loop::fail);
         resources.register(monitor).start();
     }
 
-    /** Updates the records, the free space and the links to moved members, and returns the node's view of the cluster. The monitor calls this periodically. */
-    private @Nullable ClusterView saveAndView(RaftNode node, NodeRecords records) {
+    /** Performs the periodic work that may block, and returns the node's view of the cluster. The monitor calls this. */
+    private @Nullable ClusterView saveAndView(RaftNode node, NodeRecords records, SettingsCheck settings) {
         space.check(loop.now());
         NodeRecords.Values values = query(now -> NodeRecords.Values.of(node));
         if (values != null) {
@@ -218,6 +224,7 @@ public final class NodeHost implements Closeable {
                 query(now -> new ClusterView(node.isLeaderSilent() ? null : node.leader(), membershipOf(node)));
         if (view != null && view.membership() != null) {
             transport.followMoves(node.identity().clusterId(), view.membership().index());
+            settings.compareWith(view.leader(), view.membership().addresses());
         }
         return view;
     }
@@ -458,6 +465,11 @@ public final class NodeHost implements Closeable {
         @Override
         public void registrationRequested(Identity member) {
             loop.offer(now -> service.registrationRequested(now, member));
+        }
+
+        @Override
+        public String sharedSettings() {
+            return service.sharedSettings();
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.ariadne.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.raft.membership.ConfChange.Kind;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.MemberChange.Add;
@@ -103,6 +104,31 @@ class MemberChangeTest implements VoterChanges.Owner<Change> {
         assertThat(problem(new Remove(NINE, OptionalLong.empty()))).contains(Problem.NOT_A_MEMBER);
         assertThat(problem(new Remove(TWO, OptionalLong.of(5)))).contains(Problem.OTHER_INCARNATION);
         assertThat(problem(new Remove(TWO, OptionalLong.of(0)))).isEmpty();
+    }
+
+    @Test
+    void conditional_move_is_rejected_after_another_move_or_a_replacement() {
+        assertThat(problem(new Move(TWO, "new", new Contact("room-2", 0)))).isEmpty();
+        assertThat(problem(new Move(TWO, "room-2", new Contact("old", 0))))
+                .as("a retry")
+                .isEmpty();
+        assertThat(problem(new Move(TWO, "new", new Contact("old", 0)))).contains(Problem.OTHER_INCARNATION);
+        assertThat(problem(new Move(TWO, "new", new Contact("room-2", 5)))).contains(Problem.OTHER_INCARNATION);
+    }
+
+    @Test
+    void learner_that_lags_by_few_entries_for_a_long_time_does_not_count() {
+        propose(leader.now, Change.of(Kind.ADD_LEARNER, THREE, null));
+        tick(2);
+        cluster.replica(3).disk.withRoomFor(0);
+        leader.propose("x");
+        tick(11);
+        cluster.isolate(2);
+        Change promotion = changes.promotion(THREE);
+        changes.add(leader.now, promotion, promotion);
+        tick(6);
+
+        assertThat(outcomes).containsExactly("proposed", "missing [2, 3]");
     }
 
     private Optional<Problem> problem(MemberChange request) {

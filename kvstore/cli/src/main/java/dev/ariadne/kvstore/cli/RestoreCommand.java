@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.cli;
 
+import java.util.stream.Stream;
 import dev.ariadne.kvstore.host.Backup;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.storage.FileErrors;
@@ -89,7 +90,11 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
             throw new UsageException(
                     "--id " + id + " is out of range: --cluster has " + addresses.size() + " addresses");
         }
-        Path directory = data == null ? Path.of("ariadne-" + id) : data;
+        warnOfIgnoredVariable("--data", "ARIADNE_DATA");
+if (Files.isDirectory(file)) {
+warnOfIgnoredVariable("--sessions", "ARIADNE_SESSIONS");
+}
+Path directory = data == null ? Path.of("ariadne-" + id) : data;
         try {
             Backup backup = Files.isDirectory(file) ? Backup.ofNode(file, sessions) : Backup.read(file);
             long revision = backup.restore(id, addresses, name, after, directory);
@@ -111,4 +116,13 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
             return complain(FileErrors.line(e), CommandLine.ExitCode.SOFTWARE);
         }
     }
+
+/** A node that reads the variable would not find the restored directory, or would have another session limit. */
+private void warnOfIgnoredVariable(String option, String variable) {
+if (!spec.commandLine().getParseResult().hasMatchedOption(option)) {
+Stream.of(variable, "ARIADNE_CONFIG").filter(System.getenv()::containsKey).findFirst()
+.ifPresent(name -> warn("restore does not read " + name + ", and uses the default of " + option
++ "; if the node has another value, restore again with " + option));
+}
+}
 }

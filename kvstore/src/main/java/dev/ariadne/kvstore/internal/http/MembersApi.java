@@ -73,8 +73,14 @@ final class MembersApi {
 
     /** Changes the address of a member. A forced move may end the quorum until the member runs at that address. */
     CompletableFuture<ApiResponse> move(NodeId id, Bytes body, boolean forced, TagConditions conditions) {
-        MemberChange move = new Move(id, address(body));
-        return knowing(now -> change(now, move, conditions, forced));
+        String address = address(body);
+        return knowing(now -> change(now, moveOf(now, id, address, conditions), conditions, forced));
+    }
+
+    /** A conditional move names the contact for which this node has checked the conditions, so that the leader can detect a later change. */
+    private static Move moveOf(Membership now, NodeId id, String address, TagConditions conditions) {
+        return new Move(
+                id, address, conditions.isEmpty() ? null : now.addresses().get(id));
     }
 
     /** Adds a node, or moves it if it is a member. */
@@ -82,7 +88,7 @@ final class MembersApi {
         String address = address(body);
         return knowing(now -> change(
                 now,
-                isMember(now, id) ? new Move(id, address) : new Add(id, new Contact(address, 0, toVote)),
+                isMember(now, id) ? moveOf(now, id, address, conditions) : new Add(id, new Contact(address, 0, toVote)),
                 conditions,
                 false));
     }
