@@ -3,7 +3,7 @@ package dev.ariadne.raft.wiring;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.Roster;
 import dev.ariadne.raft.host.TcpTransport;
-import dev.ariadne.raft.membership.AddressBook;
+import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.storage.Identity;
 import java.io.IOException;
@@ -87,16 +87,16 @@ final class ClusterJoin {
     }
 
     /**
-     * Registers this node's incarnation with the cluster, waits until a member has applied it, and returns the members'
-     * addresses.
+     * Registers this node's incarnation with the cluster, waits until a member has applied it, and returns that member's
+     * membership.
      */
-    AddressBook introduce(Identity self, HostedService service) throws IOException {
+    Snapshot introduce(Identity self, HostedService service) throws IOException {
         long start = System.nanoTime();
         String last = null;
         while (System.nanoTime() - start < PATIENCE_NANOS) {
             JoinState welcome = welcome(newest -> self);
             if (welcome.contact().incarnation() == self.incarnation()) {
-                return welcome.newest().membership().addresses();
+                return welcome.newest().membership();
             }
             last = service.registerBeforeStart(
                     welcome.contact().withIncarnation(self.incarnation()), welcome.discovery());

@@ -83,6 +83,9 @@ public final class NodeHost implements Closeable {
 
     private @Nullable Storage storage;
 
+    /** The membership with which this process joined, or null. It lets a node that never receives an entry detect its removal. */
+    private @Nullable Snapshot joined;
+
     /** The IDs of the members, or only this node's ID while the members are unknown. */
     private volatile List<NodeId> members;
 
@@ -186,8 +189,8 @@ public final class NodeHost implements Closeable {
         RaftNode node = storage().node();
         Identity self = node.identity();
         node.flush(); // applies the entries known to be committed, which restores the membership
-        AddressBook found =
-                node.status().last().index() == 0 ? new ClusterJoin(config).introduce(self, service) : node.addresses();
+        joined = node.lastIndex() == 0 ? new ClusterJoin(config).introduce(self, service) : null;
+        AddressBook found = joined == null ? node.addresses() : joined.addresses();
         disk.requireOurs(self, found);
         disk.requireWhole(node);
         disk.requireLiving(node, found);
@@ -220,8 +223,8 @@ public final class NodeHost implements Closeable {
         if (values != null) {
             records.write(values);
         }
-        ClusterView view =
-                query(now -> new ClusterView(node.isLeaderSilent() ? null : node.leader(), membershipOf(node)));
+        ClusterView view = query(now -> new ClusterView(
+                node.isLeaderSilent() ? null : node.leader(), node.applied() == 0 ? joined : membershipOf(node)));
         if (view != null && view.membership() != null) {
             transport.followMoves(node.identity().clusterId(), view.membership().index());
             settings.compareWith(view.leader(), view.membership().addresses());
