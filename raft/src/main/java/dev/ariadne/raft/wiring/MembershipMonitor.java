@@ -35,7 +35,7 @@ final class MembershipMonitor implements Closeable {
     /**
      * A node's current view of the cluster. A leader that has been silent for an election timeout counts as absent.
      *
-     * @param membership the membership at the last applied entry or from joining, or null if there is none yet
+     * @param membership the latest membership that this node knows, or null
      */
     record ClusterView(@Nullable NodeId leader, @Nullable Snapshot membership) {}
 

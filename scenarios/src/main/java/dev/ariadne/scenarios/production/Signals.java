@@ -126,6 +126,7 @@ final class Signals {
         }
 
         void check(ReportedState state) {
+            cluster.truth.sample(); // a fault may have ended since the last periodic sample
             long due = cluster.truth.acknowledgedAt(horizon);
             require(
                     claims.isEmpty() || state.applied() >= due || !hasRunSince(horizon),

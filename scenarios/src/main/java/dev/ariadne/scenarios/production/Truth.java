@@ -36,7 +36,7 @@ final class Truth {
         this.cluster = cluster;
     }
 
-    /** Records the current state. The run calls this method periodically. */
+    /** Records the current state. The run calls this method periodically, and before it checks a signal. */
     void sample() {
         long now = cluster.now();
         acknowledged.put(now, cluster.load.newestRevision());
