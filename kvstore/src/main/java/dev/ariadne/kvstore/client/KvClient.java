@@ -205,6 +205,23 @@ public final class KvClient {
         return elsewhereLater(call, now);
     }
 
+    /**
+     * Turns to a leader that the caller has learned of, without waiting for an attempt at its predecessor to time out.
+     * An administrative request keeps waiting, because it may have caused the change, and its reply is then in flight.
+     */
+    @Internal
+    public Optional<Action> onNewLeader(long now, NodeId elected) {
+        if (!nodes.contains(elected) || (call != null && call.operation instanceof Administration)) {
+            return Optional.empty();
+        }
+        leader = elected;
+        if (call == null || call.isAnywhere || call.target.equals(elected)) {
+            return Optional.empty();
+        }
+        call.target = elected;
+        return now < call.deadline ? send(call, now) : giveUp(call);
+    }
+
     /** Handles timers: times out the operation or the current attempt, or sends the next attempt after a backoff. */
     public Optional<Action> wake(long now) {
         if (call == null || now < nextWake()) {

@@ -59,6 +59,20 @@ class KvClientTest {
     }
 
     @Test
+    void pending_update_is_repeated_at_a_new_leader_at_once() {
+        openSession(42);
+        Send first = sent(client.start(now, PUT));
+        assertThat(client.onNewLeader(now, first.to())).isEmpty();
+        Send second = sent(client.onNewLeader(now, other(first.to())));
+        assertThat(second.to()).isEqualTo(other(first.to()));
+        assertThat(second.request().body()).isEqualTo(first.request().body());
+        assertThat(outcome(done(second, WRITTEN))).isEqualTo(new Outcome.Done(WRITTEN));
+
+        Send change = sent(client.start(now, CHANGE));
+        assertThat(client.onNewLeader(now, other(change.to()))).isEmpty();
+    }
+
+    @Test
     void a_read_needs_no_session() {
         Send get = sent(client.start(now, GET));
         assertThat(get.request().body()).isEqualTo(GET);
