@@ -93,6 +93,7 @@ final class Administration {
         for (Message message : messages) {
             if (message.request.verb() == AdminRequest.Verb.REMOVE) {
                 member(message.request.id()).filter(Server::isUp).ifPresent(node -> node.become(Membership.LEAVING));
+                member(message.request.id()).ifPresent(cluster.truth.leaving::add);
             }
             cluster.send(
                     receiver(),
@@ -119,6 +120,7 @@ final class Administration {
                         == listed.byId().size(),
                 () -> "after " + exchanges + ", two members have the same address: " + listed);
         retireRemovedNodes(before);
+        cluster.truth.leaving.clear();
     }
 
     /** Only the leader of the service on {@code Replica} accepts changes, so it gets most requests. */

@@ -196,8 +196,10 @@ final class Signals {
             long missed = cluster.truth.acknowledgedAt(start) - cluster.truth.acknowledgedAt(horizon);
             for (Server peer : silentPeers(state)) {
                 long lag = metrics.get(Metrics.lagOf(peer.id()));
+                boolean isRemoved = cluster.truth.leaving.contains(peer)
+                        && !metrics.samples().containsKey(Metrics.lagOf(peer.id()));
                 require(
-                        lag >= missed / 2 - Load.CLIENTS,
+                        isRemoved || lag >= missed / 2 - Load.CLIENTS,
                         () -> "reports a lag of " + lag + " for " + peer.machine() + ", which has missed " + missed
                                 + " entries");
             }
