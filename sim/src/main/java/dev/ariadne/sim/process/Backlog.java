@@ -36,7 +36,7 @@ final class Backlog {
             incarnation.hold(this::catchUp);
             return;
         }
-        events.element().run();
+        incarnation.supervisor.world.runPartOfEvent(events.element());
         events.remove(); // The event is removed last, so that events added meanwhile queue behind it.
         if (!events.isEmpty()) {
             incarnation.at(Math.max(busyUntil, incarnation.worldNow()), this::catchUp);

@@ -77,6 +77,9 @@ public final class World {
 
     private boolean isMoved;
 
+    /** Whether {@link #runPartOfEvent} is running. */
+    private boolean isUnfinished;
+
     /** The work that the other thread has left for the driver. */
     private @Nullable Runnable rest;
 
@@ -280,7 +283,19 @@ public final class World {
 
     /** Returns whether events may run on a thread other than the driver, which is the thread that started the run. */
     public boolean canRunOn() {
-        return isOver != null && afterEveryEvent.isEmpty();
+        return isOver != null && afterEveryEvent.isEmpty() && !isUnfinished;
+    }
+
+    /** Runs a part of an event that has more work to do afterwards. No other thread may continue the run meanwhile. */
+    @Internal
+    public void runPartOfEvent(Runnable part) {
+        boolean wasUnfinished = isUnfinished;
+        isUnfinished = true;
+        try {
+            part.run();
+        } finally {
+            isUnfinished = wasUnfinished;
+        }
     }
 
     /**
