@@ -97,13 +97,15 @@ final class FillingDisk implements Situation {
         return cluster.signals.status(node).filter(ReportedState::diskFull).isPresent();
     }
 
-    /** Overwrites one key, so that only the log grows, until a write fails. */
+    /** Overwrites one key, so that only the log grows, until the node reports a full disk and a write has failed on some member. */
     private static void fill(Deployment cluster, Server node, long start) {
         Bytes filler = Ballast.value(LargeValues.name("filler", FILLER_BYTES));
         cluster.await(
                 () -> {
                     cluster.send(cluster.leader(), "PUT", "/v1/kv/filler", filler, Deployment.RETRY_PAUSE);
-                    return node.log().hasWarned(start, "disk full: rejecting writes");
+                    return isFull(cluster, node)
+                            && cluster.members.stream()
+                                    .anyMatch(any -> any.log().hasWarned(start, "disk full: rejecting writes"));
                 },
                 () -> node.machine() + " does not report that its disk is full");
     }
