@@ -6,7 +6,9 @@ import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
 import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import dev.ariadne.scenarios.oracle.Count;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Leaves too little space for a snapshot, and then lets the log fill the rest. A node must warn while it still works, report the full disk, start
@@ -40,13 +42,12 @@ final class FillingDisk implements Situation {
         awaitSnapshots(cluster, cluster.members);
         ServiceLevel.whenHealthy(cluster);
         List<Server> nodes = victims.in(cluster);
-        Server node = nodes.get(0);
         long start = cluster.now();
         cluster.record("leaves " + freeKib + " KiB free on " + Deployment.machinesOf(nodes));
         cluster.counts.add(Count.FAULTS, nodes.size());
         nodes.forEach(victim -> cluster.diskOf(victim).fill(start, start + UNTIL_FREED.toNanos(), freeKib * 1024L));
-        checkAbandonedSnapshot(cluster, node, start);
-        fill(cluster, node, start);
+        checkAbandonedSnapshot(cluster, nodes.get(0), start);
+        Server node = fill(cluster, nodes, start);
         cluster.signals.expectProblem(node, "disk full", start, ReportedState::diskFull);
         List<String> warnings = node.log().find(start, "^WARN.*(disk|space|snapshot)");
         cluster.check(
@@ -97,17 +98,21 @@ final class FillingDisk implements Situation {
         return cluster.signals.status(node).filter(ReportedState::diskFull).isPresent();
     }
 
-    /** Overwrites one key, so that only the log grows, until the node reports a full disk and a write has failed on some member. */
-    private static void fill(Deployment cluster, Server node, long start) {
+    /** Overwrites one key, so that only the log grows, and returns a node whose write has failed. The other logs may then stop growing. */
+    private static Server fill(Deployment cluster, List<Server> nodes, long start) {
         Bytes filler = Ballast.value(LargeValues.name("filler", FILLER_BYTES));
+        Predicate<Server> hasFailed = node -> node.log().hasWarned(start, "disk full: rejecting writes");
+        List<Server> full = new ArrayList<>();
         cluster.await(
                 () -> {
                     cluster.send(cluster.leader(), "PUT", "/v1/kv/filler", filler, Deployment.RETRY_PAUSE);
-                    return isFull(cluster, node)
-                            && cluster.members.stream()
-                                    .anyMatch(any -> any.log().hasWarned(start, "disk full: rejecting writes"));
+                    nodes.stream()
+                            .filter(node -> hasFailed.test(node) && isFull(cluster, node))
+                            .forEach(full::add);
+                    return !full.isEmpty();
                 },
-                () -> node.machine() + " does not report that its disk is full");
+                () -> "none of the machines " + Deployment.machinesOf(nodes) + " reports a full disk");
+        return full.get(0);
     }
 
     private void checkRestart(Deployment cluster, Server node) {
