@@ -61,6 +61,9 @@ public final class KvClient {
 
     private boolean renewsSessions;
 
+    /** The argument of the latest call of {@link #onNewLeader}. */
+    private @Nullable NodeId announced;
+
     /**
      * The state of the current operation. If the operation needs a session, it first sends a command that opens one.
      */
@@ -208,10 +211,13 @@ public final class KvClient {
     /**
      * Turns to a leader that the caller has learned of, without waiting for an attempt at its predecessor to time out.
      * An administrative request keeps waiting, because it may have caused the change, and its reply is then in flight.
+     *
+     * @param elected null if the caller no longer knows a leader
      */
     @Internal
-    public Optional<Action> onNewLeader(long now, NodeId elected) {
-        if (!nodes.contains(elected) || (call != null && call.operation instanceof Administration)) {
+    public Optional<Action> onNewLeader(long now, @Nullable NodeId elected) {
+        announced = elected;
+        if (elected == null || !nodes.contains(elected) || (call != null && call.operation instanceof Administration)) {
             return Optional.empty();
         }
         leader = elected;
@@ -276,10 +282,11 @@ public final class KvClient {
      * Switches to a random node once the backoff has reached its maximum, so that the client cannot stay stuck. A node
      * that stays busy for that long may be a deposed leader. Nodes that were removed from the cluster may also redirect
      * the client to each other in a cycle. {@code CHANGE_REFUSED} is exempt, because only a leader returns it.
+     * A client that is notified of the leader switches to that node instead.
      */
     private void turnAstray(Call call) {
         if (call.backoffNanos >= config.backoffNanosMax() && call.lastRefusal != KvReply.Reason.CHANGE_REFUSED) {
-            turnTo(call, anyNode());
+            turnTo(call, announced != null && nodes.contains(announced) && !call.isAnywhere ? announced : anyNode());
         }
     }
 

@@ -73,6 +73,19 @@ class KvClientTest {
     }
 
     @Test
+    void client_stays_with_a_busy_leader_that_was_announced() {
+        NodeId elected = NODES.get(0);
+        assertThat(client.onNewLeader(now, elected)).isEmpty();
+        Send attempt = sent(client.start(now, GET));
+        for (int i = 0; i < 12; i++) {
+            assertThat(attempt.to()).isEqualTo(elected);
+            KvReply busy = new KvReply.Refused(attempt.request().id(), KvReply.Reason.BUSY, elected);
+            assertThat(client.onReply(now, elected, busy)).isEmpty();
+            attempt = sentAfterPause();
+        }
+    }
+
+    @Test
     void a_read_needs_no_session() {
         Send get = sent(client.start(now, GET));
         assertThat(get.request().body()).isEqualTo(GET);
