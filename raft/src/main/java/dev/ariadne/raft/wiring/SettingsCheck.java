@@ -11,15 +11,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Warns if the {@linkplain HostedService#sharedSettings shared settings} of this node differ from those of its leader.
- * If any two members differ, at least one of them differs from the leader. Only one thread may use this class.
+ * Settings change only at a start, so each process needs one comparison. Further queries would burden every new leader
+ * when it is busiest. Only one thread may use this class.
  */
 final class SettingsCheck {
     private static final int QUERY_MILLIS_MAX = 500;
 
+    /** The number of calls to skip if the leader has not reported its settings. It may be overloaded, or run an older version. */
+    private static final int PAUSE_CALLS = 30;
+
     private final HostConfig config;
     private final String own;
     private final Consumer<String> warnings;
-    private @Nullable NodeId compared;
+    private boolean isCompared;
+    private int callsToSkip;
 
     SettingsCheck(HostConfig config, String own, Consumer<String> warnings) {
         this.config = config;
@@ -27,12 +32,14 @@ final class SettingsCheck {
         this.warnings = warnings;
     }
 
-    /** Queries the leader if it has changed. The call may block. */
+    /** Queries the leader if that is still necessary. The call may block. */
     void compareWith(@Nullable NodeId leader, AddressBook members) {
-        Contact contact = leader == null || leader.equals(config.nodeId()) ? null : members.get(leader);
-        if (leader == null || contact == null) {
-            compared = null;
-        } else if (!own.isEmpty() && !leader.equals(compared) && Address.isOne(contact.address())) {
+        if (isCompared || own.isEmpty() || leader == null || leader.equals(config.nodeId()) || callsToSkip-- > 0) {
+            return;
+        }
+        callsToSkip = PAUSE_CALLS;
+        Contact contact = members.get(leader);
+        if (contact != null && Address.isOne(contact.address())) {
             compare(leader, Address.parse(contact.address()));
         }
     }
@@ -40,14 +47,14 @@ final class SettingsCheck {
     private void compare(NodeId leader, Address address) {
         try {
             String other = SettingsQuery.ask(address, config.wire(), QUERY_MILLIS_MAX);
-            compared = leader;
-            if (!other.isEmpty() && !other.equals(own)) {
+            isCompared = !other.isEmpty();
+            if (isCompared && !other.equals(own)) {
                 warnings.accept(
                         "this node has the settings '" + own + "', but its leader, node " + leader + ", has '" + other
                                 + "'; different values can cause lost writes or stale reads, so use the same values on all nodes");
             }
         } catch (IOException unreachable) {
-            // The next call repeats the query.
+            // A later call repeats the query.
         }
     }
 }
