@@ -1,6 +1,5 @@
 package dev.ariadne.kvstore.cli;
 
-import java.util.stream.Stream;
 import dev.ariadne.kvstore.host.Backup;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.storage.FileErrors;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -91,10 +91,10 @@ public class RestoreCommand extends BaseCommand implements Callable<Integer> {
                     "--id " + id + " is out of range: --cluster has " + addresses.size() + " addresses");
         }
         warnOfIgnoredVariable("--data", "ARIADNE_DATA");
-if (Files.isDirectory(file)) {
-warnOfIgnoredVariable("--sessions", "ARIADNE_SESSIONS");
-}
-Path directory = data == null ? Path.of("ariadne-" + id) : data;
+        if (Files.isDirectory(file)) {
+            warnOfIgnoredVariable("--sessions", "ARIADNE_SESSIONS");
+        }
+        Path directory = data == null ? Path.of("ariadne-" + id) : data;
         try {
             Backup backup = Files.isDirectory(file) ? Backup.ofNode(file, sessions) : Backup.read(file);
             long revision = backup.restore(id, addresses, name, after, directory);
@@ -117,12 +117,14 @@ Path directory = data == null ? Path.of("ariadne-" + id) : data;
         }
     }
 
-/** A node that reads the variable would not find the restored directory, or would have another session limit. */
-private void warnOfIgnoredVariable(String option, String variable) {
-if (!spec.commandLine().getParseResult().hasMatchedOption(option)) {
-Stream.of(variable, "ARIADNE_CONFIG").filter(System.getenv()::containsKey).findFirst()
-.ifPresent(name -> warn("restore does not read " + name + ", and uses the default of " + option
-+ "; if the node has another value, restore again with " + option));
-}
-}
+    /** A node that reads the variable would not find the restored directory, or would have another session limit. */
+    private void warnOfIgnoredVariable(String option, String variable) {
+        if (!spec.commandLine().getParseResult().hasMatchedOption(option)) {
+            Stream.of(variable, "ARIADNE_CONFIG")
+                    .filter(System.getenv()::containsKey)
+                    .findFirst()
+                    .ifPresent(name -> warn("restore does not read " + name + ", and uses the default of " + option
+                            + "; if the node has another value, restore again with " + option));
+        }
+    }
 }
