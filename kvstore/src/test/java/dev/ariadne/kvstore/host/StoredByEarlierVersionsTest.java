@@ -39,17 +39,7 @@ class StoredByEarlierVersionsTest {
     @ParameterizedTest
     @MethodSource("versions")
     void data_directory_and_backup_load_completely(Path version) throws IOException {
-        Path node = Files.createDirectory(temporary.resolve("node"));
-        try (Stream<Path> files = Files.list(version)) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".gz")).toList()) {
-                String name = file.getFileName().toString().replace(".gz", "");
-                Path to = name.equals("backup") ? temporary.resolve(name) : node.resolve(name);
-                try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-                    Files.copy(in, to);
-                }
-            }
-        }
+        Path node = unpack(version);
         List<String> pairs = Files.readAllLines(version.resolve("pairs"));
         KvState found = Backup.ofNode(node, SESSIONS).state();
         assertThat(pairs(found)).isEqualTo(pairs);
@@ -63,6 +53,35 @@ class StoredByEarlierVersionsTest {
         Path next = temporary.resolve("next");
         Backup.ofNode(node, SESSIONS).restore(1, List.of(new Address("127.0.0.1", 9021)), "", next);
         assertThat(pairs(Backup.ofNode(next, SESSIONS).state())).isEqualTo(pairs);
+    }
+
+    /** Nodes that were upgraded with snapshots at different indexes would otherwise report a difference. */
+    @ParameterizedTest
+    @MethodSource("versions")
+    void replay_from_an_older_snapshot_gives_the_same_digest(Path version) throws IOException {
+        Path node = unpack(version);
+        long digest = Backup.ofNode(node, SESSIONS).state().digest();
+        try (Stream<Path> files = Files.list(node)) {
+            Files.delete(files.filter(file -> file.getFileName().toString().startsWith("snapshot-"))
+                    .max(Path::compareTo)
+                    .orElseThrow());
+        }
+        assertThat(Backup.ofNode(node, SESSIONS).state().digest()).isEqualTo(digest);
+    }
+
+    private Path unpack(Path version) throws IOException {
+        Path node = Files.createDirectory(temporary.resolve("node"));
+        try (Stream<Path> files = Files.list(version)) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".gz")).toList()) {
+                String name = file.getFileName().toString().replace(".gz", "");
+                Path to = name.equals("backup") ? temporary.resolve(name) : node.resolve(name);
+                try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+                    Files.copy(in, to);
+                }
+            }
+        }
+        return node;
     }
 
     private static List<String> pairs(KvState state) {
