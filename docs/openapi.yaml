@@ -327,7 +327,7 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [id, role, term, leader, commit, applied, diskFull, dropped, log, diskHung, store, caughtUp, leaderCommit, disk, abandoned]
+                required: [id, role, term, leader, commit, applied, diskFull, dropped, log, diskHung, store, caughtUp, leaderCommit, disk, abandoned, format, formatHeld, differingMembers]
                 properties:
                   id: {type: integer}
                   role: {type: string, enum: [FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER]}
@@ -374,6 +374,12 @@ paths:
                     type: object
                     description: The number of background jobs that the node has abandoned, by kind.
                     additionalProperties: {type: integer, format: int64}
+                  format: {type: integer, description: The format of the log and the snapshots.}
+                  formatHeld: {type: boolean, description: Whether this node keeps the format from rising.}
+                  differingMembers:
+                    type: array
+                    description: The members whose data differs from this node's.
+                    items: {type: integer}
         "503": {$ref: '#/components/responses/NotDone'}
         default: {$ref: '#/components/responses/Error'}
   /v1/rpc:

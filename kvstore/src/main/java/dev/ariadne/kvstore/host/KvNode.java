@@ -17,6 +17,7 @@ import dev.ariadne.raft.membership.ConfChange.Single;
 import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.DigestHistory;
 import dev.ariadne.raft.wiring.Discovery;
 import dev.ariadne.raft.wiring.HostConfig;
 import dev.ariadne.raft.wiring.HostedService;
@@ -114,6 +115,7 @@ public final class KvNode implements Closeable {
                 config.raft(),
                 config.security().wire(),
                 config.pollNanos(),
+                config.holdsFormat(),
                 new StoreRemedies(config));
     }
 
@@ -297,6 +299,16 @@ public final class KvNode implements Closeable {
         public String sharedSettings() {
             return "--sessions " + config.server().sessionsMax() + " --tick-millis "
                     + TimeUnit.NANOSECONDS.toMillis(config.raft().tickNanos());
+        }
+
+        @Override
+        public DigestHistory digests() {
+            return server.digests();
+        }
+
+        @Override
+        public void formatRaised(int from, int to) {
+            log.formatRaised(from, to, "a write had a condition that permits several revisions, such as If-Match: *");
         }
 
         @Override

@@ -24,6 +24,7 @@ import java.util.List;
  * @param http the limits for HTTP clients
  * @param pollNanos how long the node's threads busy-poll before they sleep, as long as work keeps arriving within that
  *     time; zero disables polling
+ * @param holdsFormat whether the node keeps the stored format from rising, so that a downgrade stays possible
  */
 public record KvNodeConfig(
         int id,
@@ -36,7 +37,8 @@ public record KvNodeConfig(
         ServerConfig server,
         Security security,
         HttpLimits http,
-        long pollNanos) {
+        long pollNanos,
+        boolean holdsFormat) {
     /**
      * Server settings for a few hundred clients. Watches end after 55 seconds, because most proxies time out after a
      * minute. The quota is about a sixth of this JVM's heap.
@@ -61,6 +63,22 @@ public record KvNodeConfig(
                 cluster.stream().distinct().count() == cluster.size(),
                 "the cluster contains a duplicate address: %s",
                 cluster);
+    }
+
+    /** Creates a configuration that lets the format rise. */
+    public KvNodeConfig(
+            int id,
+            Address listen,
+            List<Address> cluster,
+            boolean joins,
+            Address clients,
+            Path data,
+            RaftNodeConfig raft,
+            ServerConfig server,
+            Security security,
+            HttpLimits http,
+            long pollNanos) {
+        this(id, listen, cluster, joins, clients, data, raft, server, security, http, pollNanos, false);
     }
 
     /** Creates a configuration without polling. */

@@ -86,6 +86,11 @@ final class NodeView {
         json.addProperty("leaderCommit", sample.leaderCommit());
         json.add("disk", disk(sample.space()));
         json.add("abandoned", counts(sample.abandonedByName()));
+        json.addProperty("format", sample.data().format());
+        json.addProperty("formatHeld", sample.data().formatHeld());
+        JsonArray differing = new JsonArray();
+        sample.data().differing().forEach(member -> differing.add(member.value()));
+        json.add("differingMembers", differing);
         return json;
     }
 

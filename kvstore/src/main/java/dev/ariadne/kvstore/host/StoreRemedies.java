@@ -37,10 +37,17 @@ record StoreRemedies(KvNodeConfig config) implements Remedies {
     @Override
     public String foreignDisk() {
         String launcher = System.getProperty("ariadne.command", "./ariadne");
-        return "If this is the wrong directory, select another with --data. If all addresses have changed,"
+        return "If this is the wrong directory, select another with --data. If the node has moved, start it with --join. Only if all"
+                + " addresses have changed, so that the old cluster can never run again,"
                 + " create a single-node cluster from the directory with the highest last entry (see "
                 + launcher + " wal verify " + config.data() + ") and let the other nodes join it: "
                 + launcher + " restore " + config.data() + " --id 1 --cluster ADDRESS --data NEW_DIRECTORY";
+    }
+
+    @Override
+    public String divergence() {
+        return "Check that all nodes have the same --sessions, which is "
+                + config.server().sessionsMax() + " here";
     }
 
     @Override

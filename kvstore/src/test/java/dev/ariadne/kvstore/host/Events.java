@@ -7,10 +7,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class Events implements NodeListener {
     final List<String> refusals = new CopyOnWriteArrayList<>();
     volatile boolean removed;
+    volatile boolean mayFail;
+    volatile String failure = "";
 
     @Override
     public void failed(String reason, Throwable bug) {
-        throw new AssertionError(reason, bug);
+        failure = reason;
+        if (!mayFail) {
+            throw new AssertionError(reason, bug);
+        }
     }
 
     @Override

@@ -37,13 +37,13 @@ class KvNodeTest extends KvNodeFixture {
             assertThat(ask(id, "DELETE", "/v1/kv/%2Fkey", "")).isEqualTo("204 ");
             assertThat(ask(id, "GET", "/key", "")).isEqualTo("404 there is no such key\n");
             assertThat(ask(id, "GET", "/v1/status", ""))
-                    .matches(
-                            "200 \\{\"id\":" + id
-                                    + ",\"role\":\"[A-Z]+\",\"term\":\\d+,\"leader\":\\d,\"commit\":\\d+,\"applied\":\\d+,\"diskFull\":false,\"dropped\":\\{\"damaged\":0,\"stale\":\\d+,\"foreign\":0,\"strangers\":0,\"unwritable\":0,\"overflow\":0}"
-                                    + ",\"log\":\\{\"first\":\\d+,\"last\":\\d+,\"snapshot\":\\d+,\"terms\":\\[[1-9]\\d*(,[1-9]\\d*){0,31}]}"
-                                    + ",\"diskHung\":false,\"store\":\\{\"bytes\":\\d+,\"quota\":\\d+,\"quotaNode\":\\d,\"rejected\":0}"
-                                    + ",\"caughtUp\":(true|false),\"leaderCommit\":\\d+,\"disk\":\\{\"free\":\\d+,\"needed\":\\d+,\"low\":false}"
-                                    + ",\"abandoned\":\\{\"snapshot\":0,\"snapshot_send\":0,\"snapshot_receive\":0,\"leadership_transfer\":0,\"promotion\":0}}\n");
+                    .matches("200 \\{\"id\":" + id
+                            + ",\"role\":\"[A-Z]+\",\"term\":\\d+,\"leader\":\\d,\"commit\":\\d+,\"applied\":\\d+,\"diskFull\":false,\"dropped\":\\{\"damaged\":0,\"stale\":\\d+,\"foreign\":0,\"strangers\":0,\"unwritable\":0,\"overflow\":0}"
+                            + ",\"log\":\\{\"first\":\\d+,\"last\":\\d+,\"snapshot\":\\d+,\"terms\":\\[[1-9]\\d*(,[1-9]\\d*){0,31}]}"
+                            + ",\"diskHung\":false,\"store\":\\{\"bytes\":\\d+,\"quota\":\\d+,\"quotaNode\":\\d,\"rejected\":0}"
+                            + ",\"caughtUp\":(true|false),\"leaderCommit\":\\d+,\"disk\":\\{\"free\":\\d+,\"needed\":\\d+,\"low\":false}"
+                            + ",\"abandoned\":\\{\"snapshot\":0,\"snapshot_send\":0,\"snapshot_receive\":0,\"leadership_transfer\":0,\"promotion\":0}"
+                            + ",\"format\":0,\"formatHeld\":false,\"differingMembers\":\\[]}\n");
         }
     }
 
@@ -144,8 +144,7 @@ class KvNodeTest extends KvNodeFixture {
         refuses(
                 config(1, elsewhere),
                 data(1) + " belongs to node 1 of a cluster with different addresses than " + elsewhere + ": " + cluster
-                        + ". If this is the wrong directory, select another with --data. If all addresses have changed,"
-                        + " create a single-node cluster");
+                        + ". If this is the wrong directory, select another with --data. If the node has moved,");
     }
 
     @Test

@@ -8,14 +8,14 @@ import java.io.OutputStream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
- * A query for the highest {@linkplain AddressBook#format format} that a node understands. It follows a {@link Roster}
+ * A query for the highest {@linkplain AddressBook#format format} that a node accepts. It follows a {@link Roster}
  * request, and the response is one byte. A node that knows only format 0 closes the connection instead of responding.
  */
 @Internal
 public final class FormatQuery {
     static final int OPENING = 'A' << 24 | 'F' << 16 | 1;
 
-    /** The responding node, and the highest format that it understands. */
+    /** The responding node, and the highest format that it accepts. */
     public record Response(Identity from, int format) {}
 
     private FormatQuery() {}
@@ -33,7 +33,7 @@ public final class FormatQuery {
         });
     }
 
-    static void answer(OutputStream out) throws IOException {
-        out.write(AddressBook.FORMAT_MAX);
+    static void answer(OutputStream out, Receiver receiver) throws IOException {
+        out.write(receiver.formatMax());
     }
 }

@@ -50,22 +50,20 @@ final class PromiseQuery {
         } catch (EOFException none) {
             return;
         }
-        if (opening == Notice.REGISTRATION) {
-            Notice.receive(in, receiver::registrationRequested);
-        } else if (opening == Notice.UNWRITABLE) {
-            Notice.receive(in, receiver::unwritableReported);
-        } else if (opening == QuorumTrial.OPENING) {
-            QuorumTrial.answer(in, out, receiver);
-        } else if (opening == QuorumTrial.ECHO) {
-            QuorumTrial.echo(in, out, receiver);
-        } else if (opening == FormatQuery.OPENING) {
-            FormatQuery.answer(out);
-        } else if (opening == SettingsQuery.OPENING) {
-            SettingsQuery.answer(out, receiver);
+        switch (opening) {
+            case Notice.REGISTRATION -> Notice.receive(in, receiver::registrationRequested);
+            case Notice.UNWRITABLE -> Notice.receive(in, receiver::unwritableReported);
+            case QuorumTrial.OPENING -> QuorumTrial.answer(in, out, receiver);
+            case QuorumTrial.ECHO -> QuorumTrial.echo(in, out, receiver);
+            case FormatQuery.OPENING -> FormatQuery.answer(out, receiver);
+            case SettingsQuery.OPENING -> SettingsQuery.answer(out, receiver);
+            case DigestQuery.OPENING -> DigestQuery.answer(in, out, receiver);
+            case QUESTION -> answerPromise(in, out, receiver);
+            default -> {} // a query of a newer version
         }
-        if (opening != QUESTION) {
-            return;
-        }
+    }
+
+    private static void answerPromise(DataInputStream in, OutputStream out, Receiver receiver) throws IOException {
         long clusterId = in.readLong();
         long node = in.readLong();
         long incarnation = in.readLong();

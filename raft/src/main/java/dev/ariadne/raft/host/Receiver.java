@@ -2,6 +2,7 @@ package dev.ariadne.raft.host;
 
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.log.Snapshot;
+import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.Promised;
 import dev.ariadne.raft.storage.Identity;
@@ -59,6 +60,18 @@ public interface Receiver {
     /** Called repeatedly while a member has a full or hung disk. */
     @Internal
     default void unwritableReported(Identity member) {}
+
+    /** Returns the response to a {@link FormatQuery}. */
+    @Internal
+    default int formatMax() {
+        return AddressBook.FORMAT_MAX;
+    }
+
+    /** Returns the response to a {@link DigestQuery}, or null if this node has no digests. */
+    @Internal
+    default DigestQuery.@Nullable Digests exchangeDigests(DigestQuery.Digests other) {
+        return null;
+    }
 
     /** Returns the response to a {@link SettingsQuery}. */
     @Internal

@@ -82,9 +82,8 @@ final class RollbackDetector {
                             + "; the leader no longer exchanges messages with it. Either its disk belongs to another"
                             + " cluster, or the disks of voters were rolled back. Move its data directory aside, remove node "
                             + answer.from()
-                            + " from the cluster, add it again, and start it with an empty directory. Alternatively,"
-                            + " to keep its data, create a new cluster from the directory whose last entry is the"
-                            + " highest");
+                            + " from the cluster, add it again, and start it with an empty directory. Keep the old"
+                            + " directory, because it may contain writes that this cluster lacks");
         }
         return isSilencedBy(message.from());
     }

@@ -10,8 +10,10 @@ import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.ConfChange;
 import dev.ariadne.raft.membership.Configuration;
+import dev.ariadne.raft.node.DigestHistory;
 import dev.ariadne.raft.replica.Sessions.Verdict;
 import java.util.Iterator;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,11 +37,19 @@ final class AppliedState<R extends @Nullable Object> {
 
     private final ReplicatedState<R> state;
     private final ResultCodec<R> results;
+    private final @Nullable LongSupplier digest;
+    private final DigestHistory digests = new DigestHistory();
     private Sessions sessions = new Sessions();
     private EntryId last = EntryId.ZERO;
     private int format;
 
     AppliedState(ReplicatedState<R> state) {
+        this(state, null);
+    }
+
+    /** @param digest returns the digest of the user's state, if it has one */
+    AppliedState(ReplicatedState<R> state, @Nullable LongSupplier digest) {
+        this.digest = digest;
         this.state = state;
         results = state.resultCodec();
     }
@@ -56,7 +66,20 @@ final class AppliedState<R extends @Nullable Object> {
         return results;
     }
 
+    @Nullable
+    DigestHistory digests() {
+        return digest == null ? null : digests;
+    }
+
     Outcome<R> apply(Entry entry) {
+        Outcome<R> outcome = execute(entry);
+        if (digest != null) {
+            digests.applied(entry.index(), digest.getAsLong());
+        }
+        return outcome;
+    }
+
+    private Outcome<R> execute(Entry entry) {
         last = entry.id();
         ConfChange change = entry.change();
         try {
@@ -111,6 +134,9 @@ final class AppliedState<R extends @Nullable Object> {
             throw new IllegalStateException("snapshot " + last + " is malformed: " + e.getMessage(), e);
         }
         state.restore(pieces);
+        if (digest != null) {
+            digests.restored(snapshot.index(), digest.getAsLong());
+        }
     }
 
     Backups.Contents backup(long clusterId, Configuration configuration, AddressBook addresses) {

@@ -20,6 +20,9 @@ final class Formats {
     private final RaftNode node;
     private final FormatUpgrade upgrade;
 
+    /** The reason why this node is trying to raise the format, or null. */
+    private @Nullable String need;
+
     Formats(RaftNode node, FormatUpgrade upgrade) {
         this.node = node;
         this.upgrade = upgrade;
@@ -49,15 +52,30 @@ final class Formats {
     String tick(long now, boolean hasRequests, boolean isCrowded) {
         int format = node.addresses().format();
         boolean isRequired = hasRequests && format < SESSIONS;
-        boolean isWanted = isRequired || isFounding() || (isCrowded && !upgrade.isBlocked());
-        FormatUpgrade.Obstacle obstacle = upgrade.tick(now, isWanted ? format + 1 : 0);
+        if (isRequired) {
+            need = "execute was called";
+        } else if (isFounding()) {
+            need = "the cluster is new";
+        } else {
+            need = isCrowded && !upgrade.isBlocked() ? "the sessions are approaching their limit" : null;
+        }
+        FormatUpgrade.Obstacle obstacle = upgrade.tick(now, need == null ? 0 : format + 1);
         if (obstacle == null || !isRequired) {
             return null;
+        }
+        if (obstacle.member().equals(node.id())) {
+            return "execute needs format " + SESSIONS + ", but this node holds format " + format
+                    + ", so restart the members without holdFormat, or use submit";
         }
         return obstacle.isUnreachable()
                 ? "the first call of execute must know that every member supports it, but node " + obstacle.member()
                         + " is unreachable, so start or remove it"
                 : "node " + obstacle.member()
-                        + " runs a version without execute, so upgrade or remove it, or use submit";
+                        + " runs a version without execute or uses holdFormat, so upgrade, reconfigure or remove it, or use submit";
+    }
+
+    /** Explains the format that this node has just applied. */
+    String whyRaised() {
+        return need == null ? "another member requested it for the sessions of execute" : need;
     }
 }

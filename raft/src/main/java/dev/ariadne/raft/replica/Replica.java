@@ -30,7 +30,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +111,12 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
             var listeners = new ReplicaService.Listeners(
                     log, settings.leaderChanges, callbacks, () -> stop("was removed from the cluster"));
             service = new ReplicaService<>(
-                    new AppliedState<>(state), host, config, settings.maxSessions, requests, listeners);
+                    new AppliedState<>(state, settings.digest),
+                    host,
+                    config,
+                    settings.maxSessions,
+                    requests,
+                    listeners);
             host.start(service, 0);
         } catch (Throwable e) {
             host.closeAfter(e);
@@ -439,6 +446,8 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
         private final List<Address> members;
         private @Nullable Address listen;
         private boolean joins;
+        private boolean holdsFormat;
+        private @Nullable LongSupplier digest;
         private RaftNodeConfig raft = RaftNodeConfig.DEFAULT;
         private Wire wire = Wire.PLAIN;
         private Duration timeout = Duration.ofSeconds(5);
@@ -494,6 +503,27 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
          */
         public Builder<S, R> slowLeaderHandover(boolean enabled) {
             raft = raft.withSlowLeaderHandover(enabled);
+            return this;
+        }
+
+        /**
+         * Keeps the format of the log and the snapshots from rising, so that the cluster can return to the version that wrote
+         * them. Set this on all members. A cluster in format 0, which includes a new one, then rejects
+         * {@link Replica#execute} with {@link Reason#UPGRADE_REQUIRED}.
+         */
+        public Builder<S, R> holdFormat() {
+            holdsFormat = true;
+            return this;
+        }
+
+        /**
+         * Makes the members compare a digest of their states. A replica that differs from the majority fails, and does not start
+         * again with its directory. The function runs after each entry, so it should return a value that the state machine maintains.
+         * Equal states must have equal digests on all members, even after a snapshot has been restored.
+         */
+        public Builder<S, R> digest(ToLongFunction<? super S> function) {
+            Objects.requireNonNull(function, "function");
+            digest = () -> function.applyAsLong(state);
             return this;
         }
 
@@ -583,7 +613,8 @@ public final class Replica<S extends ReplicatedState<R>, R extends @Nullable Obj
                     id,
                     members);
             Address own = listen == null ? members.get(id - 1) : listen;
-            return new HostConfig(id, own, members, joins, directory, raft, wire, 0, new ReplicaRemedies(id, own));
+            return new HostConfig(
+                    id, own, members, joins, directory, raft, wire, 0, holdsFormat, new ReplicaRemedies(id, own));
         }
     }
 }

@@ -38,6 +38,11 @@ record ReplicaRemedies(int id, Address listen) implements Remedies {
     }
 
     @Override
+    public String divergence() {
+        return "Check that the state machine is deterministic, and that its snapshots are complete";
+    }
+
+    @Override
     public String changedAddress() {
         return "listen at the expected address, or call moveMember(" + id + ", \"" + listen + "\") on the leader";
     }

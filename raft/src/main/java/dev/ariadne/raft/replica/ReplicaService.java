@@ -12,6 +12,7 @@ import dev.ariadne.raft.log.Entry;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.DigestHistory;
 import dev.ariadne.raft.node.MemberChange;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.node.StateMachine;
@@ -349,6 +350,16 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         if (!formats.isFounding()) {
             changes.register(now, member);
         }
+    }
+
+    @Override
+    public @Nullable DigestHistory digests() {
+        return state.digests();
+    }
+
+    @Override
+    public void formatRaised(int from, int to) {
+        log.formatRaised(from, to, formats.whyRaised());
     }
 
     @Override

@@ -17,6 +17,8 @@ import java.util.OptionalInt;
  * @param pendingRequests the number of requests to this node that have not completed
  * @param members the members as of {@code appliedIndex}
  * @param followers on the leader, all other members; otherwise empty
+ * @param format the format of this node's log and snapshots
+ * @param differingMembers the IDs of the members whose {@linkplain Replica.Builder#digest digest} differs from this node's
  */
 public record ReplicaStatus(
         int id,
@@ -31,7 +33,9 @@ public record ReplicaStatus(
         boolean diskHung,
         int pendingRequests,
         List<Member> members,
-        List<Follower> followers) {
+        List<Follower> followers,
+        int format,
+        List<Integer> differingMembers) {
     /**
      * The leader's view of another member.
      *
@@ -46,6 +50,40 @@ public record ReplicaStatus(
     public ReplicaStatus {
         members = List.copyOf(members);
         followers = List.copyOf(followers);
+        differingMembers = List.copyOf(differingMembers);
+    }
+
+    /** Creates a status with format 0 and without differing members. */
+    public ReplicaStatus(
+            int id,
+            Role role,
+            long term,
+            OptionalInt leader,
+            long commitIndex,
+            long appliedIndex,
+            long lastIndex,
+            long snapshotIndex,
+            boolean diskFull,
+            boolean diskHung,
+            int pendingRequests,
+            List<Member> members,
+            List<Follower> followers) {
+        this(
+                id,
+                role,
+                term,
+                leader,
+                commitIndex,
+                appliedIndex,
+                lastIndex,
+                snapshotIndex,
+                diskFull,
+                diskHung,
+                pendingRequests,
+                members,
+                followers,
+                0,
+                List.of());
     }
 
     /** Returns the address at which other nodes reach the leader, if this node knows it. */

@@ -124,6 +124,10 @@ final class StatusPublisher {
                         .filter(peer -> !peer.getKey().equals(core.id()))
                         .map(peer -> follower(
                                 peer.getKey(), peer.getValue(), core.last().index()))
+                        .toList(),
+                now.raft().data().format(),
+                now.raft().data().differing().stream()
+                        .map(member -> (int) member.value())
                         .toList());
     }
 

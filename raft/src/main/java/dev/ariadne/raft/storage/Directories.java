@@ -1,6 +1,5 @@
 package dev.ariadne.raft.storage;
 
-import dev.ariadne.raft.log.EntryId;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -8,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Operations on directories of the real file system. */
@@ -34,12 +32,7 @@ public final class Directories {
     public static long stateBytes(Path directory) {
         String[] names = directory.toFile().list();
         List<String> files = names == null ? List.of() : List.of(names);
-        List<EntryId> snapshots = FileNames.snapshots(files);
-        return Stream.concat(
-                        FileNames.segments(files).stream().map(FileNames::segment),
-                        snapshots.stream()
-                                .skip(Math.max(0, snapshots.size() - 1))
-                                .map(FileNames::snapshot))
+        return FileNames.needed(files).stream()
                 .mapToLong(name -> directory.resolve(name).toFile().length())
                 .sum();
     }

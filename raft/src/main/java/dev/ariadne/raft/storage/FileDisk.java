@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Disk} backed by a directory of the real file system. The directory is locked against other processes until
@@ -55,6 +56,7 @@ public final class FileDisk implements Disk, Closeable {
     private final Path directory;
 
     private final DirectoryLock lock;
+    private final ExpectedFiles expected;
 
     private final List<ChannelFile> openFiles = new ArrayList<>();
     private long syncs;
@@ -64,6 +66,7 @@ public final class FileDisk implements Disk, Closeable {
     private FileDisk(Path directory, DirectoryLock lock) {
         this.directory = directory;
         this.lock = lock;
+        expected = new ExpectedFiles(directory);
     }
 
     /**
@@ -110,6 +113,7 @@ public final class FileDisk implements Disk, Closeable {
     private DiskFile opened(Path path, FileChannel channel) throws IOException {
         ChannelFile file = new ChannelFile(path, channel);
         openFiles.add(file);
+        expected.add(String.valueOf(path.getFileName()));
         return file;
     }
 
@@ -117,7 +121,10 @@ public final class FileDisk implements Disk, Closeable {
     public void rename(String from, String to) throws IOException {
         Path path = path(from);
         try {
+            expected.remove(from);
+            expected.remove(to);
             Files.move(path, path(to), ATOMIC_MOVE);
+            expected.add(to);
         } catch (IOException e) {
             throw notWritten("rename to " + to, path, e);
         }
@@ -127,6 +134,7 @@ public final class FileDisk implements Disk, Closeable {
     public void delete(String name) throws IOException {
         Path path = path(name);
         try {
+            expected.remove(name);
             Files.delete(path);
         } catch (IOException e) {
             throw failed("delete", path, e);
@@ -157,6 +165,15 @@ public final class FileDisk implements Disk, Closeable {
         } catch (IOException e) {
             throw failed("sync directory", directory, e);
         }
+    }
+
+    /**
+     * Describes the loss if another program has removed or replaced the directory or a file that recovery needs, and
+     * otherwise returns null. One thread may call this method while another thread uses the disk.
+     */
+    @Internal
+    public @Nullable String findLoss() {
+        return expected.findLoss();
     }
 
     /** Releases the directory lock. Open files stay open. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The names of the files on a disk. Files are ordered by the numbers in their names, never by comparing text. */
 final class FileNames {
@@ -76,6 +77,17 @@ final class FileNames {
             }
         }
         return true;
+    }
+
+    /** Returns the files that hold a node's state: the newest snapshot, and then the segments in ascending order. */
+    static List<String> needed(List<String> files) {
+        List<EntryId> snapshots = snapshots(files);
+        return Stream.concat(
+                        snapshots.stream()
+                                .skip(Math.max(0, snapshots.size() - 1))
+                                .map(FileNames::snapshot),
+                        segments(files).stream().map(FileNames::segment))
+                .toList();
     }
 
     /** Returns the temporary and partial files. */

@@ -6,12 +6,14 @@ import dev.ariadne.raft.host.TcpTransport;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.raft.storage.Restoration;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a node with an empty disk a member of a cluster.
@@ -60,19 +62,54 @@ final class ClusterJoin {
     private void requireFirst(Discovery discovery) throws IOException {
         for (Map.Entry<Address, Roster> answer : discovery.answers().entrySet()) {
             Identity there = answer.getValue().from();
-            if (there.clusterId() != config.firstClusterId()) {
-                throw new IOException("node " + there.nodeId() + " at " + answer.getKey()
-                        + " belongs to a cluster that was created with different addresses; use "
-                        + config.remedies().joinOption() + " to join that cluster");
-            }
             Contact known = answer.getValue().membership().addresses().get(config.nodeId());
+            if (there.clusterId() != config.firstClusterId()) {
+                throw new IOException(
+                        "node " + there.nodeId() + " at " + answer.getKey() + " belongs to a cluster that was "
+                                + (isRestored(answer.getValue())
+                                        ? "restored from a backup. "
+                                        : "created with different addresses. ")
+                                + howToEnter(discovery.of(there.clusterId()), known));
+            }
             if (known == null || known.incarnation() != 0) {
                 throw new IOException(config.data() + " is empty, but node " + config.id()
                         + (known == null ? " was removed from" : " has been part of") + " the cluster. " + again()
-                        + ". To create a new cluster with these addresses, first stop node " + there.nodeId() + " at "
-                        + answer.getKey() + ", which belongs to the earlier cluster, and move its directory away");
+                        + ". Node " + there.nodeId() + " of that cluster is running at " + answer.getKey());
             }
         }
+    }
+
+    private static boolean isRestored(Roster member) {
+        return member.membership().index() >= Restoration.GAP;
+    }
+
+    /** Returns the instructions for becoming a member of a cluster that has the given contact for this node's ID. */
+    private String howToEnter(Discovery cluster, @Nullable Contact known) throws IOException {
+        String join = "start this node with " + config.remedies().joinOption();
+        if (known == null) {
+            return "To enter that cluster, add node " + config.id() + " to it, and " + join;
+        } else if (known.incarnation() != 0) {
+            return config.isAt(known.address())
+                    ? "Node " + config.id() + " has been part of that cluster. " + again()
+                    : "That cluster has another node " + config.id() + ", so check "
+                            + config.remedies().membersOption();
+        }
+        return cluster.isOfMajority() ? "To enter that cluster, " + join : withoutMajority(newest(cluster));
+    }
+
+    /** Returns the instructions for a cluster that cannot admit a node. It may be waiting for this node as one of its founders. */
+    private String withoutMajority(Roster member) {
+        String problem = "No majority of the cluster's voters responds, so no node can join. ";
+        if (member.membership().addresses().contacts().values().stream()
+                .anyMatch(contact -> contact.incarnation() != 0)) {
+            return problem + "Start the other voters first";
+        }
+        return problem
+                + (isRestored(member)
+                        ? "Restore the same backup with the same arguments into an empty directory for node "
+                                + config.id()
+                        : "Start this node as a founder, with an empty directory and the addresses "
+                                + Discovery.addresses(member.membership().addresses()));
     }
 
     /** Checks that no member of an existing cluster tries to reach a founder that has no other founders to query. */
@@ -81,8 +118,7 @@ final class ClusterJoin {
                 config.others().isEmpty() ? transport.awaitCaller(config.nodeId(), RivalCluster.LISTENING_TIME) : null;
         if (member != null) {
             throw new IOException(config.data() + " is empty, but node " + config.id()
-                    + " is a member of the cluster of the node at " + member + ". " + again()
-                    + ". To create a new cluster at this address, first stop all nodes of the earlier cluster");
+                    + " is a member of the cluster of the node at " + member + ". " + again());
         }
     }
 
@@ -102,8 +138,9 @@ final class ClusterJoin {
                     welcome.contact().withIncarnation(self.incarnation()), welcome.discovery());
             LockSupport.parkNanos(PAUSE_NANOS);
         }
-        throw new IOException(
-                "node " + config.id() + " cannot join: no leader responded in time; last outcome: " + last);
+        JoinState end = welcome(newest -> self);
+        throw new IOException("node " + config.id() + " cannot join: no leader responded in time; last outcome: " + last
+                + (end.discovery().isOfMajority() ? "" : ". " + withoutMajority(end.newest())));
     }
 
     private Roster newest(Discovery discovery) throws IOException {

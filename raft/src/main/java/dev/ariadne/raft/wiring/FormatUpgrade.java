@@ -5,7 +5,6 @@ import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.Proposal;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.FormatQuery;
-import dev.ariadne.raft.host.Wire;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.ConfChange;
 import dev.ariadne.raft.membership.ConfChange.Kind;
@@ -30,13 +29,15 @@ import org.jspecify.annotations.Nullable;
  * stopping a member, this class first queries all members for their formats. For a member that is down, it uses an
  * earlier response, which it collects in advance. It ignores a member that has never joined.
  *
+ * <p>A member that {@linkplain HostConfig#holdsFormat holds the format} reports its stored format as its highest one.
+ *
  * <p>Only the node loop may call the methods.
  */
 public final class FormatUpgrade {
     /**
      * A member that keeps the format from being raised.
      *
-     * @param isUnreachable true if the member's version is unknown, and false if that version is too old
+     * @param isUnreachable true if the member's version is unknown, and false if that version is too old or the member holds the format
      */
     public record Obstacle(NodeId member, boolean isUnreachable) {}
 
@@ -45,7 +46,7 @@ public final class FormatUpgrade {
 
     private final RaftNode node;
     private final Outbox outbox;
-    private final Wire wire;
+    private final HostConfig config;
     private final Executor background;
     private final MemberFormats responses;
     private final AtomicInteger runningQueries = new AtomicInteger();
@@ -60,17 +61,17 @@ public final class FormatUpgrade {
 
     private int blockedTicks;
 
-    FormatUpgrade(RaftNode node, Outbox outbox, Wire wire, MemberFormats responses, Executor background) {
+    FormatUpgrade(RaftNode node, Outbox outbox, HostConfig config, MemberFormats responses, Executor background) {
         this.node = node;
         this.outbox = outbox;
-        this.wire = wire;
+        this.config = config;
         this.responses = responses;
         this.background = background;
     }
 
-    /** Returns whether a recent attempt met an obstacle. A service that can work without the format should not wait. */
+    /** Returns whether this node holds the format or has recently met an obstacle. A service that can work without the format should not wait. */
     public boolean isBlocked() {
-        return blockedTicks > 0;
+        return config.holdsFormat() || blockedTicks > 0;
     }
 
     /**
@@ -86,6 +87,9 @@ public final class FormatUpgrade {
             return null;
         }
         boolean isNeeded = needed > current;
+        if (config.holdsFormat()) {
+            return isNeeded ? new Obstacle(node.id(), false) : null;
+        }
         NodeId leader = node.leader();
         isFresh &= isNeeded;
         ticksSinceQueries++;
@@ -139,7 +143,7 @@ public final class FormatUpgrade {
 
     private void query(long clusterId, NodeId member, String address) {
         try {
-            FormatQuery.Response response = FormatQuery.ask(Address.parse(address), wire, QUERY_MILLIS_MAX);
+            FormatQuery.Response response = FormatQuery.ask(Address.parse(address), config.wire(), QUERY_MILLIS_MAX);
             if (response.from().clusterId() == clusterId
                     && response.from().nodeId().equals(member)) {
                 responses.add(response);

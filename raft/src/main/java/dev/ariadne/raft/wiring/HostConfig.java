@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     joins
  * @param joins whether a node with an empty directory joins an existing cluster instead of being an initial member
  * @param pollNanos how long the worker threads busy-poll before they sleep
+ * @param holdsFormat whether the node keeps the stored format from rising
  */
 public record HostConfig(
         int id,
@@ -31,6 +32,7 @@ public record HostConfig(
         RaftNodeConfig raft,
         Wire wire,
         long pollNanos,
+        boolean holdsFormat,
         Remedies remedies) {
     /**
      * Returns why this configuration is invalid for a node with an empty disk, or null if it is valid. The check does

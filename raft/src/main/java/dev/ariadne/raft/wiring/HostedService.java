@@ -5,9 +5,11 @@ import dev.ariadne.raft.host.NodeLoop;
 import dev.ariadne.raft.host.Roster;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.DigestHistory;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.storage.Identity;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a node that serves requests. It passes the inputs of a {@link NodeHost} to its {@link RaftNode}. The
@@ -42,6 +44,13 @@ public interface HostedService extends NodeLoop.Node {
     default String sharedSettings() {
         return "";
     }
+
+    /** Returns the digests of the state machine, or null if it has none. Any thread may call this, but only the loop may use the result. */
+    @Nullable
+    DigestHistory digests();
+
+    /** Reports that this node has applied a higher format. */
+    void formatRaised(int from, int to);
 
     /** Reports that the cluster has removed this node. A background thread calls this once. */
     void removed();

@@ -75,14 +75,14 @@ final class NodeDisk implements Closeable {
      */
     void formatIfNew(KnownPeers known, TcpTransport transport) throws IOException {
         if (!disk.list().stream().allMatch(name -> name.endsWith(".tmp"))) {
-            RivalCluster.requireNotFound(config.data());
+            StopMarker.requireNone(config.data());
             return;
         }
         if (!known.isEmpty()) {
             throw new IOException(disk + " belongs to a node that has lost its log: only its list of peers remains");
         }
         Identity self = new ClusterJoin(config).identity(transport);
-        RivalCluster.forget(config.data());
+        StopMarker.deleteAll(config.data());
         Bootstrap.format(disk, self, config.joins() ? AddressBook.EMPTY : config.firstMembers());
     }
 
@@ -115,11 +115,47 @@ final class NodeDisk implements Closeable {
                 || self.clusterId() == config.firstClusterId()
                 || (config.joins() && !hasForeignContacts(self));
         if (!isOurs) {
-            throw new IOException(
-                    disk + " belongs to node " + config.id() + " of a cluster with different addresses than "
-                            + config.cluster() + ": " + known
-                            + ". " + config.remedies().foreignDisk());
+            requireMovedHere(self, known);
         }
+    }
+
+    /** Asks the members for this node's address, because the log lacks a move that was committed while the node was down. */
+    private void requireMovedHere(Identity self, List<Address> known) throws IOException {
+        List<Address> candidates =
+                Stream.concat(known.stream(), config.others().stream()).toList();
+        Roster newest = Discovery.at(candidates, config.wire())
+                .of(self.clusterId())
+                .newest()
+                .orElse(null);
+        String mismatch = disk + " belongs to node " + config.id() + " of a cluster with different addresses than "
+                + config.cluster() + ": " + known + ". ";
+        if (newest == null) {
+            throw new IOException(mismatch + config.remedies().foreignDisk());
+        }
+        Contact own = newest.membership().addresses().get(self.nodeId());
+        if (own == null || (own.incarnation() != 0 && own.incarnation() != self.incarnation())) {
+            throw new IOException(
+                    mismatch + "That cluster is running, but this directory is no longer a member's. To rejoin,"
+                            + " add a node with an unused ID, and start it with an empty directory and "
+                            + config.remedies().joinOption());
+        } else if (!config.isAt(own.address())) {
+            throw new IOException(mismatch + "That cluster is running, and expects the node at " + own.address()
+                    + ". If this is the right directory, " + config.remedies().changedAddress());
+        }
+    }
+
+    /** Returns the reason why the node must stop if its files have vanished, and otherwise null. The call may block. */
+    @Nullable
+    String findLoss(boolean isSoleMember) {
+        String loss = disk.findLoss();
+        return loss == null
+                ? null
+                : loss
+                        + " while the node was running. If the original still exists, move it back and restart the node. "
+                        + (isSoleMember
+                                ? "Otherwise, restore a backup, because the cluster has no other member"
+                                : "Otherwise, replace the node. "
+                                        + config.remedies().lostDisk());
     }
 
     /** Whether a node of another cluster responds at one of the configured addresses. */

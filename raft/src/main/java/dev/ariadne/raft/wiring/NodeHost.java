@@ -5,6 +5,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.raft.core.Message;
 import dev.ariadne.raft.core.RaftEvent;
 import dev.ariadne.raft.host.Address;
+import dev.ariadne.raft.host.DigestQuery;
 import dev.ariadne.raft.host.FailureListener;
 import dev.ariadne.raft.host.KnownPeers;
 import dev.ariadne.raft.host.MeasuredDisk;
@@ -17,10 +18,12 @@ import dev.ariadne.raft.log.EntryId;
 import dev.ariadne.raft.log.Snapshot;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.DigestHistory;
 import dev.ariadne.raft.node.Outbox;
 import dev.ariadne.raft.node.Promised;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.node.StateMachine;
+import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.raft.storage.Identity;
 import dev.ariadne.raft.wiring.MembershipMonitor.ClusterView;
 import java.io.Closeable;
@@ -61,8 +64,8 @@ public final class NodeHost implements Closeable {
     private static final long TRANSFER_PAUSE_NANOS = 10_000_000;
     private static final long QUERY_SECONDS_MAX = 1;
 
-    /** How long {@link #close} waits for a step that uses the disk. */
-    private static final long CLOSE_SECONDS_MAX = 10;
+    /** How long the host waits for a step that uses the disk. */
+    private static final long STEP_SECONDS_MAX = 10;
 
     private record Storage(NodeDisk disk, KnownPeers peers, RaftNode node) {}
 
@@ -74,6 +77,7 @@ public final class NodeHost implements Closeable {
     private final LeaderDelays delays;
     private final DiskSpaceMonitor space;
     private final MemberFormats formats;
+    private final DigestMonitor digests;
 
     /** All resources, which are closed in reverse order of registration. */
     private final Closer resources = Closer.create();
@@ -88,6 +92,8 @@ public final class NodeHost implements Closeable {
 
     /** The IDs of the members, or only this node's ID while the members are unknown. */
     private volatile List<NodeId> members;
+
+    private volatile int format;
 
     /**
      * Binds the address for other nodes.
@@ -107,10 +113,11 @@ public final class NodeHost implements Closeable {
         delays = new LeaderDelays(loop::now, config.raft());
         space = new DiskSpaceMonitor(config.data(), warnings);
         formats = new MemberFormats(config.data());
+        digests = new DigestMonitor(config.wire(), warnings);
         workers = new ThreadWorkers(loop, config.pollNanos());
         transport = new TcpTransport(config.listen(), config.wire(), Map.of(), warnings, loop::fail);
-        resources.register(() -> closeInTime(files));
-        resources.register(() -> closeInTime(transport)); // it may be recording a peer on the disk
+        resources.register(() -> runInTime(files::close));
+        resources.register(() -> runInTime(transport::close)); // it may be recording a peer on the disk
     }
 
     public NodeLoop loop() {
@@ -131,13 +138,18 @@ public final class NodeHost implements Closeable {
         return space.latest();
     }
 
+    /** Only the node loop may call this method. */
+    DataStatus dataStatus() {
+        return new DataStatus(storage().node().addresses().format(), config.holdsFormat(), digests.differing());
+    }
+
     /**
      * Returns an object that raises the format of the recovered node's cluster.
      *
      * @param background runs the queries to the other members
      */
     public FormatUpgrade formatUpgrade(Executor background) {
-        return new FormatUpgrade(storage().node(), transport, config.wire(), formats, background);
+        return new FormatUpgrade(storage().node(), transport, config, formats, background);
     }
 
     /** Makes the host close a resource of the service after the loop has stopped. Call this before {@link #start}. */
@@ -200,6 +212,8 @@ public final class NodeHost implements Closeable {
             warnings.accept("checkQuorum is off, so a leader that receives no responses keeps its role and blocks all"
                     + " writes, for example after a move to a wrong address; turn checkQuorum on");
         }
+        checkFiles(); // records the identities of the files
+        format = found.format();
         space.check(loop.now());
         transport.members(found);
         SlowLeaderMonitor slowLeader = new SlowLeaderMonitor(config, node, delays, loop, transport, warnings);
@@ -214,10 +228,44 @@ public final class NodeHost implements Closeable {
                 service::removed,
                 loop::fail);
         resources.register(monitor).start();
+        if (service.digests() != null) {
+            resources.register(digests).start(() -> sampleDigests(node, service), this::diverged, loop::fail);
+        }
+    }
+
+    private DigestComparison.@Nullable Sample sampleDigests(RaftNode node, HostedService service) {
+        return query(now -> {
+            DigestHistory history = service.digests();
+            Snapshot membership = membershipOf(node);
+            return history == null || membership == null
+                    ? null
+                    : new DigestComparison.Sample(
+                            new DigestQuery.Digests(node.identity(), history.byIndex()), membership);
+        });
+    }
+
+    /** Stops the node permanently. The marker comes first, because the process may exit as soon as the loop has failed. */
+    private void diverged(String finding) {
+        String reason = finding + ". " + config.remedies().divergence() + ". "
+                + config.remedies().outdatedDisk();
+        try {
+            runInTime(() -> StopMarker.DIVERGED.write(config.data(), reason));
+        } catch (IOException e) {
+            warnings.accept("cannot mark the data as wrong, so do not restart this node: " + FileErrors.line(e));
+        }
+        loop.fail(reason, null);
+    }
+
+    private void checkFiles() {
+        String loss = storage().disk().findLoss(members.size() == 1);
+        if (loss != null) {
+            loop.fail(loss, null);
+        }
     }
 
     /** Performs the periodic work that may block, and returns the node's view of the cluster. The monitor calls this. */
     private @Nullable ClusterView saveAndView(RaftNode node, NodeRecords records, SettingsCheck settings) {
+        checkFiles();
         space.check(loop.now());
         NodeRecords.Values values = query(now -> NodeRecords.Values.of(node));
         if (values != null) {
@@ -297,20 +345,24 @@ public final class NodeHost implements Closeable {
         }
     }
 
-    /** Closes a resource on another thread, so that a hung disk cannot block the caller permanently. */
-    private void closeInTime(Closeable resource) throws IOException {
-        FutureTask<Boolean> closing = new FutureTask<>(() -> {
-            resource.close();
+    private interface DiskStep {
+        void run() throws IOException;
+    }
+
+    /** Runs a step on another thread, so that a hung disk cannot block the caller permanently. */
+    private void runInTime(DiskStep step) throws IOException {
+        FutureTask<Boolean> task = new FutureTask<>(() -> {
+            step.run();
             return true;
         });
-        Thread thread = new Thread(closing, "close-" + config.id());
+        Thread thread = new Thread(task, "disk-step-" + config.id());
         thread.setDaemon(true);
         thread.start();
         try {
-            Uninterruptibles.getUninterruptibly(closing, CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+            Uninterruptibles.getUninterruptibly(task, STEP_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new IOException(
-                    "the disk of " + config.data() + " has not responded for " + CLOSE_SECONDS_MAX
+                    "the disk of " + config.data() + " has not responded for " + STEP_SECONDS_MAX
                             + " s; the directory stays locked until the disk responds or the process ends",
                     e);
         } catch (ExecutionException e) {
@@ -377,6 +429,10 @@ public final class NodeHost implements Closeable {
                 addresses = found;
                 members = List.copyOf(found.contacts().keySet());
                 transportUpdates.accept(found);
+                if (found.format() > format) {
+                    service.formatRaised(format, found.format());
+                    format = found.format();
+                }
             }
         }
 
@@ -468,6 +524,17 @@ public final class NodeHost implements Closeable {
         @Override
         public void registrationRequested(Identity member) {
             loop.offer(now -> service.registrationRequested(now, member));
+        }
+
+        @Override
+        public int formatMax() {
+            return config.holdsFormat() ? format : AddressBook.FORMAT_MAX;
+        }
+
+        @Override
+        public DigestQuery.@Nullable Digests exchangeDigests(DigestQuery.Digests other) {
+            DigestComparison.Sample own = sampleDigests(node, service);
+            return own == null ? null : digests.respond(own, other);
         }
 
         @Override

@@ -83,6 +83,12 @@ public final class NodeLog implements OutageDetector.Listener {
         started = true;
     }
 
+    public void formatRaised(int from, int to, String reason) {
+        info().with("from", from)
+                .with("to", to)
+                .log("format raised, so older versions can no longer read the data: " + reason);
+    }
+
     public void stopping() {
         info().log("stopping");
     }

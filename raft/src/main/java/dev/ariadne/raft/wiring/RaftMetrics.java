@@ -69,6 +69,7 @@ public final class RaftMetrics {
                 ImmutableMap.of("installed", installed.get(), "sent", sent.get(), "taken", taken.get()));
         if (node != null) {
             writeHealth(out, node);
+            writeData(out, node.data());
             writeRole(out, node.status());
             writeLog(out, node);
         }
@@ -104,6 +105,15 @@ public final class RaftMetrics {
                 "Messages between nodes that this node has dropped, by reason.",
                 "kind",
                 node.dropped());
+    }
+
+    private static void writeData(MetricsText out, DataStatus data) {
+        out.gauge("ariadne_format", "Format of the node's log and snapshots.", data.format());
+        out.gauge("ariadne_format_held", "1 if the node keeps the format from rising.", data.formatHeld() ? 1 : 0);
+        out.gauge(
+                "ariadne_raft_differing_members",
+                "Members whose data differs from this node's.",
+                data.differing().size());
     }
 
     private static void writeRole(MetricsText out, Status status) {

@@ -33,6 +33,7 @@ public record RaftSample(
         boolean commitStalled,
         long leaderCommit,
         DiskSpace space,
+        DataStatus data,
         Map<BackgroundJob, Long> abandoned,
         Map<String, Long> dropped) {
 
@@ -64,6 +65,7 @@ public record RaftSample(
                 node.isCommitStalled(),
                 node.leaderCommit(),
                 host.diskSpace(),
+                host.dataStatus(),
                 abandoned,
                 dropped);
     }
@@ -102,6 +104,7 @@ public record RaftSample(
                 commitStalled,
                 leaderCommit,
                 space,
+                data,
                 abandoned,
                 dropped);
     }

@@ -17,9 +17,12 @@ public interface Remedies {
     /** Returns the instructions for a member whose disk must not be used again. */
     String outdatedDisk();
 
-    /** Returns the instructions for a directory that records none of the configured addresses. */
+    /** Returns the instructions for a directory that records none of the configured addresses, if none of its members responds. */
     String foreignDisk();
 
     /** Returns the instructions for a member that does not listen at its recorded address. */
     String changedAddress();
+
+    /** Returns the instructions for finding out why a node's data differs from the majority's. */
+    String divergence();
 }

@@ -1,23 +1,13 @@
 package dev.ariadne.raft.wiring;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.Roster;
 import dev.ariadne.raft.membership.AddressBook;
 import dev.ariadne.raft.membership.Contact;
-import dev.ariadne.raft.storage.Directories;
 import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.raft.storage.Identity;
-import dev.ariadne.raft.storage.PrivateFiles;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +15,13 @@ import org.jspecify.annotations.Nullable;
  * restarted with the arguments of its first start. The other founders in its list would report the loss, but a cluster
  * that grew from one node has none. Such a founder learns of its cluster only when a later member connects to it.
  *
- * <p>The node then stops. A file in its directory keeps it from serving after a restart, even if no member can reach it
+ * <p>The node then stops. A {@link StopMarker} keeps it from serving after a restart, even if no member can reach it
  * at that time.
  */
 final class RivalCluster {
     /** How long a sole founder listens before it creates a cluster. Members try to connect at least once per second. */
     static final Duration LISTENING_TIME = Duration.ofMillis(1_200);
 
-    private static final String FILE = ".rival-cluster";
     private static final int ANSWER_MILLIS_MAX = 2_000;
 
     private final HostConfig config;
@@ -41,20 +30,6 @@ final class RivalCluster {
     RivalCluster(HostConfig config, Identity self) {
         this.config = config;
         this.self = self;
-    }
-
-    /** @throws IOException if this node has found earlier that its directory holds a second cluster */
-    static void requireNotFound(Path directory) throws IOException {
-        Path file = directory.resolve(FILE);
-        if (Files.exists(file)) {
-            throw new IOException(directory + " must not be used, because " + file + " reports: "
-                    + new String(Files.readAllBytes(file), UTF_8).strip());
-        }
-    }
-
-    /** Deletes the finding about an earlier log from a directory that is about to be formatted. */
-    static void forget(Path directory) throws IOException {
-        Files.deleteIfExists(directory.resolve(FILE));
     }
 
     /**
@@ -99,15 +74,13 @@ final class RivalCluster {
     }
 
     private String record(Identity peer, Address address) {
-        Path file = config.data().resolve(FILE);
+
         String reason = "node " + peer.nodeId() + " at " + address + " belongs to a cluster in which node "
                 + config.id() + " has another disk, so " + config.data()
                 + " holds a second cluster, whose writes the first one lacks. Move the directory away. "
-                + config.remedies().lostDisk() + ". To keep the second cluster instead, stop the first one and delete "
-                + file;
+                + config.remedies().lostDisk();
         try {
-            PrivateFiles.write(file, UTF_8.encode(reason + "\n"), CREATE, WRITE, SYNC);
-            Directories.sync(Objects.requireNonNull(file.getParent()));
+            StopMarker.RIVAL_CLUSTER.write(config.data(), reason);
             return reason;
         } catch (IOException e) {
             return reason + " (" + FileErrors.line(e) + ")";

@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.replica;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.raft.core.ReadOption;
@@ -14,6 +15,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /** Checks that a degraded replica does not look healthy, either to its operator or to its leader. */
 class ReplicaSignalsTest {
@@ -30,6 +32,40 @@ class ReplicaSignalsTest {
         assertThat(leader.log.text()).contains("this leader cannot commit");
         sim.runFor(ofSeconds(3));
         leader.get(Replica::ready);
+    }
+
+    @SimTest(seeds = 1)
+    void leader_with_another_digest_fails_and_does_not_restart(Sim sim) {
+        List<ReplicaMachine> nodes = Stream.of(1, 2, 3)
+                .map(id -> new ReplicaMachine(sim, id).start(3, builder -> builder.digest(Tally::count)))
+                .toList();
+        nodes.forEach(ReplicaMachine::count);
+        ReplicaMachine leader = nodes.get(nodes.get(0).leader() - 1);
+        leader.get(node -> node.read(state -> state.apply(Tally.ONE))); // the mistake: a query changes the state
+        leader.add();
+
+        assertThatThrownBy(() -> leader.get(Replica::stopped)).hasMessageContaining("differs from the majority");
+        ReplicaMachine follower = nodes.get(leader.id % 3);
+        assertThat(follower.status().differingMembers()).containsExactly(leader.id);
+        assertThat(follower.count()).isOne();
+        assertThatThrownBy(() -> leader.start(3, builder -> builder)).hasMessageContaining("must not be used");
+    }
+
+    @SimTest(seeds = 1)
+    void held_format_rejects_execute_until_it_is_released(Sim sim) {
+        ReplicaMachine sole = new ReplicaMachine(sim, 1).start(1, Replica.Builder::holdFormat);
+        sole.add();
+        sim.runFor(ofSeconds(1));
+        assertThat(sole.rejects(Reason.UPGRADE_REQUIRED, node -> node.execute(Tally.ONE)))
+                .hasMessageContaining("this node holds format 0");
+        assertThat(sole.status().format()).isZero();
+
+        for (int restart = 0; restart < 2; restart++) {
+            sole.close();
+            sole.start(1, builder -> builder).get(node -> node.execute(Tally.ONE));
+        }
+        assertThat(sole.status().format()).isEqualTo(2);
+        assertThat(sole.log.text()).containsOnlyOnce("format raised").contains("execute was called");
     }
 
     @SimTest(seeds = 1)

@@ -148,6 +148,13 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
     private boolean noHandover;
 
     @Option(
+            names = "--hold-format",
+            description =
+                    "Keep the stored format from rising, so that you can return to the previous version. Set it on all"
+                            + " nodes during an upgrade.")
+    private boolean holdFormat;
+
+    @Option(
             names = "--config",
             description = "Configuration file with one 'name = value' per line. Each name is the name of an option of"
                     + " this command. Default: the file that ARIADNE_CONFIG names.")
@@ -246,7 +253,8 @@ public class NodeCommand extends BaseCommand implements Callable<Integer> {
                         quotaBytes()),
                 security.read(),
                 limits.read(),
-                poll.nanos());
+                poll.nanos(),
+                holdFormat);
     }
 
     private long quotaBytes() {

@@ -48,8 +48,9 @@ final class ConditionalUpdates {
                         ? OutcomeResponses.execute(
                                 backend, new InSession(command.session(), command.sequence(), guarded))
                         : ApiResponse.unavailable(
-                                        "this attempt had no effect: in a session, this condition needs the current"
-                                                + " version on all members; start or upgrade them, or use If-Match with exactly one revision")
+                                        "this attempt had no effect: in a session, this condition needs format "
+                                                + IfRevisionIn.FORMAT
+                                                + "; run the current version without --hold-format on all members, or use If-Match with exactly one revision")
                                 .atOnce());
     }
 

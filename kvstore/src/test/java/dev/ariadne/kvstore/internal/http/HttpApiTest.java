@@ -44,6 +44,7 @@ import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.BackgroundJob;
+import dev.ariadne.raft.wiring.DataStatus;
 import dev.ariadne.raft.wiring.DiskSpace;
 import dev.ariadne.raft.wiring.RaftSample;
 import java.util.List;
@@ -536,6 +537,7 @@ class HttpApiTest implements EmptyBackend {
                 false,
                 commit,
                 new DiskSpace(1, 2),
+                new DataStatus(0, false, List.of()),
                 Map.of(BackgroundJob.SNAPSHOT, 3L),
                 Map.of("stale", 4L));
     }

@@ -1,0 +1,121 @@
+package dev.ariadne.raft.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.raft.host.DigestQuery.Digests;
+import dev.ariadne.raft.log.EntryId;
+import dev.ariadne.raft.log.Snapshot;
+import dev.ariadne.raft.membership.AddressBook;
+import dev.ariadne.raft.membership.Configuration;
+import dev.ariadne.raft.membership.Contact;
+import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.raft.node.DigestHistory;
+import dev.ariadne.raft.storage.Identity;
+import dev.ariadne.raft.wiring.DigestComparison.Sample;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Node 1 compares itself with its peers. A letter stands for a node's data, and a dash for an unreachable node. */
+class DigestComparisonTest {
+    private final List<String> warnings = new ArrayList<>();
+    private final Map<Integer, Digests> peers = new TreeMap<>();
+    private int queries;
+    private final DigestComparison comparison = new DigestComparison(
+            (peer, own) -> {
+                queries++;
+                return Optional.ofNullable(peers.get(peer.port())).orElseThrow(IOException::new);
+            },
+            warnings::add);
+
+    @ParameterizedTest
+    @CsvSource({
+        "aaa, 123, 0, false", "abb, 123, 2, true", "aab, 123, 1, false", "abc, 123, 2, false", "ab-, 123, 1, false",
+        "ab, 12, 1, false", "ab, 2, 1, false", "abb, 23, 2, true", "abb, 12, 2, false", "aabb, 1234, 2, false",
+        "abb--, 12345, 2, false", "aabbb, 12345, 3, true"
+    })
+    void node_stops_only_if_a_majority_of_voters_agrees_on_other_data(
+            String data, String voters, int differing, boolean stops) {
+        for (int id = 2; id <= data.length(); id++) {
+            if (data.charAt(id - 1) != '-') {
+                peers.put(id, digests(id, data.charAt(id - 1), 1_000 + 37 * (id - 3)));
+            }
+        }
+        for (int round = 0; round < 2; round++) {
+            assertThat(comparison.compareWithAll(sample(data.length(), voters)) != null)
+                    .isEqualTo(stops);
+            assertThat(comparison.differing()).hasSize(differing);
+            assertThat(warnings).hasSize(differing);
+        }
+    }
+
+    @Test
+    void idle_node_does_not_repeat_a_successful_comparison() {
+        peers.put(2, digests(2, 'a', 1_000));
+        comparison.compareWithAll(sample(2, "12"));
+        comparison.compareWithAll(sample(2, "12"));
+        assertThat(queries).isOne();
+    }
+
+    @Test
+    void nodes_of_other_clusters_at_the_addresses_of_members_are_ignored() {
+        peers.put(
+                2,
+                new Digests(
+                        new Identity(8, NodeId.of(2), 2), digests(2, 'b', 1_000).byIndex()));
+        peers.put(
+                3,
+                new Digests(
+                        new Identity(7, NodeId.of(3), 99),
+                        digests(3, 'b', 1_000).byIndex()));
+        assertThat(comparison.compareWithAll(sample(3, "123"))).isNull();
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void difference_lasts_until_the_member_agrees_or_is_removed() {
+        Sample own = sample(3, "123");
+        comparison.compare(own, digests(2, 'b', 1_000));
+        comparison.compare(own, digests(3, 'c', 1_000));
+        comparison.compare(own, digests(2, 'a', 600));
+        assertThat(comparison.differing()).hasSize(2);
+
+        comparison.compare(own, digests(2, 'a', 1_000));
+        assertThat(comparison.differing()).containsExactly(NodeId.of(3));
+        comparison.compareWithAll(sample(2, "12"));
+        assertThat(comparison.differing()).isEmpty();
+    }
+
+    @Test
+    void restored_snapshot_replaces_the_earlier_digests() {
+        DigestHistory history = new DigestHistory();
+        history.applied(4, 1);
+        history.restored(7, 2);
+        assertThat(history.byIndex()).isEqualTo(Map.of(7L, 2L));
+    }
+
+    private static Digests digests(int id, char data, long applied) {
+        DigestHistory history = new DigestHistory();
+        LongStream.rangeClosed(1, applied).forEach(index -> history.applied(index, index * data));
+        return new Digests(new Identity(7, NodeId.of(id), id), history.byIndex());
+    }
+
+    private static Sample sample(int members, String voters) {
+        AddressBook book = AddressBook.EMPTY;
+        List<NodeId> voting = new ArrayList<>();
+        List<NodeId> learners = new ArrayList<>();
+        for (int id = 1; id <= members; id++) {
+            book = book.with(NodeId.of(id), new Contact("node:" + id, id));
+            (voters.contains(Integer.toString(id)) ? voting : learners).add(NodeId.of(id));
+        }
+        Configuration configuration = new Configuration(voting, List.of(), learners, List.of(), false);
+        return new Sample(digests(1, 'a', 1_000), new Snapshot(new EntryId(1, 1_000), configuration, book));
+    }
+}
