@@ -384,7 +384,12 @@ paths:
         default: {$ref: '#/components/responses/Error'}
   /v1/rpc:
     post:
-      summary: Execute one request of the Java client, in the binary encoding of the store. The node does not forward it to the leader.
+      summary: Execute one request of the Java client, in the binary encoding of the store.
+      description: >-
+        Without the header Rpc-Options, the node does not forward the request, and waits at most 3 s for its result.
+        With "Rpc-Options: wait=5000, forward=3", it waits for 5000 ms (at most 30000) unless the leader changes, and forwards
+        the request if node 3 is the leader. The option forward can be repeated. If that option is present, the node also forwards
+        a read that it cannot confirm in time.
       requestBody:
         required: true
         content:
@@ -400,7 +405,8 @@ paths:
         default: {$ref: '#/components/responses/Error'}
   /v1/batch:
     post:
-      summary: Execute up to 256 updates and gets of the Java client, in the binary encoding of the store. The node does not forward them.
+      summary: Execute up to 256 updates and gets of the Java client, in the binary encoding of the store.
+      description: The header Rpc-Options applies to each request, as for /v1/rpc.
       requestBody:
         required: true
         content:
@@ -422,7 +428,7 @@ paths:
         "503": {description: The node is unhealthy. The body gives the reason in one line.}
   /ready:
     get:
-      summary: Readiness check. The node is ready if it is healthy, has free disk space, knows a leader and has applied the entries that the leader had recently committed.
+      summary: Readiness check. The node is ready if it is healthy, has free disk space, can forward requests to a leader and has applied the entries that the leader had recently committed.
       responses:
         "200": {description: The node is ready.}
         "503": {description: The node is not ready. The body gives the reason in one line.}

@@ -14,6 +14,7 @@ import dev.ariadne.kvstore.command.Operation;
 import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.membership.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -35,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * <p>All times are monotonic nanoseconds and must never decrease.
  */
 public final class KvClient {
+    /** With forwarding, the timeout of an attempt doubles at most this often, which bounds the delay after an outage. */
+    private static final int DOUBLINGS_MAX = 2;
+
     private final ClientConfig config;
     private final long id;
     private final RandomGenerator random;
@@ -60,6 +64,11 @@ public final class KvClient {
     private @Nullable Call call;
 
     private boolean renewsSessions;
+
+    /** See {@link #useForwarding}. */
+    private boolean forwards;
+
+    private final UnreachableNodes unreachable = new UnreachableNodes();
 
     /** The argument of the latest call of {@link #onNewLeader}. */
     private @Nullable NodeId announced;
@@ -104,6 +113,12 @@ public final class KvClient {
          */
         boolean followedHint;
 
+        /** Whether the last attempt went to the announced leader, and no other announcement has arrived since. */
+        boolean isAtAnnouncedLeader;
+
+        /** The number of attempts that got no reply in time. */
+        int timeouts;
+
         KvReply.@Nullable Reason lastRefusal;
 
         Call(Operation operation, boolean isAnywhere, NodeId target, long deadline) {
@@ -136,6 +151,39 @@ public final class KvClient {
         renewsSessions = true;
     }
 
+    /**
+     * Adapts the client to a transport that passes {@link #forwardTo} to the server, and that delivers replies until the
+     * {@link #deadline}. The client then reaches the leader through any node. It also repeats a request less often while
+     * earlier attempts may still succeed, because the copies would take the capacity of a slow disk or link.
+     */
+    @Internal
+    public void useForwarding() {
+        forwards = true;
+    }
+
+    /**
+     * Returns the leaders to which the receiver of the latest attempt should forward it, because the client could not follow a
+     * hint. They include the receiver's presumed ID, since an outdated address may belong to another node.
+     */
+    @Internal
+    public List<NodeId> forwardTo(long now) {
+        List<NodeId> others = unreachable.at(now);
+        if (call == null || others.contains(call.target)) {
+            return others;
+        } else if (others.isEmpty()) {
+            return List.of(call.target);
+        }
+        List<NodeId> all = new ArrayList<>(others);
+        all.add(call.target);
+        return all;
+    }
+
+    /** Returns the time at which the current operation times out, or {@code Long.MAX_VALUE} if the client is idle. */
+    @Internal
+    public long deadline() {
+        return call == null ? Long.MAX_VALUE : call.deadline;
+    }
+
     public boolean isIdle() {
         return call == null;
     }
@@ -166,6 +214,9 @@ public final class KvClient {
         checkState(call == null, "another operation is in progress");
         boolean isAnywhere =
                 operation instanceof KvOperation.Read read && (config.readsAnywhere() || !read.isLinearizable());
+        if (forwards && announced != null && nodes.contains(announced)) {
+            leader = announced;
+        }
         Call started =
                 new Call(operation, isAnywhere, isAnywhere ? anyNode() : leader, now + nanosMax + patience(operation));
         call = started;
@@ -184,6 +235,7 @@ public final class KvClient {
         }
         boolean isLast = call.inFlight && answered == attempt;
         if (reply instanceof KvReply.Done done) {
+            unreachable.remove(from);
             turnTo(call, from);
             return onResult(call, now, done.result());
         } else if (reply instanceof KvReply.Refused refused) {
@@ -217,6 +269,9 @@ public final class KvClient {
     @Internal
     public Optional<Action> onNewLeader(long now, @Nullable NodeId elected) {
         announced = elected;
+        if (call != null) {
+            call.isAtAnnouncedLeader = false;
+        }
         if (elected == null || !nodes.contains(elected) || (call != null && call.operation instanceof Administration)) {
             return Optional.empty();
         }
@@ -233,8 +288,13 @@ public final class KvClient {
         if (call == null || now < nextWake()) {
             return Optional.empty();
         } else if (now >= call.deadline) {
-            return giveUp(call);
+            // Operations that are shorter than an attempt must not all wait for the same silent node.
+            return forwards && call.inFlight ? elsewhereLater(call, call.deadline) : giveUp(call);
+        } else if (call.inFlight && forwards && call.isAtAnnouncedLeader) {
+            call.alarm = now + config.attemptNanos();
+            return Optional.empty();
         } else if (call.inFlight) {
+            call.timeouts++;
             return elsewhereLater(call, now);
         } else {
             call.followedHint = false;
@@ -265,6 +325,16 @@ public final class KvClient {
     }
 
     private Optional<Action> onRefusal(Call call, long now, @Nullable NodeId hint) {
+        if (forwards && hint != null && now < call.deadline) {
+            unreachable.remove(call.target);
+            if (!nodes.contains(hint) && unreachable.add(now, hint)) {
+                return send(call, now); // this attempt permits forwarding
+            } else if (call.lastRefusal != KvReply.Reason.NOT_LEADER
+                    && unreachable.at(now).contains(hint)) {
+                turnAstray(call);
+                return later(call, now); // the refusal comes from the leader, so the route works
+            }
+        }
         if (hint == null || !nodes.contains(hint)) {
             return elsewhereLater(call, now);
         }
@@ -322,7 +392,9 @@ public final class KvClient {
         attempt++;
         call.unrefused.add(attempt);
         call.inFlight = true;
-        call.alarm = now + config.attemptNanos() + patience(call.body);
+        call.isAtAnnouncedLeader = call.target.equals(announced);
+        int doublings = forwards ? Math.min(call.timeouts / nodes.size(), DOUBLINGS_MAX) : 0;
+        call.alarm = now + (config.attemptNanos() << doublings) + patience(call.body);
         return Optional.of(new Send(call.target, new KvRequest(new RequestId(id, attempt), call.body)));
     }
 
@@ -332,6 +404,7 @@ public final class KvClient {
     }
 
     private Optional<Action> elsewhereLater(Call call, long now) {
+        unreachable.add(now, call.target);
         int next = nodes.indexOf(call.target) + 1;
         turnTo(call, nodes.get(next % nodes.size()));
         turnAstray(call);

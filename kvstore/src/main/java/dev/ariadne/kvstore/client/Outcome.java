@@ -2,10 +2,20 @@ package dev.ariadne.kvstore.client;
 
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Result;
+import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of an operation, as far as the client can determine it. */
 public sealed interface Outcome {
+    /**
+     * Returns the errors of the network, of TLS or of HTTP that a failed operation has met. The exception's message names each
+     * affected server. The cause does not affect the equality of outcomes.
+     */
+    default Optional<IOException> cause() {
+        return OutcomeCauses.of(this);
+    }
+
     /** The operation took effect exactly once, between its start and its end. */
     record Done(Result result) implements Outcome {}
 
@@ -16,8 +26,13 @@ public sealed interface Outcome {
      * @param last the reason for the last refusal, or null if no server refused a request
      */
     record Refused(KvReply.@Nullable Reason last) implements Outcome {
-        /** Returns a one-line explanation for users. */
+        /** Returns a one-line explanation for users, which includes the {@link #cause}. */
         public String message() {
+            return reason()
+                    + cause().map(error -> " (" + error.getMessage() + ")").orElse("");
+        }
+
+        private String reason() {
             if (last == null) {
                 return "no node responded in time";
             }

@@ -69,10 +69,7 @@ public final class BackupCall {
         try {
             response = http.send(request, TimedBody.unlessSilentFor(SILENCE_MAX, BodyHandlers.ofInputStream()));
         } catch (IOException e) {
-            throw new IOException(
-                    "cannot reach a node at " + node + ": "
-                            + (e.getMessage() == null ? "connection refused" : e.getMessage()),
-                    e);
+            throw new IOException("cannot reach a node at " + node + ": " + HttpCalls.describe(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the backup download was interrupted", e);

@@ -1,13 +1,13 @@
 package dev.ariadne.kvstore.host;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
 import dev.ariadne.kvstore.command.KvCodec;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.internal.http.Batch;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * A transport that combines concurrent updates and gets into batched HTTP requests. A call is sent immediately unless
@@ -38,26 +37,31 @@ public final class BatchingCalls implements Calls, AsyncCalls {
     /** The maximum total size of the requests in a batch. A larger request is sent on its own. */
     private static final int BYTES_MAX = 64 << 10;
 
+    /** After this time, a batch no longer counts as in flight, so that a dead connection does not block its server's queue. */
+    private static final long SLOT_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
     /** Sends a batch at most once. */
     interface BatchSender {
         /** Returns one reply per request, in request order. It throws the same exceptions as {@link Calls#call}. */
-        List<KvReply> carry(NodeId to, List<KvRequest> requests, Bytes batch, long nanosMax);
+        List<KvReply> carry(List<Attempt> attempts, Bytes batch);
     }
 
-    private record Call(KvRequest request, Bytes form, long nanosMax, CompletableFuture<KvReply> reply) {}
+    private record Call(Attempt attempt, Bytes form, long queuedAt, CompletableFuture<KvReply> reply) {}
 
-    private final AsyncCalls alone;
+    private final Function<Attempt, CompletableFuture<KvReply>> alone;
     private final BatchSender carrier;
     private final Executor senders;
+    private final CallbackExecutor callbacks;
     private final Map<NodeId, ServerQueue> lanes = new ConcurrentHashMap<>();
 
     /** Creates a transport to the same servers as {@code http}. The servers must support {@code POST /v1/batch}. */
     public BatchingCalls(HttpCalls http) {
-        this(http, http.carrier(), Executors.newCachedThreadPool(new DefaultThreadFactory("kv-batches", true)));
+        this(http::sendAsync, http.carrier(), CallbackExecutor.daemonThreads("kv-batches"));
     }
 
-    BatchingCalls(AsyncCalls alone, BatchSender carrier, Executor senders) {
+    BatchingCalls(Function<Attempt, CompletableFuture<KvReply>> alone, BatchSender carrier, Executor senders) {
         this.senders = senders;
+        callbacks = new CallbackExecutor(senders);
         this.alone = alone;
         this.carrier = carrier;
     }
@@ -73,19 +77,32 @@ public final class BatchingCalls implements Calls, AsyncCalls {
 
     @Override
     public CompletableFuture<KvReply> callAsync(NodeId to, KvRequest request, long nanosMax) {
+        Attempt attempt = Attempt.direct(to, request, nanosMax);
         Bytes form = KvCodec.encode(request);
-        if (!Batch.takes(request.body()) || form.length() > BYTES_MAX) {
-            return alone.callAsync(to, request, nanosMax);
-        }
+        return isBatched(attempt, form)
+                ? enqueue(attempt, form).completeOnTimeout(attempt.unknown(), nanosMax, TimeUnit.NANOSECONDS)
+                : alone.apply(attempt);
+    }
+
+    /** Sends an attempt for a caller with its own timer. The wait in the queue can delay the reply beyond the attempt's timeout. */
+    CompletableFuture<KvReply> sendAsync(Attempt attempt) {
+        Bytes form = KvCodec.encode(attempt.request());
+        return isBatched(attempt, form) ? enqueue(attempt, form) : alone.apply(attempt);
+    }
+
+    private static boolean isBatched(Attempt attempt, Bytes form) {
+        return Batch.takes(attempt.request().body()) && form.length() <= BYTES_MAX;
+    }
+
+    private CompletableFuture<KvReply> enqueue(Attempt attempt, Bytes form) {
         CompletableFuture<KvReply> reply = new CompletableFuture<>();
-        lanes.computeIfAbsent(to, ServerQueue::new).add(new Call(request, form, nanosMax, reply));
-        return reply.completeOnTimeout(new KvReply.Unknown(request.id()), nanosMax, TimeUnit.NANOSECONDS);
+        lanes.computeIfAbsent(attempt.to(), server -> new ServerQueue())
+                .add(new Call(attempt, form, System.nanoTime(), reply));
+        return reply;
     }
 
     /** The queue of calls to one server. */
     private final class ServerQueue {
-        private final NodeId server;
-
         /** This field and the next two are guarded by {@code this}. */
         private final Queue<Call> waiting = new ArrayDeque<>();
 
@@ -93,10 +110,6 @@ public final class BatchingCalls implements Calls, AsyncCalls {
 
         /** Whether a sender has been scheduled but has not yet taken the waiting calls. */
         private boolean isGathering;
-
-        ServerQueue(NodeId server) {
-            this.server = server;
-        }
 
         synchronized void add(Call call) {
             waiting.add(call);
@@ -114,54 +127,51 @@ public final class BatchingCalls implements Calls, AsyncCalls {
         private void send() {
             List<Call> calls = take();
             sendNext();
-            long nanosMax = calls.stream().mapToLong(Call::nanosMax).max().orElse(0);
-            List<KvRequest> requests = Lists.transform(calls, Call::request);
-            CompletableFuture<List<KvReply>> answer = new CompletableFuture<>();
-            // The timeout frees the slot even if the server stalls in the middle of its response.
-            var unused = answer.completeOnTimeout(HttpCalls.unknown(requests), nanosMax, TimeUnit.NANOSECONDS)
-                    .whenComplete((replies, error) -> ended(calls, replies, error));
+            List<Attempt> attempts = Lists.transform(calls, Call::attempt);
+            long overdueNanos =
+                    attempts.stream().mapToLong(Attempt::overdueNanos).max().orElse(0);
+            CompletableFuture<Boolean> slot = new CompletableFuture<>();
+            var unused = slot.completeOnTimeout(true, Math.min(overdueNanos, SLOT_NANOS_MAX), TimeUnit.NANOSECONDS)
+                    .thenRun(this::freeSlot);
+            List<Runnable> completions = new ArrayList<>(calls.size());
             try {
                 Bytes batch = Batch.join(Lists.transform(calls, Call::form));
-                answer.complete(calls.isEmpty() ? List.of() : carrier.carry(server, requests, batch, nanosMax));
+                List<KvReply> replies = calls.isEmpty() ? List.of() : carrier.carry(attempts, batch);
+                Streams.forEachPair(
+                        calls.stream(),
+                        replies.stream(),
+                        (call, reply) -> completions.add(() -> call.reply.complete(reply)));
             } catch (RuntimeException e) {
-                answer.completeExceptionally(e);
+                calls.forEach(call -> completions.add(() -> call.reply.completeExceptionally(e)));
             }
+            slot.complete(true); // a callback may wait for another call
+            callbacks.runAll(completions);
         }
 
-        /** Takes the next batch from the queue, skipping calls that have timed out. */
+        private synchronized void freeSlot() {
+            underWay--;
+            sendNext();
+        }
+
+        /** Takes the next batch from the queue. An overdue call is refused, because its client has already tried again. */
         private synchronized List<Call> take() {
             isGathering = false;
             List<Call> calls = new ArrayList<>();
+            long now = System.nanoTime();
             int room = BYTES_MAX;
             while (calls.size() < Batch.SIZE_MAX
                     && !waiting.isEmpty()
                     && waiting.element().form.length() <= room) {
                 Call call = waiting.remove();
-                if (!call.reply.isDone()) {
+                if (now - call.queuedAt >= call.attempt.overdueNanos()) {
+                    callbacks.execute(() -> call.reply.complete(call.attempt.refused(KvReply.Reason.BUSY)));
+                } else if (!call.reply.isDone()) {
                     calls.add(call);
                     room -= call.form.length();
                 }
             }
 
             return calls;
-        }
-
-        /**
-         * Frees the slot before completing the futures, because their callbacks may be slow or may wait for another
-         * call.
-         */
-        private void ended(List<Call> calls, List<KvReply> replies, @Nullable Throwable error) {
-            synchronized (this) {
-                underWay--;
-            }
-            sendNext();
-            for (int i = 0; i < calls.size(); i++) {
-                if (error == null) {
-                    calls.get(i).reply.complete(replies.get(i));
-                } else {
-                    calls.get(i).reply.completeExceptionally(error);
-                }
-            }
         }
     }
 }

@@ -30,21 +30,34 @@ final class ConnectionPool {
         client = builder.build();
     }
 
-    /** Sends a request, whose timeout applies to the whole response. */
-    HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
+    /**
+     * Sends a request, whose timeout applies to the whole response.
+     *
+     * @param overdueNanos the time after which the connection counts as failed, although the request keeps waiting
+     */
+    HttpResponse<byte[]> send(HttpRequest request, long overdueNanos) throws IOException, InterruptedException {
+        CompletableFuture<Boolean> hasResponse = watch(request, overdueNanos);
         try {
             HttpResponse<byte[]> response = client.send(request, body(request));
-            ended(request, true);
+            hasResponse.complete(true);
             return response;
-        } catch (IOException e) {
-            ended(request, false);
-            throw e;
+        } finally {
+            hasResponse.complete(false);
         }
     }
 
-    CompletableFuture<HttpResponse<byte[]>> sendAsync(HttpRequest request) {
+    CompletableFuture<HttpResponse<byte[]>> sendAsync(HttpRequest request, long overdueNanos) {
+        CompletableFuture<Boolean> hasResponse = watch(request, overdueNanos);
         return client.sendAsync(request, body(request))
-                .whenComplete((response, error) -> ended(request, error == null));
+                .whenComplete((response, error) -> hasResponse.complete(error == null));
+    }
+
+    private CompletableFuture<Boolean> watch(HttpRequest request, long overdueNanos) {
+        CompletableFuture<Boolean> hasResponse = new CompletableFuture<>();
+        var unused = hasResponse
+                .completeOnTimeout(false, overdueNanos, TimeUnit.NANOSECONDS)
+                .thenAccept(inTime -> ended(request, inTime));
+        return hasResponse;
     }
 
     private static HttpResponse.BodyHandler<byte[]> body(HttpRequest request) {

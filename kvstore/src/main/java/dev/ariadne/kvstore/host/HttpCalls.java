@@ -1,12 +1,15 @@
 package dev.ariadne.kvstore.host;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.Lists;
 import dev.ariadne.kvstore.command.KvCodec;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.internal.http.Batch;
+import dev.ariadne.kvstore.internal.http.RpcOptions;
 import dev.ariadne.kvstore.internal.http.V1Api;
 import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.host.Address;
@@ -17,14 +20,18 @@ import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +41,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpCalls implements Calls, AsyncCalls {
     private static final List<Integer> DENIALS = List.of(401, 403);
-    private static final int DENIAL_BYTES_MAX = 1_000;
+    private static final int ERROR_BYTES_MAX = 1_000;
     private static final Duration CONNECT_MAX = Duration.ofSeconds(1);
+
+    /** The start of a node's response with status 503. The status is not enough, because a proxy may send it after the node has acted. */
+    private static final String NOT_DONE = "{\"error\":\"not-done\"";
 
     private final Function<NodeId, @Nullable Address> addresses;
     private final Access access;
     private final ConnectionPool http;
+
+    /** Completes the futures. The JDK would use its common pool, where a few waiting callbacks can stop all responses. */
+    private final Executor callbacks = new CallbackExecutor(CallbackExecutor.daemonThreads("kv-replies"));
 
     /**
      * Creates a transport that uses plain HTTP without credentials.
@@ -72,29 +85,58 @@ public final class HttpCalls implements Calls, AsyncCalls {
         return new HttpCalls(new TreeMap<>(servers)::get, access);
     }
 
+    /** Parses a user's addresses, and numbers them from 1. A wrong number costs only a forwarded request. */
+    static Map<NodeId, Address> numbered(Access access, String... addresses) {
+        checkArgument(addresses.length > 0, "a client needs at least one address, such as 127.0.0.1:9121");
+        Map<NodeId, Address> servers = new TreeMap<>();
+        String scheme = access.scheme() + "://";
+        for (String address : addresses) {
+            String rest = address.startsWith(scheme) ? address.substring(scheme.length()) : address;
+            checkArgument(
+                    !rest.contains("://"),
+                    "'%s' does not start with %s; an Access with a CA selects https, and any other selects http",
+                    address,
+                    scheme);
+            servers.put(NodeId.of(servers.size() + 1L), Address.parse(rest));
+        }
+        return servers;
+    }
+
     @Override
     public KvReply call(NodeId to, KvRequest request, long nanosMax) {
-        Address address = addresses.apply(to);
-        if (address == null) {
-            return neverSent(request);
-        }
-        try {
-            return reply(address, request, http.send(post(address, request, nanosMax)), null);
-        } catch (IOException e) {
-            return reply(address, request, null, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new KvReply.Unknown(request.id());
-        }
+        return send(Attempt.direct(to, request, nanosMax));
     }
 
     @Override
     public CompletableFuture<KvReply> callAsync(NodeId to, KvRequest request, long nanosMax) {
-        Address address = addresses.apply(to);
-        return address == null
-                ? CompletableFuture.completedFuture(neverSent(request))
-                : http.sendAsync(post(address, request, nanosMax))
-                        .handle((response, error) -> reply(address, request, response, error));
+        return sendAsync(Attempt.direct(to, request, nanosMax));
+    }
+
+    KvReply send(Attempt attempt) {
+        Address address = addresses.apply(attempt.to());
+        if (address == null) {
+            return withoutAddress(attempt);
+        }
+        try {
+            return reply(address, attempt, http.send(post(address, attempt), attempt.overdueNanos()));
+        } catch (IOException e) {
+            return failure(address, attempt, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return attempt.unknown();
+        }
+    }
+
+    CompletableFuture<KvReply> sendAsync(Attempt attempt) {
+        Address address = addresses.apply(attempt.to());
+        if (address == null) {
+            return CompletableFuture.completedFuture(withoutAddress(attempt));
+        }
+        return http.sendAsync(post(address, attempt), attempt.overdueNanos())
+                .handleAsync(
+                        (response, error) ->
+                                error == null ? reply(address, attempt, response) : failure(address, attempt, error),
+                        callbacks);
     }
 
     /**
@@ -105,88 +147,107 @@ public final class HttpCalls implements Calls, AsyncCalls {
     BatchingCalls.BatchSender carrier() {
         ConnectionPool direct =
                 new ConnectionPool(access.client().connectTimeout(CONNECT_MAX).executor(Runnable::run));
-        return (to, requests, batch, nanosMax) -> {
-            Address address = addresses.apply(to);
+        return (attempts, batch) -> {
+            Attempt combined = Attempt.combine(attempts);
+            Address address = addresses.apply(combined.to());
             if (address == null) {
-                return Lists.transform(requests, HttpCalls::neverSent);
+                return attempts.stream().map(HttpCalls::withoutAddress).toList();
             }
             try {
-                HttpRequest post = post(address, V1Api.BATCH, batch, nanosMax);
-                return replies(address, requests, direct.send(post), null);
-            } catch (IOException e) {
-                return replies(address, requests, null, e);
+                HttpRequest post = post(address, V1Api.BATCH, batch, combined);
+                return replies(address, attempts, direct.send(post, combined.overdueNanos()));
+            } catch (IOException | CodecException e) {
+                return attempts.stream()
+                        .map(attempt -> failure(address, attempt, e))
+                        .toList();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                return unknown(requests);
+                return Lists.transform(attempts, Attempt::unknown);
             }
         };
     }
 
-    static List<KvReply> unknown(List<KvRequest> requests) {
-        return Lists.transform(requests, request -> new KvReply.Unknown(request.id()));
-    }
-
-    private static List<KvReply> replies(
-            Address address,
-            List<KvRequest> requests,
-            @Nullable HttpResponse<byte[]> response,
-            @Nullable Throwable error) {
-        if (response == null || response.statusCode() != 200) {
-            return requests.stream()
-                    .map(request -> reply(address, request, response, error))
+    private static List<KvReply> replies(Address address, List<Attempt> attempts, HttpResponse<byte[]> response)
+            throws CodecException {
+        if (response.statusCode() != 200) {
+            return attempts.stream()
+                    .map(attempt -> reply(address, attempt, response))
                     .toList();
         }
-
-        try {
-            List<KvReply> replies = new ArrayList<>();
-            for (Bytes form : Batch.split(Bytes.wrap(response.body()))) {
-                replies.add(KvCodec.decodeReply(form));
-            }
-            return replies.size() == requests.size() ? replies : unknown(requests);
-        } catch (CodecException e) {
-            return unknown(requests);
+        List<KvReply> replies = new ArrayList<>();
+        for (Bytes form : Batch.split(Bytes.wrap(response.body()))) {
+            replies.add(KvCodec.decodeReply(form));
         }
+        if (replies.size() != attempts.size()) {
+            throw new CodecException("a batch of " + attempts.size() + " requests got " + replies.size() + " replies");
+        }
+        return replies;
     }
 
-    private HttpRequest post(Address address, KvRequest request, long nanosMax) {
-        return post(address, V1Api.RPC, KvCodec.encode(request), nanosMax);
+    private HttpRequest post(Address address, Attempt attempt) {
+        return post(address, V1Api.RPC, KvCodec.encode(attempt.request()), attempt);
     }
 
-    private HttpRequest post(Address address, String path, Bytes body, long nanosMax) {
+    private HttpRequest post(Address address, String path, Bytes body, Attempt attempt) {
         return access.request(address, path)
-                .timeout(Duration.ofNanos(nanosMax))
+                .timeout(Duration.ofNanos(attempt.nanosMax()))
+                .header(RpcOptions.HEADER, attempt.options().toText())
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))
                 .build();
     }
 
-    /** @param response null if the request failed with {@code error} */
-    private static KvReply reply(
-            Address address, KvRequest request, @Nullable HttpResponse<byte[]> response, @Nullable Throwable error) {
-        if (response != null && DENIALS.contains(response.statusCode())) {
-            throw new DeniedException("the server at " + address + " returned " + response.statusCode() + ": "
-                    + firstLine(response.body()));
+    private static KvReply reply(Address address, Attempt attempt, HttpResponse<byte[]> response) {
+        if (response.statusCode() == 200) {
+            try {
+                return KvCodec.decodeReply(Bytes.wrap(response.body()));
+            } catch (CodecException e) {
+                return failure(address, attempt, e);
+            }
         }
-        Throwable cause = error instanceof CompletionException wrapped ? wrapped.getCause() : error;
+        String line = firstLine(response.body());
+        String message = "the server at " + address + " returned " + response.statusCode() + ": " + line;
+        if (DENIALS.contains(response.statusCode())) {
+            throw new DeniedException(message);
+        }
+        attempt.errors().accept(new IOException(message));
+        return line.startsWith(NOT_DONE) ? attempt.refused(KvReply.Reason.BUSY) : attempt.unknown();
+    }
+
+    private static KvReply failure(Address address, Attempt attempt, Throwable error) {
+        Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+        attempt.errors().accept(new IOException(address + ": " + describe(cause), cause));
         if (cause instanceof ConnectException
                 || cause instanceof HttpConnectTimeoutException
                 || cause instanceof SSLHandshakeException) {
-            return neverSent(request);
+            return neverSent(attempt);
         }
-        try {
-            return response != null && response.statusCode() == 200
-                    ? KvCodec.decodeReply(Bytes.wrap(response.body()))
-                    : new KvReply.Unknown(request.id());
-        } catch (CodecException e) {
-            return new KvReply.Unknown(request.id());
+        return attempt.unknown();
+    }
+
+    /** Describes an error of the JDK's client, whose exceptions for failed connections have no message. */
+    static String describe(Throwable error) {
+        if (Throwables.getRootCause(error) instanceof UnresolvedAddressException) {
+            return "the host name is unknown";
+        } else if (error instanceof SSLException) {
+            return "TLS failed: " + error.getMessage();
+        } else if (error instanceof CodecException) {
+            return "the response is not a reply of the store: " + error.getMessage();
         }
+        return Objects.requireNonNullElse(
+                error.getMessage(), error instanceof ConnectException ? "connection refused" : error.toString());
     }
 
     private static String firstLine(byte[] body) {
-        String text = new String(body, 0, Math.min(body.length, DENIAL_BYTES_MAX), UTF_8);
+        String text = new String(body, 0, Math.min(body.length, ERROR_BYTES_MAX), UTF_8);
         return text.lines().findFirst().orElse("(empty body)");
     }
 
-    private static KvReply neverSent(KvRequest request) {
-        return new KvReply.Refused(request.id(), KvReply.Reason.STOPPED, null);
+    private static KvReply withoutAddress(Attempt attempt) {
+        attempt.errors().accept(new IOException("the address of node " + attempt.to() + " is unknown"));
+        return neverSent(attempt);
+    }
+
+    private static KvReply neverSent(Attempt attempt) {
+        return attempt.refused(KvReply.Reason.STOPPED);
     }
 }

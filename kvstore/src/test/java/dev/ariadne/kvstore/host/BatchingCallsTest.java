@@ -39,15 +39,15 @@ class BatchingCallsTest {
     private final Queue<Runnable> meanwhile = new ArrayDeque<>();
 
     private final BatchingCalls calls = new BatchingCalls(
-            (to, request, nanosMax) -> {
-                alone.add(request.body());
+            attempt -> {
+                alone.add(attempt.request().body());
                 return new CompletableFuture<>();
             },
-            (to, requests, batch, nanosMax) -> {
-                sizes.add(requests.size());
+            (attempts, batch) -> {
+                sizes.add(attempts.size());
                 Optional.ofNullable(meanwhile.poll()).ifPresent(Runnable::run);
-                return requests.stream()
-                        .map(request -> done(request.id().attempt()))
+                return attempts.stream()
+                        .map(attempt -> done(attempt.request().id().attempt()))
                         .toList();
             },
             senders::add);
@@ -67,6 +67,7 @@ class BatchingCallsTest {
     }
 
     @Test
+    @OnMachine
     void at_most_two_batches_are_in_flight() {
         meanwhile.add(() -> {
             ask(2, GET, LONG);

@@ -130,7 +130,7 @@ class DocumentedBlocksTest {
                     faults.md | ariadne-plan | ShownExamplesTest
                     bugs-found.md | .ci/checks/findings | .ci/checks/findings
                     bugs-found.md | mvn test | MicroRaftStepsTest
-                    http.md | Map<NodeId | RaftexampleTest
+                    http.md | try (AsyncKvClient | RaftexampleTest
                     install.md | git clone | .ci/checks/clone
                     install.md | <dependency> | MainTest
                     install.md | cp -r | .ci/checks/template

@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -49,9 +48,6 @@ class RaftexampleTest {
     private static final long PATIENCE_NANOS = Duration.ofSeconds(30).toNanos();
 
     private static final String JAVA = "```java";
-
-    /** The number of lines of Java that {@code docs/security.md} reuses from {@code docs/http.md}. */
-    private static final int LINES_TAKEN_OVER = 2;
 
     /**
      * One step of a page. It is either a line that begins with {@code $} or {@code #} together with the output below
@@ -89,9 +85,6 @@ class RaftexampleTest {
     @ValueSource(strings = {"raftexample.md", "http.md", "security.md"})
     void every_documented_command_prints_the_documented_output(String page) throws Exception {
         String text = Files.readString(PAGES.resolve(page));
-        if (page.equals("security.md")) {
-            text = text.replace(JAVA, JAVA + "\n" + takenOver());
-        }
         List<Step> steps = steps(withOtherPorts(text));
         assertThat(steps).hasSizeGreaterThan(12);
         for (Step step : steps) {
@@ -141,15 +134,6 @@ class RaftexampleTest {
             }
         }
         return steps;
-    }
-
-    private static String takenOver() throws IOException {
-        String page = Files.readString(PAGES.resolve("http.md"));
-        return page.substring(page.indexOf(JAVA))
-                .lines()
-                .skip(1)
-                .limit(LINES_TAKEN_OVER)
-                .collect(Collectors.joining("\n"));
     }
 
     /**

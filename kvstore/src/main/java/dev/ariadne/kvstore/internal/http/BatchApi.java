@@ -29,10 +29,11 @@ final class BatchApi {
     }
 
     /** @throws IllegalArgumentException if any request in the batch is invalid. No request is executed in that case. */
-    CompletableFuture<ApiResponse> answer(String query, Bytes body) {
+    CompletableFuture<ApiResponse> answer(String query, RpcOptions options, Bytes body) {
         Query.none(query);
-        List<CompletableFuture<KvReply>> replies =
-                requests(body).stream().map(backend::call).toList();
+        List<CompletableFuture<KvReply>> replies = requests(body).stream()
+                .map(request -> backend.call(request, options))
+                .toList();
         return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> ApiResponse.bytes(encode(replies)));
     }

@@ -25,12 +25,13 @@ final class ConditionalUpdates {
         if (conditions.isEmpty()) {
             return OutcomeResponses.execute(backend, update);
         }
+        Deadline deadline = new Deadline(backend);
         Update guarded = conditions.guard(update);
         return supports(backend, guarded)
                 .thenCompose(isSupported -> isSupported
-                        ? backend.execute(guarded).thenApply(outcome -> response(update, outcome))
+                        ? deadline.execute(guarded).thenApply(outcome -> response(update, outcome))
                         : attempt(
-                                backend,
+                                deadline,
                                 conditions,
                                 new IfRevision(conditions.permitted().get(0), update),
                                 ATTEMPTS_MAX));
@@ -42,11 +43,12 @@ final class ConditionalUpdates {
         if (conditions.isEmpty()) {
             return OutcomeResponses.execute(backend, command);
         }
+        Deadline deadline = new Deadline(backend);
         Update guarded = conditions.guard(command.update());
         return supports(backend, guarded)
                 .thenCompose(isSupported -> isSupported
                         ? OutcomeResponses.execute(
-                                backend, new InSession(command.session(), command.sequence(), guarded))
+                                deadline, new InSession(command.session(), command.sequence(), guarded))
                         : ApiResponse.unavailable(
                                         "this attempt had no effect: in a session, this condition needs format "
                                                 + IfRevisionIn.FORMAT
@@ -67,16 +69,16 @@ final class ConditionalUpdates {
     }
 
     private static CompletableFuture<ApiResponse> attempt(
-            HttpApi.Backend backend, TagConditions conditions, IfRevision update, int attemptsLeft) {
+            Deadline deadline, TagConditions conditions, IfRevision update, int attemptsLeft) {
         if (attemptsLeft == 0) {
             return ApiResponse.unavailable("nothing was done: other clients keep changing the key")
                     .atOnce();
         }
-        return backend.execute(update).thenCompose(outcome -> {
+        return deadline.execute(update).thenCompose(outcome -> {
             if (outcome instanceof Outcome.Done done
                     && done.result() instanceof Result.RevisionDiffers differs
                     && conditions.holdFor(differs.actual())) {
-                return attempt(backend, conditions, new IfRevision(differs.actual(), update.then()), attemptsLeft - 1);
+                return attempt(deadline, conditions, new IfRevision(differs.actual(), update.then()), attemptsLeft - 1);
             }
             return response(update.then(), outcome).atOnce();
         });

@@ -45,11 +45,21 @@ public final class HttpApi {
         /** Executes an operation at most once, forwarding it to the leader if necessary. */
         CompletableFuture<Outcome> execute(Operation operation);
 
+        /** Like {@link #execute(Operation)}, for a request that has already spent a part of its time. */
+        default CompletableFuture<Outcome> execute(Operation operation, long spentNanos) {
+            return execute(operation);
+        }
+
         /** Executes a read or a watch on this node, without forwarding it. */
         CompletableFuture<Outcome> readHere(Read read);
 
         /** Submits a request to this node, without forwarding it. */
         CompletableFuture<KvReply> call(KvRequest request);
+
+        /** Submits a request to this node, which forwards it to the leader if the options permit that. */
+        default CompletableFuture<KvReply> call(KvRequest request, RpcOptions options) {
+            return call(request);
+        }
 
         /**
          * Like {@link #call(KvRequest)}, but ends a watch early if the client disconnects.
@@ -71,19 +81,13 @@ public final class HttpApi {
         /** Returns the node's state for metrics and health checks, or empty if the node does not respond. */
         CompletableFuture<Optional<NodeSample>> sample();
 
-        /**
-         * Returns a one-line reason if the leader is reachable but the TLS handshake with it fails, and empty
-         * otherwise.
-         */
+        /** Returns a one-line reason if this node cannot forward requests to the leader, and empty otherwise. */
         CompletableFuture<Optional<String>> distrust(NodeId leader);
 
         /** Returns the node's Raft status, or empty if the node does not respond. */
         CompletableFuture<Optional<JsonObject>> status();
 
-        /**
-         * Returns a snapshot that includes every write acknowledged before this call. The result is empty if the node
-         * cannot confirm the commit index or is serving too many downloads.
-         */
+        /** Returns a snapshot of the applied state, or empty if the node does not respond or is serving too many downloads. */
         CompletableFuture<Optional<Download>> snapshot();
 
         /** Returns the node's view of the membership, or empty if the node has none or does not respond. */
@@ -113,7 +117,7 @@ public final class HttpApi {
 
     /** Handles a request from a client that never disconnects. */
     CompletableFuture<ApiResponse> answer(String method, String target, Bytes body, AccessLevel right) {
-        return answer(method, target, TagConditions.NONE, body, right, new CompletableFuture<>());
+        return answer(method, target, TagConditions.NONE, RpcOptions.DEFAULT, body, right, new CompletableFuture<>());
     }
 
     /**
@@ -127,6 +131,7 @@ public final class HttpApi {
             String method,
             String target,
             TagConditions conditions,
+            RpcOptions options,
             Bytes body,
             AccessLevel right,
             CompletableFuture<Void> gone) {
@@ -134,7 +139,7 @@ public final class HttpApi {
         long start = System.nanoTime();
         CompletableFuture<ApiResponse> answer;
         try {
-            answer = dispatch(method, path, target, conditions, body, right, gone);
+            answer = dispatch(method, path, target, conditions, options, body, right, gone);
             if (method.equals("GET") && !conditions.isEmpty()) {
                 answer = answer.thenApply(conditions::applyTo);
             }
@@ -171,6 +176,7 @@ public final class HttpApi {
             String path,
             String target,
             TagConditions conditions,
+            RpcOptions options,
             Bytes body,
             AccessLevel right,
             CompletableFuture<Void> gone) {
@@ -184,7 +190,7 @@ public final class HttpApi {
                             413, "a value of " + body.length() + " bytes exceeds " + KvOperation.VALUE_BYTES_MAX)
                     .atOnce();
         } else if (isV1) {
-            return v1.answer(method, path, target.substring(path.length()), conditions, body, right, gone);
+            return v1.answer(method, path, target.substring(path.length()), conditions, options, body, right, gone);
         } else if (OperationsApi.has(path)) {
             return operations.answer(method, path);
         } else {

@@ -243,7 +243,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         try {
             String method = isForHead(request) ? "GET" : request.method();
             return shared.api.answer(
-                    method, request.target(), request.conditions(), request.body(), request.right(), gone);
+                    method,
+                    request.target(),
+                    request.conditions(),
+                    request.options(),
+                    request.body(),
+                    request.right(),
+                    gone);
         } catch (RuntimeException bug) {
             return CompletableFuture.failedFuture(bug);
         }

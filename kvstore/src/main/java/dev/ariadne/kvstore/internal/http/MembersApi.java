@@ -10,7 +10,6 @@ import dev.ariadne.kvstore.command.Administration.ChangeMember;
 import dev.ariadne.kvstore.command.Administration.ChangeMembers;
 import dev.ariadne.kvstore.command.Administration.Promote;
 import dev.ariadne.kvstore.command.Administration.TransferLeadership;
-import dev.ariadne.kvstore.command.KvOperation.Get;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.log.Bytes;
@@ -25,6 +24,7 @@ import dev.ariadne.raft.node.MemberChange.Remove;
 import dev.ariadne.raft.node.VoterChanges;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +38,6 @@ final class MembersApi {
 
     /** An entity tag has at most 18 digits, like a revision. */
     private static final long TAG_MAX = 999_999_999_999_999_999L;
-
-    private static final int READ_ATTEMPTS = 3;
-    private static final Get ANY_KEY = new Get(Bytes.EMPTY);
 
     private final HttpApi.Backend backend;
 
@@ -68,13 +65,14 @@ final class MembersApi {
      */
     CompletableFuture<ApiResponse> add(NodeId id, Bytes body, boolean toVote, TagConditions conditions) {
         MemberChange addition = new Add(id, new Contact(address(body), 0, toVote));
-        return knowing(now -> change(now, addition, conditions, false));
+        return knowing((now, deadline) -> change(deadline, now, addition, conditions, false));
     }
 
     /** Changes the address of a member. A forced move may end the quorum until the member runs at that address. */
     CompletableFuture<ApiResponse> move(NodeId id, Bytes body, boolean forced, TagConditions conditions) {
         String address = address(body);
-        return knowing(now -> change(now, moveOf(now, id, address, conditions), conditions, forced));
+        return knowing(
+                (now, deadline) -> change(deadline, now, moveOf(now, id, address, conditions), conditions, forced));
     }
 
     /** A conditional move names the contact for which this node has checked the conditions, so that the leader can detect a later change. */
@@ -86,7 +84,8 @@ final class MembersApi {
     /** Adds a node, or moves it if it is a member. */
     CompletableFuture<ApiResponse> addOrMove(NodeId id, Bytes body, boolean toVote, TagConditions conditions) {
         String address = address(body);
-        return knowing(now -> change(
+        return knowing((now, deadline) -> change(
+                deadline,
                 now,
                 isMember(now, id) ? moveOf(now, id, address, conditions) : new Add(id, new Contact(address, 0, toVote)),
                 conditions,
@@ -95,11 +94,12 @@ final class MembersApi {
 
     /** Removes the incarnation that this node sees, so that a delay on the way to the leader cannot affect its replacement. */
     CompletableFuture<ApiResponse> remove(NodeId id, TagConditions conditions) {
-        return knowing(now -> {
+        return knowing((now, deadline) -> {
             Contact contact = now.addresses().get(id);
             long seen = contact == null ? 0 : contact.incarnation();
             boolean mayStillJoin = seen == 0 && conditions.isEmpty();
             return change(
+                    deadline,
                     now,
                     new Remove(id, mayStillJoin ? OptionalLong.empty() : OptionalLong.of(seen)),
                     conditions,
@@ -108,7 +108,7 @@ final class MembersApi {
     }
 
     CompletableFuture<ApiResponse> get(NodeId id) {
-        return knowing(now -> isMember(now, id)
+        return knowing((now, deadline) -> isMember(now, id)
                 ? ApiResponse.json(describe(
                                 id, now.configuration(), now.addresses().get(id)))
                         .with(TagConditions.ETAG, TagConditions.tag(tag(now, id)))
@@ -139,20 +139,20 @@ final class MembersApi {
 
     /** Promotes a learner, if the leader finds that it has caught up. */
     CompletableFuture<ApiResponse> promote(NodeId id) {
-        return knowing(now -> {
+        return knowing((now, deadline) -> {
             if (!isMember(now, id)) {
                 return notMember(id);
             }
             return now.configuration().isVoter(id)
                     ? ApiResponse.NO_CONTENT.atOnce()
-                    : OutcomeResponses.execute(backend, new Promote(id));
+                    : OutcomeResponses.execute(deadline, new Promote(id));
         });
     }
 
     /** Asks the leader to transfer leadership to the given voter. */
     CompletableFuture<ApiResponse> lead(NodeId id) {
-        return knowing(now -> now.configuration().isVoter(id)
-                ? OutcomeResponses.execute(backend, new TransferLeadership(id))
+        return knowing((now, deadline) -> now.configuration().isVoter(id)
+                ? OutcomeResponses.execute(deadline, new TransferLeadership(id))
                 : ApiResponse.line(
                                 409,
                                 "node " + id
@@ -168,26 +168,15 @@ final class MembersApi {
      * Performs a linearizable read first, so that the response is based on an up-to-date membership. If that read
      * fails, the request is rejected. A node that has missed a removal would otherwise treat the addition of that node as an update.
      */
-    private CompletableFuture<ApiResponse> knowing(Function<Membership, CompletableFuture<ApiResponse>> answer) {
-        return catchUp(READ_ATTEMPTS)
+    private CompletableFuture<ApiResponse> knowing(
+            BiFunction<Membership, Deadline, CompletableFuture<ApiResponse>> answer) {
+        Deadline deadline = new Deadline(backend);
+        return deadline.catchUp()
                 .thenCompose(isCurrent -> isCurrent
-                        ? told(answer)
+                        ? told(now -> answer.apply(now, deadline))
                         : ApiResponse.unavailable("nothing was done: this node cannot confirm that it knows the"
                                         + " current membership; try again, or use another node")
                                 .atOnce());
-    }
-
-    /** A local read fails at once during an election, so a forwarded read waits for a leader before the next attempt. */
-    private CompletableFuture<Boolean> catchUp(int attempts) {
-        return backend.readHere(ANY_KEY).thenCompose(local -> {
-            if (local instanceof Outcome.Done || attempts == 1) {
-                return CompletableFuture.completedFuture(local instanceof Outcome.Done);
-            }
-            return backend.execute(ANY_KEY)
-                    .thenCompose(forwarded -> forwarded instanceof Outcome.Done
-                            ? catchUp(attempts - 1)
-                            : CompletableFuture.completedFuture(false));
-        });
     }
 
     /** Responds based on this node's local membership. */
@@ -223,7 +212,7 @@ final class MembersApi {
     }
 
     private CompletableFuture<ApiResponse> change(
-            Membership now, MemberChange request, TagConditions conditions, boolean forced) {
+            Deadline deadline, Membership now, MemberChange request, TagConditions conditions, boolean forced) {
         NodeId id = request.member();
         Objection objection = request.objection(now.configuration(), now.addresses());
         if (objection != null) {
@@ -239,7 +228,7 @@ final class MembersApi {
         VoterChanges.Change change = request.toChange(now.addresses());
         var operation = new ChangeMember(
                 request, forced, new ChangeMembers(change.transition(), change.changes(), change.contacts()));
-        return backend.execute(operation).thenApply(outcome -> {
+        return deadline.execute(operation).thenApply(outcome -> {
             if (request instanceof Move
                     && outcome instanceof Outcome.Done done
                     && done.result() instanceof Result.NoMajority none) {

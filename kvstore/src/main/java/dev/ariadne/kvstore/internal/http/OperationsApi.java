@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <pre>
  * GET /health    200 if the node responds, has not failed, and its disk is not hung; otherwise 503
- * GET /ready     200 if the node is healthy, has free disk space, knows a leader, trusts the leader's certificate,
+ * GET /ready     200 if the node is healthy, has free disk space, knows a leader, can forward requests to it,
  *                and has applied the entries that the leader had recently committed; otherwise 503
  * GET /metrics   Prometheus metrics
  * </pre>

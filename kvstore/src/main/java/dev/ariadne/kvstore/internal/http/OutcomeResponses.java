@@ -22,6 +22,10 @@ final class OutcomeResponses {
         return backend.execute(operation).thenApply(outcome -> of(operation, outcome));
     }
 
+    static CompletableFuture<ApiResponse> execute(Deadline deadline, Operation operation) {
+        return deadline.execute(operation).thenApply(outcome -> of(operation, outcome));
+    }
+
     static ApiResponse of(Operation operation, Outcome outcome) {
         if (outcome instanceof Outcome.Done done) {
             return of(done.result());

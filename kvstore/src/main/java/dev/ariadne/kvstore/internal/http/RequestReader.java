@@ -43,12 +43,13 @@ final class RequestReader {
             String method,
             String target,
             TagConditions conditions,
+            RpcOptions options,
             Bytes body,
             AccessLevel right,
             boolean keepAlive,
             boolean takesChunks) {
         Request withoutBody() {
-            return new Request(method, target, conditions, Bytes.EMPTY, right, keepAlive, takesChunks);
+            return new Request(method, target, conditions, options, Bytes.EMPTY, right, keepAlive, takesChunks);
         }
     }
 
@@ -79,6 +80,7 @@ final class RequestReader {
     private String target = "";
 
     private TagConditions conditions = TagConditions.NONE;
+    private RpcOptions options = RpcOptions.DEFAULT;
 
     /** The access level of the client that sent {@link #head}. */
     private AccessLevel right = AccessLevel.NOTHING;
@@ -184,6 +186,7 @@ final class RequestReader {
         }
         try {
             conditions = TagConditions.of(begun.headers());
+            options = RpcOptions.parse(begun.headers().get(RpcOptions.HEADER));
         } catch (IllegalArgumentException e) {
             return ApiResponse.line(400, String.valueOf(e.getMessage()));
         }
@@ -272,7 +275,14 @@ final class RequestReader {
         boolean keepAlive = !isOld(begun) && HttpUtil.isKeepAlive(begun);
         return new Step(
                 new Request(
-                        begun.method().name(), target, conditions, Bytes.wrap(whole), right, keepAlive, !isOld(begun)),
+                        begun.method().name(),
+                        target,
+                        conditions,
+                        options,
+                        Bytes.wrap(whole),
+                        right,
+                        keepAlive,
+                        !isOld(begun)),
                 null);
     }
 

@@ -135,6 +135,7 @@ class ConditionalRequestTest implements EmptyBackend {
                         method,
                         target,
                         TagConditions.of(headers),
+                        RpcOptions.DEFAULT,
                         Bytes.EMPTY,
                         AccessLevel.ADMINISTER,
                         new CompletableFuture<>())

@@ -1,0 +1,85 @@
+package dev.ariadne.kvstore.host;
+
+import dev.ariadne.kvstore.command.KvReply;
+import dev.ariadne.kvstore.command.KvRequest;
+import dev.ariadne.kvstore.internal.http.RpcOptions;
+import dev.ariadne.raft.membership.NodeId;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes an RPC on this node, or forwards it if its sender cannot reach the leader. Thread-safe.
+ *
+ * <p>A request is forwarded at most once, and only after this node has refused it, so it is never duplicated. The
+ * forwarded request does not permit further forwarding, so it cannot circle among nodes that disagree about the leader.
+ */
+final class RpcForwarder {
+    private final NodeId self;
+    private final Supplier<@Nullable NodeId> leader;
+    private final Function<Attempt, CompletableFuture<KvReply>> transport;
+    private final ScheduledThreadPoolExecutor timer = SessionPool.newTimer();
+
+    /** @param transport reaches this node and the other nodes */
+    RpcForwarder(
+            NodeId self, Supplier<@Nullable NodeId> leader, Function<Attempt, CompletableFuture<KvReply>> transport) {
+        this.self = self;
+        this.leader = leader;
+        this.transport = transport;
+        timer.setRejectedExecutionHandler(new ScheduledThreadPoolExecutor.DiscardPolicy());
+    }
+
+    CompletableFuture<KvReply> call(KvRequest request, RpcOptions options) {
+        CompletableFuture<KvReply> reply = transport
+                .apply(Attempt.direct(self, request, options.waitNanos()))
+                .thenCompose(local -> local instanceof KvReply.Refused refused
+                        ? forward(request, options, refused)
+                        : CompletableFuture.completedFuture(local));
+        limitWait(request, reply, leader.get(), options.waitNanos());
+        return reply;
+    }
+
+    private CompletableFuture<KvReply> forward(KvRequest request, RpcOptions options, KvReply.Refused local) {
+        // A follower that is too far behind for a read gives no hint, so the sender could not follow one.
+        boolean isBehind = local.leader() == null
+                && local.reason() == KvReply.Reason.NOT_LEADER
+                && !options.forwardTo().isEmpty();
+        NodeId to = isBehind ? leader.get() : local.leader();
+        if (to == null
+                || to.equals(self)
+                || local.reason().isFinal()
+                || !(isBehind || options.forwardTo().contains(to))) {
+            return CompletableFuture.completedFuture(local);
+        }
+        long nanos = options.waitNanos();
+        return transport
+                .apply(new Attempt(to, request, nanos, nanos, new RpcOptions(nanos, List.of()), error -> {}))
+                .thenApply(
+                        reply -> reply instanceof KvReply.Refused refused && refused.reason() == KvReply.Reason.STOPPED
+                                ? local // the sender would otherwise conclude that this node has stopped
+                                : reply);
+    }
+
+    /** Ends the wait with an unknown outcome. Beyond the default time, a request waits only while its leader remains. */
+    private void limitWait(KvRequest request, CompletableFuture<KvReply> reply, @Nullable NodeId awaited, long nanos) {
+        long step = Math.min(nanos, RpcOptions.DEFAULT.waitNanos());
+        Runnable check = () -> {
+            if (step < nanos && awaited != null && awaited.equals(leader.get())) {
+                limitWait(request, reply, awaited, nanos - step);
+            } else {
+                reply.complete(new KvReply.Unknown(request.id()));
+            }
+        };
+        Future<?> alarm = timer.schedule(check, step, TimeUnit.NANOSECONDS);
+        var unused = reply.thenRun(() -> alarm.cancel(false));
+    }
+
+    void close() {
+        timer.shutdownNow();
+    }
+}

@@ -1,0 +1,151 @@
+package dev.ariadne.kvstore.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ariadne.kvstore.client.Outcome;
+import dev.ariadne.kvstore.command.Command.OpenSession;
+import dev.ariadne.kvstore.command.KvOperation.Get;
+import dev.ariadne.kvstore.command.KvOperation.Put;
+import dev.ariadne.kvstore.command.KvOperation.Watch;
+import dev.ariadne.kvstore.command.KvReply;
+import dev.ariadne.kvstore.command.KvRequest;
+import dev.ariadne.kvstore.command.Result;
+import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.sim.junit.OnMachine;
+import java.net.ConnectException;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests how the requests of the Java clients reach the leader, and how they end if they cannot. */
+@OnMachine
+class RequestPathTest extends KvNodeFixture {
+    private static final Put PUT = new Put(Bytes.utf8("k"), Bytes.utf8("v"));
+    private static final Outcome BUSY = new Outcome.Refused(KvReply.Reason.BUSY);
+    private static final long SECOND = 1_000_000_000;
+
+    private final AtomicInteger sessions = new AtomicInteger();
+
+    @Test
+    void any_single_address_serves_a_client_but_a_plain_rpc_is_still_redirected() throws Exception {
+        startThree();
+        assertThat(ask(1, "GET", "/v1/snapshot", ""))
+                .as("a backup waits for the election")
+                .startsWith("200");
+        List<KvReply> plain = new ArrayList<>();
+        for (int id : nodes.keySet()) {
+            String url = nodes.get(id).url();
+            assertThat(BlockingKvClient.connect(url).execute(PUT)).isInstanceOf(Outcome.Done.class);
+            try (AsyncKvClient client = AsyncKvClient.connect(url)) {
+                assertThat(client.execute(PUT).join()).isInstanceOf(Outcome.Done.class);
+            }
+            plain.add(HttpCalls.to(servers())
+                    .call(NodeId.of(id), new KvRequest(NodeBackend.NOBODY, new OpenSession()), SECOND));
+        }
+        assertThat(plain).filteredOn(KvReply.Refused.class::isInstance).hasSize(2);
+        assertThat(ask(1, "POST", "/v1/rpc", "", "Rpc-Options", "later=x, wait=soon"))
+                .startsWith("400")
+                .contains("soon");
+    }
+
+    @Test
+    void callbacks_of_one_batch_may_wait_for_each_other() throws Exception {
+        start(config(1, cluster.subList(0, 1)));
+        assertThat(ask(1, "PUT", "/k", "v")).startsWith("204");
+        Phaser all = new Phaser(20);
+        try (AsyncKvClient client = AsyncKvClient.connect(nodes.get(1).url())) {
+            var outcomes = Stream.generate(() -> client.execute(PUT, Duration.ofMillis(500))
+                            .whenComplete((outcome, error) -> all.arriveAndAwaitAdvance()))
+                    .limit(20)
+                    .toList();
+            assertThat(outcomes).map(CompletableFuture::join).hasOnlyElementsOfType(Outcome.Done.class);
+        }
+    }
+
+    @Test
+    void burst_shares_the_sessions_and_only_unsent_operations_time_out() {
+        try (AsyncKvClient client = replyingAfter(300, 4)) {
+            var burst = Stream.generate(() -> client.execute(PUT)).limit(100).toList();
+            long start = System.nanoTime();
+            client.execute(new Watch(Bytes.EMPTY, 0, 1, SECOND)).join();
+            assertThat(System.nanoTime() - start).as("a watch is not queued").isLessThan(SECOND);
+            List<Outcome> outcomes = burst.stream().map(CompletableFuture::join).toList();
+            assertThat(outcomes.subList(0, 52)).hasOnlyElementsOfType(Outcome.Done.class);
+            assertThat(outcomes.subList(52, 100)).containsOnly(BUSY);
+            assertThat(sessions).hasValue(4);
+        }
+    }
+
+    @Test
+    void large_values_run_in_smaller_numbers_and_closing_refuses_the_queue() {
+        AsyncKvClient client = replyingAfter(300, 256);
+        Put large = new Put(PUT.key(), Bytes.wrap(new byte[1 << 20]));
+        var burst = Stream.generate(() -> client.execute(large)).limit(9).toList();
+        client.close();
+        assertThat(sessions).hasValue(8);
+        assertThat(burst.get(8)).isCompletedWithValue(BUSY);
+    }
+
+    @Test
+    void reply_is_accepted_after_its_attempt_is_overdue() {
+        try (AsyncKvClient client = replyingAfter(1_200, 1)) {
+            assertThat(client.execute(PUT).join()).isInstanceOf(Outcome.Done.class);
+        }
+    }
+
+    @Test
+    void callback_of_a_timeout_may_wait_for_another_timeout() throws Exception {
+        try (AsyncKvClient client = replyingAfter(60_000, 1)) {
+            var nested =
+                    client.execute(PUT).thenApply(first -> client.execute(PUT).join());
+            assertThat(nested.get(11, TimeUnit.SECONDS)).isInstanceOf(Outcome.Refused.class);
+        }
+    }
+
+    @Test
+    void outcome_keeps_the_error_of_each_server_without_changing_its_equality() {
+        String closed = cluster.get(0).toString();
+        Outcome outcome = BlockingKvClient.connect(closed, "no-such-host:1").execute(PUT, Duration.ofMillis(200));
+        assertThat(outcome).isEqualTo(new Outcome.Refused(KvReply.Reason.STOPPED));
+        assertThat(((Outcome.Refused) outcome).message()).contains(closed, "no-such-host:1: the host name is unknown");
+        assertThat(outcome.cause().orElseThrow()).hasCauseInstanceOf(ConnectException.class);
+        assertThatThrownBy(() -> BlockingKvClient.connect("https://" + closed))
+                .hasMessageContaining("Access with a CA");
+    }
+
+    @Test
+    void interrupt_ends_a_blocking_operation_at_once() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0)) {
+            BlockingKvClient client = BlockingKvClient.connect("127.0.0.1:" + silent.getLocalPort());
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(Thread.currentThread()::interrupt);
+            long start = System.nanoTime();
+            assertThat(client.execute(new Get(PUT.key()))).isEqualTo(new Outcome.Unknown());
+            assertThat(client.execute(PUT)).isInstanceOf(Outcome.Refused.class);
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(System.nanoTime() - start).isLessThan(SECOND / 2);
+        }
+    }
+
+    /** The transport of this client drops a reply that would exceed the timeout of its call. */
+    private AsyncKvClient replyingAfter(long millis, int concurrency) {
+        AsyncCalls calls = (to, request, nanosMax) -> {
+            Result result = request.body() instanceof OpenSession
+                    ? new Result.SessionOpened(sessions.incrementAndGet())
+                    : new Result.Written(1);
+            CompletableFuture<KvReply> reply = new CompletableFuture<>();
+            return millis * 1_000_000 > nanosMax
+                    ? reply
+                    : reply.completeOnTimeout(new KvReply.Done(request.id(), result), millis, TimeUnit.MILLISECONDS);
+        };
+        return new AsyncKvClient(BlockingKvClient.patient(List.of(NodeId.of(1))), calls, concurrency);
+    }
+}
