@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.machines;
 
 import static com.google.common.base.Preconditions.checkState;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.sim.harness.Sim;
@@ -9,14 +10,18 @@ import dev.ariadne.sim.stack.HostPort;
 import dev.ariadne.sim.stack.NetworkStack;
 import dev.ariadne.sim.stack.StackSettings;
 import dev.ariadne.sim.stack.TcpConnection;
+import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Timer;
-import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,50 +35,77 @@ public final class HttpConnections {
         void accept(String reason, boolean wasSent);
     }
 
+    /**
+     * The bytes of one or more requests, which need not be valid.
+     *
+     * @param text the bytes in ISO 8859-1
+     * @param withheld the number of final bytes that wait for the first response
+     * @param responses the number of expected responses, including interim ones
+     */
+    public record Requests(String text, int withheld, int responses) {
+        /** Returns requests that are sent without waiting for a response. */
+        public static Requests of(List<HttpMessage> messages) {
+            return new Requests(
+                    messages.stream()
+                            .map(message -> new String(message.encode(), ISO_8859_1))
+                            .collect(Collectors.joining()),
+                    0,
+                    messages.size());
+        }
+    }
+
     private final Sim sim;
     private final int port;
     private final boolean noDelay;
     private final SimProcess process;
-    private final Map<Integer, TcpConnection> connections = new TreeMap<>();
+    private final Map<Integer, ClientStream> connections = new TreeMap<>();
+
+    /** Generates the secrets of TLS; null for plain HTTP. */
+    private @Nullable Draws secrets;
+
     private @Nullable Exchange exchange;
 
     /** The request in flight. */
     private final class Exchange {
         final int machine;
-        final byte[] request;
-        final Consumer<HttpMessage> then;
+        final ByteBuffer request;
+        final int expected;
+        final Consumer<List<HttpMessage>> then;
         final Failure failure;
         final Timer deadline;
-        final HttpMessage.Parser response = new HttpMessage.Parser();
-        int bytesSent;
+        final HttpMessage.Parser parser;
+        final List<HttpMessage> responses = new ArrayList<>();
 
-        Exchange(int machine, HttpMessage message, Duration timeout, Consumer<HttpMessage> then, Failure failure) {
+        Exchange(int machine, Requests requests, Duration timeout, Consumer<List<HttpMessage>> then, Failure failure) {
             this.machine = machine;
             this.then = then;
             this.failure = failure;
-            request = message.encode();
+            request =
+                    ByteBuffer.wrap(requests.text.getBytes(ISO_8859_1), 0, requests.text.length() - requests.withheld);
+            expected = requests.responses;
+            parser = new HttpMessage.Parser(/* omitsBodies= */ requests.text.startsWith("HEAD "));
             deadline = sim.world().scheduleTimer(sim.world().now() + timeout.toNanos(), () -> fail("timeout"));
         }
 
         /** Sends and receives as much as possible without blocking. */
-        void transfer(TcpConnection connection) throws IOException {
-            if (bytesSent < request.length) {
-                bytesSent += connection.write(request, bytesSent, request.length - bytesSent);
-            }
-            while (connection.isReadable()) {
-                byte[] bytes = new byte[Math.max(1, connection.available())];
-                int count = connection.read(bytes, 0, bytes.length);
-                if (count < 0) {
-                    throw new EOFException("the server closed the connection");
-                }
-                HttpMessage message = response.add(bytes, count);
-                if (message != null) {
-                    if (message.header("connection").equals("close")) {
+        void transfer(ClientStream connection) throws IOException {
+            connection.write(request);
+            while (connection.tcp.isReadable()) {
+                byte[] bytes = connection.read(request);
+                for (HttpMessage message = parser.add(bytes, bytes.length);
+                        message != null;
+                        message = parser.add(bytes, 0)) {
+                    responses.add(message);
+                    boolean isLast = message.header("connection").equals("close");
+                    if (isLast) {
                         disconnect(machine);
                     }
-                    finish();
-                    then.accept(message);
-                    return;
+                    if (isLast || responses.size() == expected) {
+                        finish();
+                        then.accept(responses);
+                        return;
+                    }
+                    connection.write(request.limit(request.capacity()));
                 }
             }
         }
@@ -81,7 +113,7 @@ public final class HttpConnections {
         void fail(String reason) {
             disconnect(machine);
             finish();
-            failure.accept(reason, bytesSent > 0);
+            failure.accept(reason, request.position() > 0);
         }
 
         void finish() {
@@ -106,16 +138,27 @@ public final class HttpConnections {
         sim.supervisor().spare(id);
     }
 
+    /** Makes all later connections use TLS. */
+    public void useTls() {
+        secrets = sim.draws("http.tls", process.id());
+    }
+
     public boolean isIdle() {
         return exchange == null;
     }
 
     /** Sends a request once. */
     public void send(int machine, HttpMessage request, Duration timeout, Consumer<HttpMessage> then, Failure failure) {
+        send(machine, Requests.of(List.of(request)), timeout, responses -> then.accept(responses.get(0)), failure);
+    }
+
+    /** Sends requests once. The callback gets fewer responses than expected if a response announces the end of the connection. */
+    public void send(
+            int machine, Requests requests, Duration timeout, Consumer<List<HttpMessage>> then, Failure failure) {
         checkState(isIdle(), "the client has a request in flight");
-        exchange = new Exchange(machine, request, timeout, then, failure);
-        TcpConnection idle = connections.get(machine);
-        if (idle != null && idle.isReadable()) { // the server has closed the connection
+        exchange = new Exchange(machine, requests, timeout, then, failure);
+        ClientStream idle = connections.get(machine);
+        if (idle != null && idle.tcp.isReadable()) { // the server has closed the connection
             disconnect(machine);
         }
         advance();
@@ -127,8 +170,8 @@ public final class HttpConnections {
             return;
         }
         try {
-            TcpConnection connection = connect(current.machine);
-            if (connection.finishConnect()) {
+            ClientStream connection = connect(current.machine);
+            if (connection.tcp.finishConnect()) {
                 current.transfer(connection);
             }
         } catch (IOException e) {
@@ -136,13 +179,14 @@ public final class HttpConnections {
         }
     }
 
-    private TcpConnection connect(int machine) throws IOException {
-        TcpConnection connection = connections.get(machine);
+    private ClientStream connect(int machine) throws IOException {
+        ClientStream connection = connections.get(machine);
         if (connection == null) {
             NetworkStack stack = (NetworkStack) Objects.requireNonNull(process.booted());
-            connection = stack.connect(new HostPort(machine, port));
-            connection.noDelay(noDelay);
-            connection.onChange(this::advance);
+            TcpConnection tcp = stack.connect(new HostPort(machine, port));
+            tcp.noDelay(noDelay);
+            tcp.onChange(this::advance);
+            connection = new ClientStream(tcp, secrets == null ? null : new TlsClient(secrets));
             connections.put(machine, connection);
         }
         return connection;
@@ -150,10 +194,10 @@ public final class HttpConnections {
 
     /** Resets the connection to a server, if there is one. */
     public void disconnect(int machine) {
-        TcpConnection connection = connections.remove(machine);
+        ClientStream connection = connections.remove(machine);
         if (connection != null) {
-            connection.onChange(() -> {});
-            connection.abort();
+            connection.tcp.onChange(() -> {});
+            connection.tcp.abort();
         }
     }
 }

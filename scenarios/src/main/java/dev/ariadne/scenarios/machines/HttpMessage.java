@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP/1.1 request or response on a connection without pipelining.
+ * An HTTP/1.1 request or response.
  *
  * @param head the start line and the headers, each with its line end
  */
@@ -50,13 +50,23 @@ public record HttpMessage(String head, Bytes body) {
         return all;
     }
 
-    /** Collects the bytes of one message as they arrive. */
+    /** Collects the bytes of consecutive messages as they arrive. */
     public static final class Parser {
         private final StringBuilder unparsed = new StringBuilder();
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+        private final boolean omitsBodies;
         private @Nullable HttpMessage headOnly;
 
-        /** Adds bytes, and returns the message if it is complete. */
+        public Parser() {
+            this(/* omitsBodies= */ false);
+        }
+
+        /** @param omitsBodies whether the messages are responses to HEAD */
+        Parser(boolean omitsBodies) {
+            this.omitsBodies = omitsBodies;
+        }
+
+        /** Adds bytes, and returns the next message if it is complete. */
         public @Nullable HttpMessage add(byte[] bytes, int length) {
             unparsed.append(new String(bytes, 0, length, ISO_8859_1));
             if (headOnly == null) {
@@ -67,10 +77,17 @@ public record HttpMessage(String head, Bytes body) {
                 headOnly = new HttpMessage(unparsed.substring(0, end + LINE_END.length()), Bytes.EMPTY);
                 unparsed.delete(0, end + 2 * LINE_END.length());
             }
-            boolean isComplete = headOnly.header("transfer-encoding").equals("chunked")
-                    ? takeChunks()
-                    : take(0, (int) headOnly.number("content-length"), 0);
-            return isComplete ? new HttpMessage(headOnly.head, Bytes.wrap(body.toByteArray())) : null;
+            boolean isComplete = omitsBodies
+                    || (headOnly.header("transfer-encoding").equals("chunked")
+                            ? takeChunks()
+                            : take(0, (int) headOnly.number("content-length"), 0));
+            if (!isComplete) {
+                return null;
+            }
+            HttpMessage message = new HttpMessage(headOnly.head, Bytes.wrap(body.toByteArray()));
+            headOnly = null;
+            body.reset();
+            return message;
         }
 
         /** Moves the complete chunks to the body, and returns whether the last chunk was among them. */
@@ -78,7 +95,8 @@ public record HttpMessage(String head, Bytes body) {
             for (int sizeEnd = unparsed.indexOf(LINE_END); sizeEnd >= 0; sizeEnd = unparsed.indexOf(LINE_END)) {
                 int size = Integer.parseInt(unparsed, 0, sizeEnd, 16);
                 if (size == 0) { // trailers may follow the last chunk
-                    return unparsed.indexOf(LINE_END + LINE_END, sizeEnd) >= 0;
+                    int end = unparsed.indexOf(LINE_END + LINE_END, sizeEnd);
+                    return end >= 0 && take(end, 0, 2 * LINE_END.length());
                 } else if (!take(sizeEnd + LINE_END.length(), size, LINE_END.length())) {
                     return false;
                 }

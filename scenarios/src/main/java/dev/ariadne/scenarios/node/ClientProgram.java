@@ -4,20 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ariadne.kvstore.client.ClientConfig;
 import dev.ariadne.kvstore.client.Outcome;
-import dev.ariadne.kvstore.command.Command;
-import dev.ariadne.kvstore.command.KvCodec;
-import dev.ariadne.kvstore.command.KvReply;
-import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.command.Operation;
-import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.kvstore.host.AsyncKvClient;
 import dev.ariadne.kvstore.host.BatchingCalls;
 import dev.ariadne.kvstore.host.BlockingKvClient;
 import dev.ariadne.kvstore.host.HttpCalls;
-import dev.ariadne.raft.codec.CodecException;
 import dev.ariadne.raft.host.Address;
-import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.scenarios.machines.store.Marshalling;
 import dev.ariadne.scenarios.machines.store.NodeServers;
 import dev.ariadne.scenarios.machines.store.Response;
 import dev.ariadne.sim.machine.Task;
@@ -30,7 +24,6 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -44,9 +37,6 @@ public final class ClientProgram implements Task {
     static final String BLOCKING = "blocking";
     static final String ASYNC = "async";
     static final String BATCHING = "batching";
-
-    /** The ID in an encoded request or reply. The Java clients choose their own IDs. */
-    static final RequestId NO_ID = new RequestId(0, 0);
 
     private static final int CONNECT_MILLIS = 1_000;
 
@@ -137,20 +127,6 @@ public final class ClientProgram implements Task {
     }
 
     private static byte[] execute(Function<Operation, Outcome> client, byte[] request) {
-        KvRequest.Body body;
-        try {
-            body = KvCodec.decodeRequest(Bytes.wrap(request)).body();
-        } catch (CodecException e) {
-            throw new AssertionError(e);
-        }
-        Outcome outcome = client.apply(body instanceof Command.InSession wrapped ? wrapped.update() : (Operation) body);
-        KvReply reply = new KvReply.Unknown(NO_ID);
-        if (outcome instanceof Outcome.Done done) {
-            reply = new KvReply.Done(NO_ID, done.result());
-        } else if (outcome instanceof Outcome.Refused refused) {
-            reply = new KvReply.Refused(
-                    NO_ID, Objects.requireNonNullElse(refused.last(), KvReply.Reason.STOPPED), null);
-        }
-        return KvCodec.encode(reply).toByteArray();
+        return Marshalling.encode(client.apply(Marshalling.operation(request)));
     }
 }

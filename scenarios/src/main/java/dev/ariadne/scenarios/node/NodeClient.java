@@ -57,7 +57,7 @@ final class NodeClient implements StoreClient {
 
     /** @param machine the receiver of a plain HTTP request; the Java clients choose a node themselves */
     void start(KvOperation operation, int machine, Consumer<Outcome> then) {
-        long newest = revisions.newest();
+        long newest = revisions.start(operation);
         send(LargeValues.expand(operation), machine, outcome -> {
             if (outcome instanceof Outcome.Done done) {
                 Result result = LargeValues.abbreviate(done.result());

@@ -49,7 +49,6 @@ final class ClientListener implements Closeable {
             for (int count; (count = client.getInputStream().read(buffer)) > 0; ) {
                 HttpMessage request = parser.add(buffer, count);
                 if (request != null) {
-                    parser = new HttpMessage.Parser();
                     client.getOutputStream().write(handler.apply(request).encode());
                 }
             }

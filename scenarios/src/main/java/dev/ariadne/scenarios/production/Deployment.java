@@ -112,9 +112,10 @@ final class Deployment {
             }
         }
         forwardsWrites = runsStore || settings.commands() == ProductionSettings.Commands.EXECUTE;
-        load = new Load(sim, !runsStore && forwardsWrites, this::receivers, identifiers::revisionIssued, counts);
+        load = new Load(this, this::receivers);
         for (int i = 0; i < OPERATOR_CLIENTS; i++) {
-            clients.add(new KeepAliveClient(sim, OPERATOR + i, "operator"));
+            clients.add(load.credentials.equip(
+                    new KeepAliveClient(sim, OPERATOR + i, "operator"), Credentials.ADMIN_TOKEN));
         }
         operator = new Operator(
                 sim, (machine, call, timeout, then) -> send(servers.on(machine), call, timeout, then), RETRY_PAUSE);
@@ -232,6 +233,7 @@ final class Deployment {
     void send(Server node, HttpCall call, Duration timeout, Consumer<Response> then) {
         KeepAliveClient idle =
                 clients.stream().filter(KeepAliveClient::isIdle).findFirst().orElseThrow();
+        load.operatorSends(call);
         idle.send(node.machine().id(), call, timeout, response -> {
             check("Reply", response.status() != 500, () -> call.method() + " " + call.target() + " got " + response);
             then.accept(response);
@@ -284,6 +286,7 @@ final class Deployment {
     void start(Server node, Membership membership) {
         record("starts node " + node.id() + " on " + node.machine());
         node.become(membership);
+        load.configure(node);
         node.machine()
                 .environment("ARIADNE_SNAPSHOT_ENTRIES", Integer.toString(settings.snapshotEntries()))
                 .environment(ReplicaServer.CHUNK_KIB, Integer.toString(settings.chunkKib()))

@@ -7,11 +7,15 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.replica.RequestId;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
+import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.scenarios.machines.CheckedWorkload;
+import dev.ariadne.scenarios.machines.store.HttpCall;
 import dev.ariadne.scenarios.machines.store.KeepAliveClient;
+import dev.ariadne.scenarios.machines.store.LargeValues;
+import dev.ariadne.scenarios.machines.store.NodeServers;
+import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import dev.ariadne.scenarios.machines.store.PacedWriter;
 import dev.ariadne.scenarios.machines.store.RevisionCheck;
-import dev.ariadne.scenarios.oracle.Counts;
 import dev.ariadne.scenarios.workload.PlannedOperation;
 import dev.ariadne.scenarios.workload.PlannedOperation.Kind;
 import dev.ariadne.scenarios.workload.StoreClient;
@@ -21,17 +25,21 @@ import dev.ariadne.sim.workload.Outcomes;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The clients, which work throughout a run. Paced writers measure the throughput. Readers read and update the same keys on any node, whether or
- * not it is healthy. All operations are checked for linearizability.
+ * not it is healthy. In a varied load, they use every {@link RequestKind} in turn. The operations on shared keys are checked for linearizability.
  */
 final class Load {
     /** Three staggered writers resolve an interruption of the writes to 33 ms. */
@@ -66,14 +74,29 @@ final class Load {
     static final int FIRST_FOCUS = 1;
 
     private static final int SLOTS = 2;
+
+    /** A varied load has further slots that the writers leave alone, so that conditions often hold and values live for seconds. */
+    private static final int VARIED_SLOTS = 4;
+
+    /** This reader uses the Java clients, if the run has them. */
+    private static final int JAVA_READER = WRITERS + 1;
+
+    /** Values of these sizes cross the thresholds of buffers, and an expected value still fits into a request line. */
+    private static final List<Integer> LARGE_BYTES = List.of(200, 3_000, 17_000, 34_000);
+
     private static final Duration READER_PAUSE_MAX = Duration.ofMillis(600);
     private static final Duration READER_TIMEOUT = Duration.ofSeconds(3);
 
+    final Credentials credentials;
+    final Draws draws;
+    private final Deployment cluster;
+    private final boolean isVaried;
+    private final @Nullable JavaClients java;
+    private final @Nullable Availability availability;
     private final Sim sim;
     private final Supplier<List<Integer>> machines;
     private final boolean usesRequestIds;
-    private final Draws draws;
-    private final LongConsumer written;
+
     private final Outcomes throughput = new Outcomes();
     private final CheckedWorkload checked;
     private final List<Client> clients;
@@ -86,22 +109,129 @@ final class Load {
     /** The machine that gets most requests of the readers, so that their requests overlap there. */
     private int focus = FIRST_FOCUS;
 
-    /**
-     * @param usesRequestIds whether the readers retry their writes, which only the service on {@code Replica} supports
-     * @param machines returns the machines to which clients may send requests
-     * @param written receives the revision of each acknowledged write
-     */
-    Load(Sim sim, boolean usesRequestIds, Supplier<List<Integer>> machines, LongConsumer written, Counts counts) {
-        this.written = written;
-        this.sim = sim;
-        this.usesRequestIds = usesRequestIds;
+    /** @param machines returns the machines to which clients may send requests */
+    Load(Deployment cluster, Supplier<List<Integer>> machines) {
+        this.cluster = cluster;
         this.machines = machines;
+        sim = cluster.sim;
+        usesRequestIds = !cluster.runsStore && cluster.forwardsWrites;
         draws = sim.draws("production.load");
+        ClientSettings settings = cluster.settings.clients();
+        isVaried = settings.isVaried();
+        credentials = new Credentials(settings.protection(), cluster.runsStore);
+        java = cluster.runsStore && settings.mix() == ClientSettings.Mix.JAVA
+                ? new JavaClients(cluster, credentials, draws)
+                : null;
         revisions = new RevisionCheck(CheckedWorkload.violation(sim, "Revisions"));
+        Deck<RequestKind> requests = new Deck<>(
+                cluster.runsStore
+                        ? StoreRequests.all(credentials.hasTokens(), draws)
+                        : ReplicaRequests.all(usesRequestIds),
+                draws);
         clients = IntStream.range(0, CLIENTS)
-                .mapToObj(number -> number < WRITERS ? new Writer(number) : new Reader(number))
+                .mapToObj(number -> number < WRITERS
+                        ? new Writer(number)
+                        : isVaried ? new VariedReader(number, requests) : new Reader(number))
                 .toList();
-        checked = new CheckedWorkload(sim, counts, Knobs.USUAL.with(Knob.CLIENTS, CLIENTS), clients::get);
+        checked = new CheckedWorkload(sim, cluster.counts, Knobs.USUAL.with(Knob.CLIENTS, CLIENTS), clients::get);
+        int reader = KvCluster.CLIENTS_FROM + WRITERS;
+        availability = isVaried
+                ? new Availability(cluster, java == null ? List.of(reader) : List.of(reader, java.machine()))
+                : null;
+    }
+
+    /** Gives a node its credentials, and limits that this small load can reach. */
+    void configure(Server node) {
+        credentials.install(node.machine(), "node-" + node.id());
+        if (isVaried && node.id() % 2 == 0) {
+            node.machine()
+                    .environment("ARIADNE_PIPELINED", "2")
+                    .environment("ARIADNE_CHANGES", "40")
+                    .environment(ReplicaServer.ALL_OPTIONS, "true");
+        }
+    }
+
+    /** Notices a request that may change the members or the leader. */
+    void operatorSends(HttpCall call) {
+        if (!call.method().equals("GET")
+                && !call.target().startsWith("/v1/kv")
+                && !call.target().equals("/v1/sessions")) {
+            expectFailures();
+        }
+    }
+
+    /** Declares that requests may fail in the next seconds, although no process, disk or link has a fault. */
+    void expectFailures() {
+        if (availability != null) {
+            availability.suspend();
+        }
+    }
+
+    /** Returns the oracle of a varied load. */
+    Availability availability() {
+        return Objects.requireNonNull(availability);
+    }
+
+    JavaClients java() {
+        return Objects.requireNonNull(java);
+    }
+
+    /** Makes a request the next one of the reader that has the Java clients. */
+    void sendWithJava(RequestKind request) {
+        ((VariedReader) clients.get(JAVA_READER)).ordered.add(request);
+    }
+
+    List<Integer> receivers() {
+        return machines.get();
+    }
+
+    int generation() {
+        return generation;
+    }
+
+    /** Returns a name that is unique in the run. */
+    String newName() {
+        return "v" + ++values;
+    }
+
+    /** Returns whether large values and bursts are permitted. The service level assumes that the load fits into narrow links and filling disks. */
+    boolean hasSpareCapacity() {
+        return cluster.linksOf(cluster.members).stream()
+                        .allMatch(link ->
+                                sim.network().quality(link.from(), link.to()).bytesPerSecond() == 0)
+                && cluster.members.stream()
+                        .allMatch(node -> cluster.diskOf(node).syncDelay().isPresent());
+    }
+
+    Optional<Result.Change> changeAt(long revision) {
+        return revisions.changeAt(revision);
+    }
+
+    /** Records the start of an operation, and returns the callback that checks its revisions and then reports the outcome for the history. */
+    Consumer<Outcome> observe(KvOperation operation, Consumer<Outcome> then) {
+        RevisionCheck check = revisions;
+        long newest = check.start(operation);
+        int startGeneration = generation;
+        return outcome -> {
+            // A client that retries can carry an operation past a backup, or into the restored cluster.
+            boolean isOutdated = isVaried && startGeneration != generation;
+            if (outcome instanceof Outcome.Done done && !isOutdated) {
+                Result result = LargeValues.abbreviate(done.result());
+                check.check(operation, result, newest);
+                if (result instanceof Result.Written write) {
+                    cluster.identifiers.revisionIssued(write.revision());
+                }
+                if (operation instanceof KvOperation.Put put) {
+                    keys.add(put.key());
+                }
+                then.accept(new Outcome.Done(result));
+            } else if (outcome instanceof Outcome.Refused && !isOutdated) {
+                check.rejected(operation, newest);
+                then.accept(outcome);
+            } else {
+                then.accept(operation instanceof KvOperation.Read ? new Outcome.Refused(null) : new Outcome.Unknown());
+            }
+        };
     }
 
     CheckedWorkload checked() {
@@ -151,22 +281,34 @@ final class Load {
     void startOver() {
         useNewKeys();
         keys.clear();
+        revisions.checkAgain();
         revisions = new RevisionCheck(CheckedWorkload.violation(sim, "Revisions"));
     }
 
     /** Starts to read the keys of a generation, so that the history shows a lost write. */
     void readBack(int keyGeneration) {
-        for (int slot = 0; slot < SLOTS; slot++) {
+        for (int slot = 0; slot < (isVaried ? VARIED_SLOTS : SLOTS); slot++) {
             invoke(new PlannedOperation(0, Kind.GET, slotName(keyGeneration, slot), null));
         }
     }
 
     void readBack() {
+        revisions.checkAgain();
         readBack(generation);
     }
 
-    private static String slotName(int keyGeneration, int slot) {
-        return "k" + keyGeneration + "-" + slot;
+    /** Returns the prefix of the current keys of a varied load. */
+    String prefix() {
+        return prefix(generation);
+    }
+
+    /** The routes of raftexample reach only keys that begin with a slash. */
+    private String prefix(int keyGeneration) {
+        return (isVaried && cluster.runsStore ? "/k" : "k") + keyGeneration + "-";
+    }
+
+    private String slotName(int keyGeneration, int slot) {
+        return prefix(keyGeneration) + (isVaried ? "s" : "") + slot;
     }
 
     private void invoke(PlannedOperation operation) {
@@ -181,37 +323,31 @@ final class Load {
 
         Client(int number, String role) {
             this.number = number;
-            http = new KeepAliveClient(sim, number, role + " " + number);
+            http = credentials.equip(new KeepAliveClient(sim, number, role + " " + number), Credentials.USER_TOKEN);
         }
 
-        abstract Kind nextKind();
+        abstract void startNext();
+
+        final void invokeOnAnySlot(Kind kind) {
+            String value = kind == Kind.PUT || kind == Kind.CAS ? newName() : null;
+            invoke(new PlannedOperation(number, kind, slotName(generation, draws.nextInt(SLOTS)), value));
+        }
 
         abstract Duration nextDelay();
 
         abstract void send(KvOperation operation, Consumer<Outcome> then);
 
         @Override
-        public final boolean isIdle() {
+        public boolean isIdle() {
             return http.isIdle();
         }
 
         @Override
         public final void start(KvOperation operation, Consumer<Outcome> then) {
-            RevisionCheck check = revisions;
-            long newest = check.newest();
-            send(operation, outcome -> {
-                if (outcome instanceof Outcome.Done done) {
-                    check.check(operation, done.result(), newest);
-                    if (done.result() instanceof Result.Written write) {
-                        written.accept(write.revision());
-                    }
-                    if (operation instanceof KvOperation.Put put) {
-                        keys.add(put.key());
-                    }
-                }
+            send(LargeValues.expand(operation), observe(operation, outcome -> {
                 then.accept(outcome);
                 scheduleNext();
-            });
+            }));
         }
 
         private boolean isActive() {
@@ -226,9 +362,7 @@ final class Load {
             sim.after(nextDelay(), () -> {
                 isScheduled = false;
                 if (isActive()) {
-                    Kind kind = nextKind();
-                    String value = kind == Kind.PUT || kind == Kind.CAS ? "v" + ++values : null;
-                    invoke(new PlannedOperation(number, kind, slotName(generation, draws.nextInt(SLOTS)), value));
+                    startNext();
                 }
             });
         }
@@ -243,8 +377,8 @@ final class Load {
         }
 
         @Override
-        Kind nextKind() {
-            return Kind.PUT;
+        void startNext() {
+            invokeOnAnySlot(Kind.PUT);
         }
 
         @Override
@@ -258,7 +392,7 @@ final class Load {
         }
     }
 
-    private final class Reader extends Client {
+    private class Reader extends Client {
         private static final List<Kind> KINDS =
                 List.of(Kind.GET, Kind.GET, Kind.GET, Kind.GET, Kind.GET, Kind.PUT, Kind.PUT, Kind.CAS, Kind.DELETE);
 
@@ -269,8 +403,8 @@ final class Load {
         }
 
         @Override
-        Kind nextKind() {
-            return KINDS.get(draws.nextInt(KINDS.size()));
+        void startNext() {
+            invokeOnAnySlot(KINDS.get(draws.nextInt(KINDS.size())));
         }
 
         @Override
@@ -280,15 +414,112 @@ final class Load {
 
         @Override
         void send(KvOperation operation, Consumer<Outcome> then) {
-            List<Integer> candidates = machines.get();
+
             if (usesRequestIds && operation instanceof KvOperation.Put put) {
                 RequestId id = new RequestId("reader-" + number, ++sequence, wallClockMillis());
-                new RetriedWrite(sim, http, candidates, draws, put, id).start(then);
+                new RetriedWrite(sim, http, machines.get(), draws, put, id).start(then);
                 return;
             }
+            http.execute(nextMachine(), operation, READER_TIMEOUT, then);
+        }
+
+        final int nextMachine() {
+            List<Integer> candidates = machines.get();
             boolean isFocused = candidates.contains(focus) && draws.nextInt(3) > 0;
-            int machine = isFocused ? focus : candidates.get(draws.nextInt(candidates.size()));
-            http.execute(machine, operation, READER_TIMEOUT, then);
+            return isFocused ? focus : candidates.get(draws.nextInt(candidates.size()));
+        }
+    }
+
+    private final class VariedReader extends Reader {
+        private static final RequestKind.Recorded GET =
+                new RequestKind.Recorded("get", StoreRequests.GET, Turn::execute);
+
+        private final Deck<RequestKind> requests;
+        private final Queue<RequestKind> ordered = new ArrayDeque<>();
+        private RequestKind.Recorded pending = GET;
+        private Turn.Memory memory = new Turn.Memory();
+        private int memoryGeneration;
+        private int slot;
+        private boolean isBusy;
+
+        VariedReader(int number, Deck<RequestKind> shared) {
+            super(number);
+            requests = java != null && number == JAVA_READER ? new Deck<>(JavaClients.all(credentials), draws) : shared;
+        }
+
+        @Override
+        public boolean isIdle() {
+            return !isBusy;
+        }
+
+        @Override
+        void startNext() {
+            RequestKind request = ordered.isEmpty() ? nextRequest() : ordered.remove();
+            if (request instanceof RequestKind.SelfChecking checking) {
+                checking.action().accept(newTurn(request));
+                return;
+            }
+            pending = (RequestKind.Recorded) request;
+            Kind kind = pending.kinds().get(draws.nextInt(pending.kinds().size()));
+            slot = switch (kind) {
+                case CAS, REVISE -> slot; // the reader knows the value of its previous key
+                case DELETE -> 1 + draws.nextInt(2); // the other keys must never be missing from a page
+                case PUT -> draws.nextInt(1, VARIED_SLOTS);
+                default -> draws.nextInt(draws.nextBoolean() ? SLOTS : VARIED_SLOTS);
+            };
+            String target = kind == Kind.RANGE || kind == Kind.STALE ? prefix() + "s" : slotName(generation, slot);
+            invoke(new PlannedOperation(
+                    number,
+                    kind,
+                    target,
+                    kind == Kind.PUT || kind == Kind.CAS || kind == Kind.REVISE ? newValue() : null));
+        }
+
+        private RequestKind nextRequest() {
+            // On a slow cluster, only an update that the client repeats has a sufficient deadline.
+            if (number == WRITERS && cluster.forwardsWrites && availability().isSlow() && draws.nextBoolean()) {
+                return cluster.runsStore ? StoreRequests.SESSION : ReplicaRequests.SESSION;
+            }
+            // Stale results need reads that overlap, so plain reads stay frequent.
+            return draws.nextInt(intensity == Intensity.MANY_READERS ? 2 : 4) == 0 ? GET : requests.next();
+        }
+
+        private String newValue() {
+            return draws.nextInt(5) == 0 && hasSpareCapacity()
+                    ? LargeValues.name(newName(), LARGE_BYTES.get(draws.nextInt(LARGE_BYTES.size())))
+                    : newName();
+        }
+
+        private Turn newTurn(RequestKind request) {
+            if (memoryGeneration != generation) {
+                memoryGeneration = generation;
+                memory = new Turn.Memory();
+            }
+            isBusy = true;
+            int machine = nextMachine();
+            sim.world()
+                    .trace()
+                    .record(
+                            cluster.now(),
+                            "application",
+                            KvCluster.CLIENTS_FROM + number,
+                            0,
+                            0,
+                            request.name() + " on " + NodeServers.host(machine));
+            return new Turn(cluster, http, memory, machine, turn -> {
+                sim.sometimes(request.condition(), !turn.hasFailed());
+                isBusy = false;
+                scheduleNext();
+            });
+        }
+
+        @Override
+        void send(KvOperation operation, Consumer<Outcome> then) {
+            Turn turn = newTurn(pending);
+            pending.sender().send(turn, operation, outcome -> {
+                turn.end();
+                then.accept(outcome);
+            });
         }
     }
 }

@@ -125,7 +125,8 @@ public record ProductionScenario(String text) implements PlanSource {
                 ProductionSettings.Switch.ON,
                 ProductionSettings.Switch.ON,
                 DiskModel.defaultFor(Draws.of(seed, "disk.model")),
-                Scheduling.RANDOM);
+                Scheduling.RANDOM,
+                ClientSettings.generate(seed, text.equals(STORE_NAME)));
 
         List<String> situations = new ArrayList<>(situations(theme, draws));
         if (draws.nextInt(4) == 0) {
@@ -136,7 +137,9 @@ public record ProductionScenario(String text) implements PlanSource {
                 seed,
                 settings.toText(),
                 hasBurst ? burst(settings, draws) : List.of(),
-                situations.stream().map(line -> new TimedOperation(0, line)).toList());
+                Stream.concat(situations.stream(), settings.clients().situations(seed, settings.sessions()))
+                        .map(line -> new TimedOperation(0, line))
+                        .toList());
     }
 
     private List<String> situations(Theme theme, Draws draws) {

@@ -8,7 +8,6 @@ import dev.ariadne.sim.schedule.Scheduling;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -31,7 +30,8 @@ record ProductionSettings(
         Switch handover,
         Switch monitor,
         DiskModel diskModel,
-        Scheduling scheduling) {
+        Scheduling scheduling,
+        ClientSettings clients) {
     static final String HANDOVER = "handover";
 
     enum Switch {
@@ -55,7 +55,7 @@ record ProductionSettings(
 
     /** Returns the settings as the knobs of a plan. */
     SortedMap<String, String> toText() {
-        return new TreeMap<>(Map.of(
+        return clients.addTo(Map.of(
                 "nodes",
                 Integer.toString(nodes),
                 "founders",
@@ -92,7 +92,8 @@ record ProductionSettings(
                 Parameters.constant("knob handover", Switch.class, text.getOrDefault(HANDOVER, "on")),
                 Parameters.constant("knob monitor", Switch.class, text.getOrDefault("monitor", "off")),
                 knobs.diskModel(),
-                Scheduling.of(text));
+                Scheduling.of(text),
+                ClientSettings.fromText(text));
         knobs.allowOnly(settings.toText().keySet());
         return settings;
     }

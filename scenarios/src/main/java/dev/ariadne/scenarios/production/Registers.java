@@ -4,6 +4,7 @@ import com.google.common.io.ByteArrayDataInput;
 import com.google.common.io.ByteArrayDataOutput;
 import com.google.common.io.ByteStreams;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.replica.ReplicaException;
 import dev.ariadne.raft.replica.ReplicatedState;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -11,16 +12,21 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of {@link ReplicaServer}: a map from keys to values. It also checks its replica. Each command has a unique stamp, so a command
  * that is applied twice fails the run, and a digest of all stamps shows whether the replicas have applied the same commands in the same order.
  */
-final class Registers implements ReplicatedState<String> {
+final class Registers implements ReplicatedState<Object> {
     /** The key whose value is the digest. */
     static final String DIGEST_KEY = "digest";
 
@@ -29,6 +35,24 @@ final class Registers implements ReplicatedState<String> {
 
     /** The expected value of an update that needs an absent key. */
     static final String ABSENT = "";
+
+    /** A command for this key returns the element of {@link #RESULTS} whose position is its expected value. */
+    static final String RESULT_KEY = "result";
+
+    /** Results of the types that the replica keeps for retries. */
+    static final List<Object> RESULTS = List.of(true, false, -7, 1L << 40, "größer", Bytes.utf8("bytes"));
+
+    /** The result of an update, with its HTTP status. */
+    record Updated(int status, long revision) {
+        /** Parses a result, which must belong to the command with the given stamp. */
+        static Updated parse(Stamp stamp, Object result) {
+            List<String> words = List.of(((String) result).split(" "));
+            if (!words.get(0).equals(stamp.toString())) {
+                throw new AssertionError("the command " + stamp + " got the result of the command " + words.get(0));
+            }
+            return new Updated(Integer.parseInt(words.get(1)), Long.parseLong(words.get(2)));
+        }
+    }
 
     record Register(Bytes value, long revision) {}
 
@@ -61,13 +85,13 @@ final class Registers implements ReplicatedState<String> {
     }
 
     @Override
-    public String apply(Bytes command) {
+    public Object apply(Bytes command) {
         throw new AssertionError("the replica must pass the log index");
     }
 
     /** Returns the stamp, the HTTP status and the revision, separated by spaces. The revision is the log index. */
     @Override
-    public synchronized String apply(long revision, Bytes command) {
+    public synchronized Object apply(long revision, Bytes command) {
         ByteArrayDataInput in = ByteStreams.newDataInput(command.toByteArray());
         Stamp stamp = new Stamp(in.readLong(), in.readInt());
         String key = in.readUTF();
@@ -81,7 +105,9 @@ final class Registers implements ReplicatedState<String> {
         Register digest = registers.get(DIGEST_KEY);
         String digested = (digest == null ? "" : digest.value.toUtf8()) + " " + stamp;
         registers.put(DIGEST_KEY, new Register(Bytes.utf8(Integer.toString(digested.hashCode())), revision));
-        return stamp + " " + update(key, expected, value, revision) + " " + revision;
+        return key.equals(RESULT_KEY)
+                ? RESULTS.get(Integer.parseInt(expected))
+                : stamp + " " + update(key, expected, value, revision) + " " + revision;
     }
 
     private int update(String key, String expected, Bytes value, long revision) {
@@ -95,8 +121,19 @@ final class Registers implements ReplicatedState<String> {
         return 204;
     }
 
-    /** Records that the local replica has reported that a command has no effect. */
-    synchronized void rejected(Stamp stamp) {
+    /** Waits for the only attempt of an update. If the replica reports that it has no effect, it must never be applied. */
+    Updated await(Stamp stamp, CompletableFuture<Object> result) {
+        try {
+            return Updated.parse(stamp, result.join());
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof ReplicaException failure && !failure.mayHaveEffect()) {
+                rejected(stamp);
+            }
+            throw e;
+        }
+    }
+
+    private synchronized void rejected(Stamp stamp) {
         if (hasApplied(stamp)) {
             throw new AssertionError("the command " + stamp + " is rejected although it was applied");
         }
@@ -111,6 +148,23 @@ final class Registers implements ReplicatedState<String> {
     @Nullable
     Register get(String key) {
         return registers.get(key);
+    }
+
+    /** Like {@link #get}, but never sees a snapshot that is only partly restored. */
+    synchronized Optional<Register> getBetweenCommands(String key) {
+        return Optional.ofNullable(get(key));
+    }
+
+    /** Finds a key among the pieces of a backup, which begin with the replica's own pieces. */
+    static Optional<Register> find(Iterator<Bytes> pieces, String key) {
+        Pattern header = Pattern.compile("(\\d+) " + Pattern.quote(key));
+        while (pieces.hasNext()) {
+            Matcher found = header.matcher(pieces.next().toUtf8());
+            if (found.matches()) {
+                return Optional.of(new Register(pieces.next(), Long.parseLong(found.group(1))));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns one piece with the stamps, and two pieces for each key. */

@@ -12,11 +12,9 @@ import dev.ariadne.scenarios.production.Registers.Register;
 import dev.ariadne.scenarios.production.Registers.Stamp;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -30,16 +28,22 @@ final class ReplicaRoutes {
     /** The route of a transfer without a named successor. The store does not have it. */
     static final String ABDICATION = "/v1/abdication";
 
-    private final Replica<Registers, String> replica;
+    private final Replica<Registers, Object> replica;
     private final Registers state;
     private final Commands commands;
+    private final ReplicaUses uses;
     private final long process = new SecureRandom().nextLong();
     private final AtomicInteger stamps = new AtomicInteger();
 
-    ReplicaRoutes(Replica<Registers, String> replica, Registers state, Commands commands) {
+    ReplicaRoutes(Replica<Registers, Object> replica, Registers state, Commands commands) {
         this.commands = commands;
         this.replica = replica;
         this.state = state;
+        uses = new ReplicaUses(replica, state, this::newStamp, commands);
+    }
+
+    private Stamp newStamp() {
+        return new Stamp(process, stamps.getAndIncrement());
     }
 
     /** Blocks until the replica has completed the request. */
@@ -61,7 +65,12 @@ final class ReplicaRoutes {
                     replica.transferLeadership()
                             .thenApply(done -> text(204, ""))
                             .join();
-                case "snapshot" -> backup();
+                case "snapshot" -> response(200, 0, Bytes.wrap(uses.backUp(Files::readAllBytes)));
+                case "read" -> value(uses.read(ReplicaUses.Read.valueOf(path.get(1)), path.get(2)));
+                case "check" -> {
+                    uses.check(ReplicaUses.Check.valueOf(path.get(1)), Integer.parseInt(path.get(2)));
+                    yield text(204, "");
+                }
                 default -> text(500, "unknown route");
             };
         } catch (CompletionException e) {
@@ -71,8 +80,12 @@ final class ReplicaRoutes {
                 return text(
                         failure.mayHaveEffect() ? 504 : isFinal ? 409 : 503,
                         failure.reason() + ": " + failure.getMessage());
+            } else if (e.getCause() instanceof IOException failure) {
+                return text(503, "cannot write the backup: " + failure.getMessage());
             }
             throw new AssertionError(e);
+        } catch (IOException e) {
+            return text(503, "cannot read the backup: " + e.getMessage());
         }
     }
 
@@ -94,35 +107,24 @@ final class ReplicaRoutes {
         if (query.startsWith(REQUEST_ID)) {
             RequestId id = RequestId.parse(query.substring(REQUEST_ID.length()));
             Stamp stamp = new Stamp(id.client().hashCode(), (int) id.sequence());
-            return result(
+            return result(Registers.Updated.parse(
                     stamp,
                     replica.execute(id, Registers.update(stamp, key, Registers.ANY, body))
-                            .join());
+                            .join()));
         }
         String expected = switch (query) {
             case "" -> Registers.ANY;
             case "absent" -> Registers.ABSENT;
             default -> query.substring("expect=".length());
         };
-        Stamp stamp = new Stamp(process, stamps.getAndIncrement());
+        Stamp stamp = newStamp();
         Bytes command = Registers.update(stamp, key, expected, body);
-        try {
-            return result(
-                    stamp, (commands == Commands.SUBMIT ? replica.submit(command) : replica.execute(command)).join());
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof ReplicaException failure && !failure.mayHaveEffect()) {
-                state.rejected(stamp);
-            }
-            throw e;
-        }
+        return result(
+                state.await(stamp, commands == Commands.SUBMIT ? replica.submit(command) : replica.execute(command)));
     }
 
-    private static HttpMessage result(Stamp stamp, String result) {
-        List<String> words = List.of(result.split(" "));
-        if (!words.get(0).equals(stamp.toString())) {
-            throw new AssertionError("the command " + stamp + " got the result of the command " + words.get(0));
-        }
-        return response(Integer.parseInt(words.get(1)), Long.parseLong(words.get(2)), Bytes.EMPTY);
+    private static HttpMessage result(Registers.Updated updated) {
+        return response(updated.status(), updated.revision(), Bytes.EMPTY);
     }
 
     private static HttpMessage value(@Nullable Register register) {
@@ -175,16 +177,6 @@ final class ReplicaRoutes {
                 .findFirst();
         member.ifPresent(learner -> replica.addVoter(id, learner.address()).join());
         return member.isPresent() ? text(204, "") : text(404, "add the node first");
-    }
-
-    private HttpMessage backup() {
-        Path file = Path.of("/tmp/backup-" + UUID.randomUUID());
-        replica.backup(file).join();
-        try {
-            return response(200, 0, Bytes.wrap(Files.readAllBytes(file)));
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
     }
 
     private static String json(Member member) {

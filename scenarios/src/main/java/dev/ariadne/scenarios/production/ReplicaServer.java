@@ -1,5 +1,7 @@
 package dev.ariadne.scenarios.production;
 
+import dev.ariadne.raft.host.Pem;
+import dev.ariadne.raft.host.Wire;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.raft.replica.Backups;
 import dev.ariadne.raft.replica.Replica;
@@ -7,6 +9,7 @@ import dev.ariadne.scenarios.machines.store.NodeServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.ResourceBundle;
@@ -22,6 +25,12 @@ public final class ReplicaServer {
     static final String COMMANDS = "COMMANDS";
     static final String SESSIONS = "ARIADNE_SESSIONS";
     static final String NO_HANDOVER = "ARIADNE_NO_HANDOVER";
+
+    /** If this variable is set, the service also uses the builder's remaining options. */
+    static final String ALL_OPTIONS = "ALL_OPTIONS";
+
+    /** More than the load keeps pending, but few enough that a leak of requests makes the node unavailable. */
+    private static final int PENDING_MAX = 100;
 
     private ReplicaServer() {}
 
@@ -61,7 +70,7 @@ public final class ReplicaServer {
     private static void serve() throws IOException {
         Registers state = new Registers();
         int id = Integer.parseInt(setting("ARIADNE_ID"));
-        Replica.Builder<Registers, String> builder = Replica.builder(
+        Replica.Builder<Registers, Object> builder = Replica.builder(
                         state,
                         Path.of(setting("ARIADNE_DATA")),
                         id,
@@ -81,7 +90,18 @@ public final class ReplicaServer {
                         throw new AssertionError(reason, bug);
                     }
                 });
-        Replica<Registers, String> replica =
+        if (System.getenv("ARIADNE_PEER_CERT") != null) {
+            builder.wire(Wire.tls(Pem.context(
+                    Path.of(Credentials.CERTIFICATE), Path.of(Credentials.KEY), Path.of(Credentials.AUTHORITY))));
+        }
+        if (System.getenv(ALL_OPTIONS) != null) {
+            builder.snapshotEvery(Long.parseLong(setting("ARIADNE_SNAPSHOT_ENTRIES")))
+                    .timeout(Duration.ofSeconds(5))
+                    .maxPending(PENDING_MAX)
+                    .closeOnExit()
+                    .exitOnStop();
+        }
+        Replica<Registers, Object> replica =
                 (Boolean.parseBoolean(setting("ARIADNE_JOIN")) ? builder.join() : builder).start();
         ReplicaRoutes routes =
                 new ReplicaRoutes(replica, state, ProductionSettings.Commands.valueOf(setting(COMMANDS)));

@@ -15,6 +15,8 @@ interface Situation {
     enum Kind {
         SLOW,
         CATCH_UP,
+        CLIENT_BURST,
+        BLOCKED_FORWARDING,
         LARGE_COMMAND,
         HANDOVER,
         FAILOVER,
@@ -33,6 +35,8 @@ interface Situation {
             return switch (this) {
                 case SLOW -> new SlowNodes(parameters);
                 case CATCH_UP -> new CatchUp(parameters);
+                case CLIENT_BURST -> new ClientBurst(parameters);
+                case BLOCKED_FORWARDING -> new BlockedForwarding(parameters);
                 case LARGE_COMMAND -> new LargeCommand(parameters);
                 case HANDOVER -> new Handover(parameters);
                 case FAILOVER -> new Failover(parameters);

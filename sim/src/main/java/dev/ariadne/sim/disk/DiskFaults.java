@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -137,6 +138,23 @@ public final class DiskFaults {
                 .anyMatch(window -> window instanceof TimedDiskFault.Stall
                         && window.until() == FOREVER
                         && !window.isOver(world.now()));
+    }
+
+    /** Returns the time that {@link #delaySyncs} now adds to a sync, or nothing if a fault of another kind is active. */
+    @Internal
+    public OptionalLong syncDelay() {
+        long now = world.now();
+        long delay = 0;
+        for (TimedDiskFault window : windows) {
+            // A call that has stalled keeps its planned end, even if the fault is cancelled.
+            if (window instanceof TimedDiskFault.Stall ? window.isOpen(now) : window.covers(now, now)) {
+                if (!(window instanceof TimedDiskFault.SlowSync slow)) {
+                    return OptionalLong.empty();
+                }
+                delay = Math.max(delay, slow.nanos);
+            }
+        }
+        return OptionalLong.of(delay);
     }
 
     // Queries from disk calls.

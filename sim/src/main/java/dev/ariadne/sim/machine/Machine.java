@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jetbrains.annotations.ApiStatus.Internal;
@@ -334,6 +335,12 @@ public final class Machine {
      */
     public void stallConnections() {
         script("the connections of " + name + " stall", () -> withStack(NetworkStack::stallConnections));
+    }
+
+    /** Applies {@link NetworkStack#firewall} to the current process. */
+    @Internal
+    public void firewall(BiPredicate<Integer, Integer> drops) {
+        withStack(stack -> stack.firewall(drops));
     }
 
     /** Ends all stalls of {@link #stallConnections}, and delivers the held data. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -61,6 +62,9 @@ public final class NetworkStack implements Booted {
 
     /** The packets that have arrived on each stalled connection. */
     private final TreeMap<ConnectionKey, List<Packet>> stalled = new TreeMap<>();
+
+    /** Selects the incoming packets that are dropped, by their sender and their local port. */
+    private BiPredicate<Integer, Integer> firewall = (peer, port) -> false;
 
     private final LateMessages late = new LateMessages();
     private final LostConnections lost = new LostConnections();
@@ -187,12 +191,18 @@ public final class NetworkStack implements Booted {
         }
     }
 
+    /** Replaces the rule that drops incoming packets. It receives the ID of the sender and the local port. */
+    @Internal
+    public void firewall(BiPredicate<Integer, Integer> drops) {
+        firewall = drops;
+    }
+
     // Calls from the network.
 
     @Override
     public void receive(int from, byte[] message) {
         Packet packet = Packet.decode(message);
-        if (packet == null) {
+        if (packet == null || firewall.test(from, packet.toPort())) {
             return;
         }
         IpAddress source = IpAddress.ofHost(from);

@@ -1,11 +1,13 @@
 package dev.ariadne.scenarios.machines.store;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.sim.text.Abbreviation;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.Base64;
@@ -72,8 +74,29 @@ public record HttpCall(String method, String target, String headers, Bytes body)
         return new HttpCall(method, target, headers + name + ": " + value + "\r\n", body);
     }
 
-    private static String encode(Bytes text) {
-        return URLEncoder.encode(text.toUtf8(), UTF_8);
+    /** Returns the method and the path as the API's specification writes them, such as {@code route GET /v1/kv/{key}}. */
+    public String route() {
+        String path = target.split("\\?", 2)[0];
+        if (path.startsWith("/v1/kv/")) {
+            path = "/v1/kv/{key}";
+        } else if (path.startsWith("/v1/members/")) {
+            path = path.replaceFirst("members/[^/]*", "members/{id}");
+        } else if (!path.startsWith("/v1/")
+                && !List.of("/health", "/ready", "/metrics").contains(path)) {
+            path = method.equals("POST") || method.equals("DELETE") ? "/{id}" : "/{key}";
+        }
+        return "route " + method + " " + path;
+    }
+
+    @Override
+    public String toString() {
+        return Abbreviation.middle((method + " " + target + " " + headers.replace("\r\n", " ")).strip(), 200);
+    }
+
+    /** Percent-encodes any bytes for a path or a parameter. */
+    public static String encode(Bytes text) {
+        return URLEncoder.encode(new String(text.toByteArray(), ISO_8859_1), ISO_8859_1)
+                .replace("+", "%20");
     }
 
     /** Returns null if the API does not allow this response to the operation. */

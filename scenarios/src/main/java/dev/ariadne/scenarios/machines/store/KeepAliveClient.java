@@ -7,17 +7,27 @@ import dev.ariadne.scenarios.machines.HttpConnections;
 import dev.ariadne.scenarios.machines.HttpMessage;
 import dev.ariadne.sim.harness.Sim;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** An event-driven client of the store's HTTP API. It sends one request at a time. */
 public final class KeepAliveClient {
     private final Sim sim;
     private final HttpConnections http;
+    private String authorization = "";
 
     /** @param number is unique among the clients of the run */
     public KeepAliveClient(Sim sim, int number, String name) {
         this.sim = sim;
         http = new HttpConnections(sim, number, name, NodeServers.CLIENT_PORT, /* noDelay= */ true);
+    }
+
+    public void useTls() {
+        http.useTls();
+    }
+
+    public void useToken(String token) {
+        authorization = "Authorization: Bearer " + token + "\r\n";
     }
 
     public boolean isIdle() {
@@ -31,25 +41,59 @@ public final class KeepAliveClient {
 
     /** Sends an operation as the given request, which may have further parameters. */
     public void execute(int machine, KvOperation operation, HttpCall call, Duration timeout, Consumer<Outcome> then) {
-        send(machine, call, timeout, response -> {
-            Outcome outcome = HttpCall.outcome(operation, response);
-            sim.always("Reply", outcome != null, () -> call.method() + " " + call.target() + " got " + response);
-            // A read has no effect, and recording it as indeterminate would only slow the checker down.
-            boolean isFailedRead = operation instanceof KvOperation.Read && !(outcome instanceof Outcome.Done);
-            then.accept(outcome == null || isFailedRead ? new Outcome.Refused(null) : outcome);
-        });
+        send(machine, call, timeout, response -> then.accept(outcome(operation, call, response)));
+    }
+
+    /** Translates a response. A response that the API does not allow fails the run. */
+    public Outcome outcome(KvOperation operation, HttpCall call, Response response) {
+        Outcome outcome = HttpCall.outcome(operation, response);
+        sim.always("Reply", outcome != null, () -> call + " got " + response);
+        // A read has no effect, and recording it as indeterminate would only slow the checker down.
+        boolean isFailedRead = operation instanceof KvOperation.Read && !(outcome instanceof Outcome.Done);
+        return outcome == null || isFailedRead ? new Outcome.Refused(null) : outcome;
     }
 
     /** Sends a request once. */
     public void send(int machine, HttpCall call, Duration timeout, Consumer<Response> then) {
-        String head = call.method() + " " + call.target() + " HTTP/1.1\r\nHost: " + NodeServers.host(machine) + "\r\n";
+        exchange(machine, call, timeout, response -> then.accept(Response.of(response)), then);
+    }
+
+    /** Sends a request once, and reports the response with all its headers. The run's statistics count the routes that have succeeded. */
+    public void exchange(
+            int machine, HttpCall call, Duration timeout, Consumer<HttpMessage> then, Consumer<Response> failure) {
+        send(
+                machine,
+                HttpConnections.Requests.of(List.of(message(machine, call))),
+                timeout,
+                responses -> {
+                    if (responses.get(0).status() / 100 == 2) {
+                        sim.sometimes(call.route(), true);
+                    }
+                    then.accept(responses.get(0));
+                },
+                failure);
+    }
+
+    /** Sends any bytes once. If the responses do not arrive, {@code failure} receives the reason. */
+    public void send(
+            int machine,
+            HttpConnections.Requests requests,
+            Duration timeout,
+            Consumer<List<HttpMessage>> then,
+            Consumer<Response> failure) {
         http.send(
                 machine,
-                new HttpMessage(head + call.headers(), call.body()),
+                requests,
                 timeout,
-                response -> then.accept(new Response(
-                        response.status(), response.number("revision"), response.header("etag"), response.body())),
-                (reason, wasSent) ->
-                        then.accept(new Response(wasSent ? Response.NONE : Response.NOT_SENT, 0, Bytes.utf8(reason))));
+                then,
+                (reason, wasSent) -> failure.accept(
+                        new Response(wasSent ? Response.NONE : Response.NOT_SENT, 0, Bytes.utf8(reason))));
+    }
+
+    /** Returns a request with this client's token, unless the call has its own. */
+    public HttpMessage message(int machine, HttpCall call) {
+        String head = call.method() + " " + call.target() + " HTTP/1.1\r\nHost: " + NodeServers.host(machine) + "\r\n";
+        return new HttpMessage(
+                head + (call.headers().contains("Authorization") ? "" : authorization) + call.headers(), call.body());
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,6 +36,8 @@ public final class NodeServers {
 
     /** The winner of the election of each term. */
     private final TreeMap<Long, Winner> leaders = new TreeMap<>();
+
+    private Consumer<Server> membershipListener = node -> {};
 
     private record Winner(int node, int machine) {}
 
@@ -82,6 +85,11 @@ public final class NodeServers {
     public OptionalInt winnerOf(long term) {
         Winner winner = leaders.get(term);
         return winner == null ? OptionalInt.empty() : OptionalInt.of(winner.node);
+    }
+
+    /** Sets the listener that each call of {@link Server#become} notifies. */
+    public void onMembership(Consumer<Server> listener) {
+        membershipListener = listener;
     }
 
     /** Forgets the elections so far, because a new cluster counts its own terms. */
@@ -158,6 +166,11 @@ public final class NodeServers {
             return runsSince(time) && replacedAt < time;
         }
 
+        /** Returns whether the current process has opened its client port. */
+        public boolean isServing() {
+            return isUp() && servingIncarnation == incarnation();
+        }
+
         public ServerLog log() {
             return log;
         }
@@ -168,6 +181,11 @@ public final class NodeServers {
 
         public void become(Membership next) {
             membership = next;
+            membershipListener.accept(this);
+        }
+
+        public Membership membership() {
+            return membership;
         }
 
         /** Returns whether the node has reported that it was removed from the cluster. */

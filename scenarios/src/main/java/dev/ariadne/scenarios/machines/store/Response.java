@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.machines.store;
 import dev.ariadne.checker.edn.JsonParser;
 import dev.ariadne.checker.edn.TextSource;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.scenarios.machines.HttpMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,15 @@ public record Response(int status, long revision, String tag, Bytes body) {
 
     public Response(int status, long revision, Bytes body) {
         this(status, revision, "", body);
+    }
+
+    public static Response of(HttpMessage message) {
+        return new Response(message.status(), message.number("revision"), message.header("etag"), message.body());
+    }
+
+    /** Returns whether the response is missing, or reports that the service is unavailable. */
+    public boolean isFailure() {
+        return isIndeterminate() || status == NOT_SENT || status == 408 || status == 503 || status == 507;
     }
 
     /** Returns whether the request may have taken effect, or may still do so. */

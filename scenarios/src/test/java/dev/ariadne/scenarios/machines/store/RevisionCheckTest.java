@@ -48,7 +48,7 @@ class RevisionCheckTest {
         check.check(range, new Result.Page(pairs, false, 7), 8);
         assertThat(violations).isEmpty();
         check.check(range, new Result.Page(pairs, false, 8), 8);
-        assertThat(violations).singleElement().asString().startsWith("a page at revision 8");
+        assertThat(violations).singleElement().asString().startsWith("a read at revision 8");
     }
 
     @Test
