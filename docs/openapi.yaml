@@ -389,7 +389,7 @@ paths:
         Without the header Rpc-Options, the node does not forward the request, and waits at most 3 s for its result.
         With "Rpc-Options: wait=5000, forward=3", it waits for 5000 ms (at most 30000) unless the leader changes, and forwards
         the request if node 3 is the leader. The option forward can be repeated. If that option is present, the node also forwards
-        a read that it cannot confirm in time.
+        a read that it cannot confirm in time. With options, a command counts as a retry if an equal command of its client is pending.
       requestBody:
         required: true
         content:

@@ -119,6 +119,9 @@ public final class KvClient {
         /** The number of attempts that got no reply in time. */
         int timeouts;
 
+        /** The longest pause before the next renewal of the session. */
+        long renewalNanos;
+
         KvReply.@Nullable Reason lastRefusal;
 
         Call(Operation operation, boolean isAnywhere, NodeId target, long deadline) {
@@ -314,7 +317,7 @@ public final class KvClient {
         if (result instanceof Result.SessionExpired && mayRenewSession(call)) {
             session = 0;
             call.unrefused.clear();
-            return now < call.deadline ? begin(call, now, new Command.OpenSession()) : giveUp(call);
+            return now < call.deadline ? renewSession(call, now) : giveUp(call);
         }
         boolean isLost = result instanceof Result.SessionExpired || result instanceof Result.Superseded;
         if (isLost && call.operation instanceof KvOperation) {
@@ -365,6 +368,23 @@ public final class KvClient {
         return renewsSessions && call.operation instanceof KvOperation && call.unrefused.size() == 1;
     }
 
+    /**
+     * Opens another session. If a new session is evicted too, more updates are in progress than the cluster has sessions.
+     * They would evict each other indefinitely, so a growing random pause spreads them out.
+     */
+    private Optional<Action> renewSession(Call call, long now) {
+        long pauseMax = Math.min(call.renewalNanos, (call.deadline - now) / 4);
+        call.renewalNanos = Math.max(config.backoffNanosMax(), 2 * pauseMax);
+        if (pauseMax == 0 || !forwards) {
+            return begin(call, now, new Command.OpenSession());
+        }
+        prepare(call, new Command.OpenSession());
+        call.lastRefusal = KvReply.Reason.BUSY;
+        call.inFlight = false;
+        call.alarm = now + 1 + random.nextLong(pauseMax);
+        return Optional.empty();
+    }
+
     private KvRequest.Body body(Operation operation) {
         if (operation instanceof KvOperation.Read read) {
             return read;
@@ -380,12 +400,16 @@ public final class KvClient {
     }
 
     private Optional<Action> begin(Call call, long now, KvRequest.Body body) {
+        prepare(call, body);
+        return send(call, now);
+    }
+
+    private void prepare(Call call, KvRequest.Body body) {
         call.body = body;
         call.firstAttempt = attempt + 1;
         call.unrefused.clear();
         call.backoffNanos = config.backoffNanosMin();
         call.followedHint = false;
-        return send(call, now);
     }
 
     private Optional<Action> send(Call call, long now) {

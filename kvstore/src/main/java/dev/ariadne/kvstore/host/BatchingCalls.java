@@ -46,7 +46,12 @@ public final class BatchingCalls implements Calls, AsyncCalls {
         List<KvReply> carry(List<Attempt> attempts, Bytes batch);
     }
 
-    private record Call(Attempt attempt, Bytes form, long queuedAt, CompletableFuture<KvReply> reply) {}
+    private record Call(Attempt attempt, Bytes form, long queuedAt, CompletableFuture<KvReply> reply) {
+        /** A call through the public methods must not get the options of other calls. */
+        boolean isDirect() {
+            return attempt.options().isDefault();
+        }
+    }
 
     private final Function<Attempt, CompletableFuture<KvReply>> alone;
     private final BatchSender carrier;
@@ -161,7 +166,9 @@ public final class BatchingCalls implements Calls, AsyncCalls {
             int room = BYTES_MAX;
             while (calls.size() < Batch.SIZE_MAX
                     && !waiting.isEmpty()
-                    && waiting.element().form.length() <= room) {
+                    && waiting.element().form.length() <= room
+                    && (calls.isEmpty()
+                            || calls.get(0).isDirect() == waiting.element().isDirect())) {
                 Call call = waiting.remove();
                 if (now - call.queuedAt >= call.attempt.overdueNanos()) {
                     callbacks.execute(() -> call.reply.complete(call.attempt.refused(KvReply.Reason.BUSY)));

@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.host;
 
+import dev.ariadne.kvstore.command.Command;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.internal.http.RpcOptions;
@@ -23,6 +24,7 @@ final class RpcForwarder {
     private final NodeId self;
     private final Supplier<@Nullable NodeId> leader;
     private final Function<Attempt, CompletableFuture<KvReply>> transport;
+    private final PendingCommands pending = new PendingCommands();
     private final ScheduledThreadPoolExecutor timer = SessionPool.newTimer();
 
     /** @param transport reaches this node and the other nodes */
@@ -35,13 +37,20 @@ final class RpcForwarder {
     }
 
     CompletableFuture<KvReply> call(KvRequest request, RpcOptions options) {
-        CompletableFuture<KvReply> reply = transport
-                .apply(Attempt.direct(self, request, options.waitNanos()))
+        CompletableFuture<KvReply> reply = callHere(request, options)
                 .thenCompose(local -> local instanceof KvReply.Refused refused
                         ? forward(request, options, refused)
                         : CompletableFuture.completedFuture(local));
         limitWait(request, reply, leader.get(), options.waitNanos());
         return reply;
+    }
+
+    /** A sender without options may use one client ID for concurrent commands, so its equal commands need not be retries. */
+    private CompletableFuture<KvReply> callHere(KvRequest request, RpcOptions options) {
+        Attempt attempt = Attempt.direct(self, request, options.waitNanos());
+        return request.body() instanceof Command && !options.isDefault() && self.equals(leader.get())
+                ? pending.submit(request, () -> transport.apply(attempt))
+                : transport.apply(attempt);
     }
 
     private CompletableFuture<KvReply> forward(KvRequest request, RpcOptions options, KvReply.Refused local) {

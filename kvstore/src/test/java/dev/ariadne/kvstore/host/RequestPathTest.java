@@ -10,7 +10,9 @@ import dev.ariadne.kvstore.command.KvOperation.Put;
 import dev.ariadne.kvstore.command.KvOperation.Watch;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
+import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.kvstore.command.Result;
+import dev.ariadne.kvstore.server.ServerConfig;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.sim.junit.OnMachine;
@@ -83,6 +85,40 @@ class RequestPathTest extends KvNodeFixture {
             assertThat(outcomes.subList(52, 100)).containsOnly(BUSY);
             assertThat(sessions).hasValue(4);
         }
+    }
+
+    @Test
+    void burst_succeeds_although_the_cluster_has_fewer_sessions() throws Exception {
+        ServerConfig threeSessions = new ServerConfig(3, 1_000, 1_000, SECOND, SECOND);
+        start(new KvNodeConfig(
+                1, cluster.get(0), cluster.subList(0, 1), false, ANY_PORT, data(1), raft, threeSessions));
+        assertThat(ask(1, "PUT", "/k", "v")).startsWith("204");
+        try (AsyncKvClient client = AsyncKvClient.connect(nodes.get(1).url())) {
+            var burst = Stream.generate(() -> client.execute(PUT)).limit(100).toList();
+            assertThat(burst)
+                    .map(put -> ((Result.Written) ((Outcome.Done) put.join()).result()).revision())
+                    .as("the sessions do not keep evicting each other")
+                    .allMatch(revision -> revision < 1_000);
+        }
+    }
+
+    @Test
+    void retry_shares_the_result_of_a_command_only_while_it_is_pending() {
+        PendingCommands pending = new PendingCommands();
+        CompletableFuture<KvReply> commit = new CompletableFuture<>();
+        var first = pending.submit(opening(1, 1), () -> commit);
+        var retry = pending.submit(opening(1, 2), CompletableFuture::new);
+        var ofAnotherClient = pending.submit(opening(2, 1), CompletableFuture::new);
+        var next = retry.thenCompose(reply -> pending.submit(opening(1, 3), CompletableFuture::new));
+        Result opened = new Result.SessionOpened(7);
+        commit.complete(new KvReply.Done(new RequestId(1, 1), opened));
+        assertThat(first).isCompletedWithValue(commit.join());
+        assertThat(retry).isCompletedWithValue(new KvReply.Done(new RequestId(1, 2), opened));
+        assertThat(List.of(ofAnotherClient, next)).noneMatch(CompletableFuture::isDone);
+    }
+
+    private static KvRequest opening(long client, long attempt) {
+        return new KvRequest(new RequestId(client, attempt), new OpenSession());
     }
 
     @Test

@@ -56,9 +56,13 @@ public record RpcOptions(long waitNanos, List<NodeId> forwardTo) {
         return number;
     }
 
+    public boolean isDefault() {
+        return forwardTo.isEmpty() && waitNanos == DEFAULT.waitNanos;
+    }
+
     /** Returns the header's value. */
     public String toText() {
-        StringBuilder text = new StringBuilder(WAIT).append(Math.max(0, waitNanos) / NANOS_PER_MILLI + 1);
+        StringBuilder text = new StringBuilder(WAIT).append((waitNanos - 1) / NANOS_PER_MILLI + 1);
         forwardTo.forEach(node -> text.append(", ").append(FORWARD).append(node.value()));
         return text.toString();
     }
