@@ -62,6 +62,12 @@ class RestoredClusterAdviceTest extends KvNodeFixture {
         assertThatThrownBy(() -> start(3)).hasMessageContaining("Remove the node");
     }
 
+    @Test
+    void joining_node_that_lists_only_itself_is_advised_to_list_a_member() {
+        assertThatThrownBy(() -> start(joining(1, cluster.get(0), cluster.subList(0, 1))))
+                .hasMessageEndingWith("add the address of a running member to --cluster");
+    }
+
     private void restoreAndStart(int id) throws IOException {
         backup.restore(id, cluster, "", data(id));
         start(id);

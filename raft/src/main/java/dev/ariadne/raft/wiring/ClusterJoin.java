@@ -147,7 +147,10 @@ final class ClusterJoin {
         return discovery
                 .newest()
                 .orElseThrow(() -> new IOException("node " + config.id() + " cannot join: no member responded; "
-                        + String.join("; ", discovery.silences())));
+                        + (config.others().isEmpty()
+                                ? "add the address of a running member to "
+                                        + config.remedies().membersOption()
+                                : String.join("; ", discovery.silences()))));
     }
 
     /**
