@@ -194,8 +194,17 @@ final class Availability {
         return sufficientDeadline(start).plusNanos(FAILOVER);
     }
 
-    boolean isSlow() {
-        return states.lastEntry().getValue().delay > 0;
+    /** Returns whether a slow disk or link can have delayed an operation with the given start. */
+    boolean wasSlow(long start) {
+        return !sufficientDeadline(start).equals(USUAL_DEADLINE);
+    }
+
+    /** Returns whether a sufficient deadline now exceeds the time after which a node ends a single request. */
+    boolean needsRetries() {
+        return USUAL_DEADLINE
+                        .plusNanos(DELAYS_PER_OPERATION * states.lastEntry().getValue().delay)
+                        .compareTo(Turn.NODE_TIMEOUT)
+                > 0;
     }
 
     /** Returns whether one process on a machine has been able to respond to the clients since the given time. */

@@ -14,23 +14,24 @@ import java.util.Base64;
 
 /** Issues the PEM files of simulated clusters. Ed25519 signatures need no randomness, so the files are the same in every run. */
 final class Certificates {
+    /** All authorities have this name, so only their signatures distinguish them. */
+    private static final String AUTHORITY = "authority";
+
     private static final byte[] ED25519 = sequence(encoded(0x06, new byte[] {0x2b, 0x65, 0x70}));
     private static final byte[] COMMON_NAME = encoded(0x06, new byte[] {0x55, 4, 3});
     private static final byte[] BASIC_CONSTRAINTS = encoded(0x06, new byte[] {0x55, 0x1d, 0x13});
     private static final byte[] ALTERNATIVE_NAMES = encoded(0x06, new byte[] {0x55, 0x1d, 0x11});
 
-    private final String name;
     private final KeyPair own;
     private final KeyPair subjects = keys("subject");
 
-    /** @param name the name of the authority, which determines its key */
-    Certificates(String name) {
-        this.name = name;
-        own = keys(name);
+    /** @param label determines the key of the authority */
+    Certificates(String label) {
+        own = keys(label);
     }
 
     String authority() {
-        return sign(name, own, BASIC_CONSTRAINTS, encoded(0x01, new byte[] {-1}));
+        return sign(AUTHORITY, own, BASIC_CONSTRAINTS, encoded(0x01, new byte[] {-1}));
     }
 
     String issue(String commonName, String host) {
@@ -58,7 +59,7 @@ final class Certificates {
                 encoded(0xa0, encoded(0x02, new byte[] {2})),
                 encoded(0x02, subject.getBytes(US_ASCII)),
                 ED25519,
-                distinguishedName(name),
+                distinguishedName(AUTHORITY),
                 sequence(newYear(2000), newYear(2999)),
                 distinguishedName(subject),
                 keys.getPublic().getEncoded(),

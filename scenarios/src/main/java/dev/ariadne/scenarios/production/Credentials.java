@@ -21,6 +21,7 @@ final class Credentials {
     static final String AUTHORITY = "/secrets/ca.pem";
     static final String OTHER_AUTHORITY = "/secrets/other-ca.pem";
     static final String CERTIFICATE = "/secrets/own.pem";
+    static final String FORGED_CERTIFICATE = "/secrets/forged.pem";
     static final String KEY = "/secrets/own.key";
 
     private final boolean runsStore;
@@ -82,6 +83,8 @@ final class Credentials {
             install(machine, ADMIN_TOKENS, ADMIN_TOKEN, "ADMIN_TOKEN_FILE");
         }
         if (certificates != null) {
+            // The JDK otherwise spends 10,000 rounds on each key in a key store, at every start of a node.
+            machine.property("keystore.pkcs12.keyPbeIterationCount", "1");
             install(machine, AUTHORITY, certificates.authority(), "PEER_CA", "TLS_CA", "CLIENT_CA");
             install(machine, CERTIFICATE, certificates.issue(name, machine.name()), "PEER_CERT", "TLS_CERT");
             install(machine, KEY, certificates.key(), "PEER_KEY", "TLS_KEY");

@@ -13,15 +13,22 @@ import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.scenarios.machines.HttpConnections;
 import dev.ariadne.scenarios.machines.store.HttpCall;
+import dev.ariadne.scenarios.machines.store.KeepAliveClient;
+import dev.ariadne.scenarios.machines.store.NodeServers;
 import dev.ariadne.scenarios.machines.store.Response;
 import dev.ariadne.sim.world.Draws;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Requests that the store must reject with an exact status, whatever the state of the cluster is. */
 final class InvalidRequests {
     private static final int REQUESTS_PER_TURN = 4;
+
+    /** A node waits 10 s for the rest of a request. */
+    private static final Duration STALL = Duration.ofSeconds(12);
 
     /** Each line has the status, the method, the target, and optionally a header. */
     private static final List<String> WELL_FRAMED = """
@@ -140,6 +147,25 @@ final class InvalidRequests {
     /** Sends requests with a wrong, missing or insufficient token. */
     void sendUnauthorized(Turn turn) {
         send(turn, unauthorized, REQUESTS_PER_TURN);
+    }
+
+    /** Stops in the middle of a request, on a connection for which the reader does not wait. */
+    static void sendStalled(Turn turn) {
+        KeepAliveClient http = turn.load.stalledClient();
+        if (http.isIdle()) {
+            String text = turn.head(call("PUT /v1/kv/bad")) + turn.any(List.of("", "Content-Length: 2\r\n\r\n1"));
+            Consumer<Response> check = response -> turn.require(
+                    response.status() == 408 || !turn.load.availability().respondsSince(turn.machine, turn.start),
+                    () -> "a request that stalled on " + NodeServers.host(turn.machine) + " must get 408, but got "
+                            + response);
+            http.send(
+                    turn.machine,
+                    new HttpConnections.Requests(text, 0, 1),
+                    STALL,
+                    responses -> check.accept(Response.of(responses.get(0))),
+                    check);
+        }
+        turn.end();
     }
 
     private static void send(Turn turn, Deck<Invalid> deck, int left) {

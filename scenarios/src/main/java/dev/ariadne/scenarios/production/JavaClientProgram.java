@@ -42,10 +42,20 @@ import org.jspecify.annotations.Nullable;
 /** The program on the machine of the store's Java clients. It performs the calls of {@link JavaClients}, one at a time. */
 public final class JavaClientProgram implements Task {
     enum Client {
+        /** The client of {@link BlockingKvClient#connect}. Its list need not be in the order of the IDs. */
         BLOCKING,
         BLOCKING_BATCHES,
+        /** The application has its own transport, so the client needs the leader in its list. */
+        BLOCKING_CUSTOM,
+        /** The client of {@link AsyncKvClient#connect}. */
         ASYNC,
-        ASYNC_BATCHES
+        /** The client has no batches and only two sessions, so that a small burst fills its queue. */
+        ASYNC_NARROW,
+        ASYNC_CUSTOM;
+
+        boolean needsLeader() {
+            return this == BLOCKING_CUSTOM || this == ASYNC_CUSTOM;
+        }
     }
 
     /** What the application does around its operations. */
@@ -67,7 +77,9 @@ public final class JavaClientProgram implements Task {
         CERTIFICATE,
         ADMINISTRATOR,
         WRONG_TOKEN,
-        WRONG_AUTHORITY
+        WRONG_AUTHORITY,
+        FORGED_CERTIFICATE,
+        WITHOUT_TLS
     }
 
     /** The deadline of the earlier operation that some usages need. */
@@ -77,7 +89,11 @@ public final class JavaClientProgram implements Task {
     static final int SILENT_PORT = 2;
 
     /** @param servers the client address of each node ID */
-    record Target(Client client, Identity identity, Map<Integer, String> servers) {}
+    record Target(Client client, Identity identity, Map<Integer, String> servers) {
+        String[] addresses() {
+            return servers.values().toArray(String[]::new);
+        }
+    }
 
     /** Operations that start together. */
     record Call(Target target, Usage usage, Duration deadline, List<KvOperation> operations) {
@@ -107,7 +123,14 @@ public final class JavaClientProgram implements Task {
     /** The outcome of an operation, and the explanation that the application gets for a failure. */
     record Reply(Outcome outcome, String message) {
         Reply(Outcome outcome) {
-            this(outcome, outcome instanceof Outcome.Refused refused ? refused.message() : "an unknown outcome");
+            this(
+                    outcome,
+                    outcome instanceof Outcome.Refused refused
+                            ? refused.message()
+                            : "an unknown outcome"
+                                    + outcome.cause()
+                                            .map(cause -> ": " + cause.getMessage())
+                                            .orElse(""));
         }
 
         Object marshal() {
@@ -124,7 +147,7 @@ public final class JavaClientProgram implements Task {
     private final Map<Identity, Access> accesses = new EnumMap<>(Identity.class);
     private final Map<List<Object>, HttpCalls> transports = new LinkedHashMap<>();
     private final Map<HttpCalls, BatchingCalls> batchers = new LinkedHashMap<>();
-    private final Map<List<Object>, BlockingKvClient> blocking = new LinkedHashMap<>();
+    private final Map<Target, BlockingKvClient> blocking = new LinkedHashMap<>();
     private final Map<Target, AsyncKvClient> asynchronous = new LinkedHashMap<>();
 
     /** @param caller takes the previous response, and blocks until it can return the next request */
@@ -156,19 +179,24 @@ public final class JavaClientProgram implements Task {
             return List.of(backUp(call.target, (KvOperation.Range) call.operations.get(0)));
         }
         return switch (call.target.client) {
-            case BLOCKING, BLOCKING_BATCHES -> List.of(block(call));
-            case ASYNC, ASYNC_BATCHES -> runAsynchronously(call);
+            case BLOCKING, BLOCKING_BATCHES, BLOCKING_CUSTOM -> List.of(block(call));
+            case ASYNC, ASYNC_NARROW, ASYNC_CUSTOM -> runAsynchronously(call);
         };
     }
 
     private Reply block(Call call) {
-        Target target = call.target;
-        BlockingKvClient client = blocking.computeIfAbsent(
-                List.of(target, call.deadline),
-                absent -> new BlockingKvClient(
-                        config(target, call.deadline),
-                        target.client == Client.BLOCKING ? transport(target) : batcher(target)));
-        Supplier<Outcome> execution = () -> client.execute(call.operations.get(0));
+        BlockingKvClient client = blocking.computeIfAbsent(call.target, target -> switch (target.client) {
+            case BLOCKING_BATCHES -> new BlockingKvClient(config(target), batcher(target));
+            case BLOCKING_CUSTOM ->
+                new BlockingKvClient(
+                        config(target),
+                        (ThreadLocalRandom.current().nextBoolean() ? transport(target) : batcher(target))::call);
+            default ->
+                isOpen(target)
+                        ? BlockingKvClient.connect(target.addresses())
+                        : BlockingKvClient.connect(access(target.identity), target.addresses());
+        });
+        Supplier<Outcome> execution = () -> client.execute(call.operations.get(0), call.deadline);
         if (call.usage != Usage.INTERRUPTED) {
             return reply(execution);
         }
@@ -189,11 +217,14 @@ public final class JavaClientProgram implements Task {
     }
 
     private List<Reply> runAsynchronously(Call call) {
-        AsyncKvClient client = asynchronous.computeIfAbsent(
-                call.target,
-                target -> new AsyncKvClient(
-                        config(target, call.deadline),
-                        target.client == Client.ASYNC ? transport(target) : batcher(target)));
+        AsyncKvClient client = asynchronous.computeIfAbsent(call.target, target -> switch (target.client) {
+            case ASYNC_NARROW -> new AsyncKvClient(config(target), transport(target), /* concurrencyMax= */ 2);
+            case ASYNC_CUSTOM -> new AsyncKvClient(config(target), transport(target)::callAsync);
+            default ->
+                isOpen(target)
+                        ? AsyncKvClient.connect(target.addresses())
+                        : AsyncKvClient.connect(access(target.identity), target.addresses());
+        });
         Supplier<CompletableFuture<Outcome>> earlier =
                 () -> client.execute(new KvOperation.Get(Bytes.utf8("unused")), EARLIER_DEADLINE);
         if (call.usage == Usage.IN_CALLBACK) {
@@ -231,8 +262,7 @@ public final class JavaClientProgram implements Task {
     private Reply backUp(Target target, KvOperation.Range range) {
         Path file = Path.of("/tmp/backup");
         try {
-            KvState state = BackupCall.to(
-                            Address.parse(target.servers.values().iterator().next()), access(target.identity))
+            KvState state = BackupCall.to(Address.parse(target.addresses()[0]), access(target.identity))
                     .into(file)
                     .state();
             Files.delete(file);
@@ -253,12 +283,16 @@ public final class JavaClientProgram implements Task {
         }
     }
 
-    private static ClientConfig config(Target target, Duration deadline) {
+    private boolean isOpen(Target target) {
+        return access(target.identity).equals(Access.OPEN);
+    }
+
+    private static ClientConfig config(Target target) {
         ClientConfig usual = BlockingKvClient.patient(
                 target.servers.keySet().stream().map(NodeId::of).toList());
         return new ClientConfig(
                 usual.nodes(),
-                deadline.toNanos(),
+                usual.operationNanos(),
                 usual.attemptNanos(),
                 usual.backoffNanosMin(),
                 usual.backoffNanosMax(),
@@ -288,6 +322,12 @@ public final class JavaClientProgram implements Task {
                         new Access(
                                 Pem.context(Path.of(Credentials.CERTIFICATE), Path.of(Credentials.KEY), authority),
                                 null);
+                    case FORGED_CERTIFICATE ->
+                        new Access(
+                                Pem.context(
+                                        Path.of(Credentials.FORGED_CERTIFICATE), Path.of(Credentials.KEY), authority),
+                                null);
+                    case WITHOUT_TLS -> Access.of(null, Path.of(Credentials.USER_TOKENS));
                     case WRONG_TOKEN -> new Access(Access.of(authority, null).tls(), "simulated-wrong-token");
                     case WRONG_AUTHORITY ->
                         Access.of(Path.of(Credentials.OTHER_AUTHORITY), Path.of(Credentials.USER_TOKENS));

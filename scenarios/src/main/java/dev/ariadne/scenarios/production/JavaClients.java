@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,7 +48,9 @@ final class JavaClients {
     private static final Duration SHORT_DEADLINE = Duration.ofMillis(300);
     private static final int BURST_KEYS = 4;
     private static final List<Client> BLOCKING = List.of(Client.BLOCKING, Client.BLOCKING_BATCHES);
-    private static final List<Client> ASYNCHRONOUS = List.of(Client.ASYNC, Client.ASYNC_BATCHES);
+    private static final List<Client> ASYNCHRONOUS = List.of(Client.ASYNC, Client.ASYNC_NARROW);
+    private static final List<Client> BUILT_IN =
+            List.of(Client.BLOCKING, Client.BLOCKING_BATCHES, Client.ASYNC, Client.ASYNC_NARROW);
     private static final List<Kind> KINDS = List.of(
             Kind.GET,
             Kind.GET,
@@ -88,7 +91,9 @@ final class JavaClients {
         cluster.sim.supervisor().spare(machine.id());
         credentials.install(machine, "application");
         if (credentials.hasHttps()) {
-            machine.write(Credentials.OTHER_AUTHORITY, new Certificates("other").authority());
+            Certificates other = new Certificates("other");
+            machine.write(Credentials.OTHER_AUTHORITY, other.authority());
+            machine.write(Credentials.FORGED_CERTIFICATE, other.issue("admin", machine.name()));
         }
         TestClasses classes = TestClasses.of(JavaClientProgram.class);
         cluster.sim.atEnd(classes::close);
@@ -131,18 +136,31 @@ final class JavaClients {
                         "java-no-server",
                         List.of(Kind.PUT),
                         (turn, put, then) -> turn.load.java().sendToNoServer(turn, put, then)),
-                new SelfChecking(
-                        "java-watch", turn -> StoreRequests.watch(turn, sender(List.of(Client.values()), Usage.PLAIN))),
+                new SelfChecking("java-watch", turn -> StoreRequests.watch(turn, sender(BUILT_IN, Usage.PLAIN))),
                 new SelfChecking("java-burst", turn -> turn.load.java().burst(turn))));
         for (Client client : Client.values()) {
             all.addAll(Collections.nCopies(
-                    2, new Recorded("java-" + Parameters.word(client), KINDS, sender(List.of(client), Usage.PLAIN))));
+                    client.needsLeader() ? 1 : 2,
+                    new Recorded("java-" + Parameters.word(client), KINDS, sender(List.of(client), Usage.PLAIN))));
         }
+        all.add(rejected(
+                "peer-port", Identity.TOKEN, node -> NodeServers.peerAddress(node.id()), ":" + NodeServers.PEER_PORT));
         if (credentials.hasTokens()) {
-            all.add(rejected(Identity.WRONG_TOKEN, "DeniedException.*401"));
+            all.add(rejected("wrong-token", Identity.WRONG_TOKEN, JavaClients::address, "DeniedException.*401"));
         }
         if (credentials.hasHttps()) {
-            all.add(rejected(Identity.WRONG_AUTHORITY, "certificat"));
+            all.add(rejected("wrong-authority", Identity.WRONG_AUTHORITY, JavaClients::address, "certificat|PKIX"));
+            all.add(rejected(
+                    "forged-certificate",
+                    Identity.FORGED_CERTIFICATE,
+                    JavaClients::address,
+                    ":" + NodeServers.CLIENT_PORT));
+            all.add(rejected("without-tls", Identity.WITHOUT_TLS, JavaClients::address, "HTTPS"));
+            all.add(rejected(
+                    "wrong-host",
+                    Identity.TOKEN,
+                    node -> node.address().getHostAddress() + ":" + NodeServers.CLIENT_PORT,
+                    "name"));
         }
         return all;
     }
@@ -158,10 +176,16 @@ final class JavaClients {
                         replies -> then.accept(replies.get(0).outcome()));
     }
 
-    /** Returns a put with wrong credentials. If its node responds, the error must contain the given pattern. */
-    private static RequestKind rejected(Identity wrong, String cause) {
-        return new Recorded("java-" + Parameters.word(wrong), List.of(Kind.PUT), (turn, put, then) -> {
-            Target target = new Target(turn.any(List.of(Client.values())), wrong, only(turn).servers);
+    /** Returns a put with a wrong setting, which must have no effect. If its node responds, the error must contain the given pattern. */
+    private static RequestKind rejected(
+            String name, Identity identity, Function<Machine, String> address, String cause) {
+        return new Recorded("java-" + name, List.of(Kind.PUT), (turn, put, then) -> {
+            Target target = new Target(
+                    turn.any(BUILT_IN),
+                    identity,
+                    Map.of(
+                            1,
+                            address.apply(turn.cluster.servers.on(turn.machine).machine())));
             turn.load.java().perform(new Call(target, Usage.PLAIN, SHORT_DEADLINE, List.of(put)), replies -> {
                 Reply reply = replies.get(0);
                 turn.require(
@@ -170,7 +194,7 @@ final class JavaClients {
                                                 .matcher(reply.message())
                                                 .find()
                                         || !turn.load.availability().respondsSince(turn.machine, turn.start)),
-                        () -> "a Java client with a " + Parameters.word(wrong) + " must get the cause, but got: "
+                        () -> "a Java client with the mistake " + name + " must get the cause, but got: "
                                 + reply.message());
                 then.accept(reply.outcome());
             });
@@ -181,7 +205,7 @@ final class JavaClients {
     private void sendToNoServer(Turn turn, KvOperation put, Consumer<Outcome> then) {
         perform(
                 new Call(
-                        new Target(turn.any(ASYNCHRONOUS), identity, GONE),
+                        new Target(turn.any(BUILT_IN), identity, turn.any(List.of(GONE, GONE, SILENT))),
                         Usage.IN_CALLBACK,
                         JavaClientProgram.EARLIER_DEADLINE,
                         List.of(put)),
@@ -216,12 +240,17 @@ final class JavaClients {
 
     private void burst(Turn turn) {
         Client client = turn.any(ASYNCHRONOUS);
-        int size = turn.load.hasSpareCapacity() && client == Client.ASYNC_BATCHES ? turn.draws.nextInt(4, 20) : 3;
+        int size = turn.load.hasSpareCapacity() && client == Client.ASYNC ? turn.draws.nextInt(4, 20) : 3;
         List<KvOperation> operations = Stream.generate(
                         () -> turn.draws.nextInt(3) == 0 ? new KvOperation.Get(burstKey(turn)) : burstPut(turn))
                 .limit(size)
                 .toList();
-        send(turn, client, Usage.PLAIN, operations, observeAll(turn, operations));
+        send(
+                turn,
+                client,
+                turn.draws.nextInt(4) == 0 ? Usage.CLOSED : Usage.PLAIN,
+                operations,
+                observeAll(turn, operations));
     }
 
     /** Starts many puts at once through one node. */
@@ -229,7 +258,7 @@ final class JavaClients {
         List<KvOperation> operations =
                 Stream.generate(() -> burstPut(turn)).limit(puts).toList();
         Addresses list = only(turn);
-        Target target = new Target(Client.ASYNC_BATCHES, identity, list.servers);
+        Target target = new Target(Client.ASYNC, identity, list.servers);
         send(
                 turn,
                 list,
@@ -267,8 +296,8 @@ final class JavaClients {
 
     private void send(Turn turn, Client client, Usage usage, List<KvOperation> operations, Consumer<List<Reply>> then) {
         Availability availability = turn.load.availability();
-        Addresses list = anyList(turn);
-        Duration deadline = switch (usage == Usage.INTERRUPTED ? 0 : turn.draws.nextInt(6)) {
+        Addresses list = client.needsLeader() ? addresses(cluster, turn.load.receivers()) : anyList(turn);
+        Duration deadline = switch (client.needsLeader() ? 0 : turn.draws.nextInt(operations.size() > 1 ? 2 : 6)) {
             case 0 -> SHORT_DEADLINE;
             case 1 -> availability.failoverDeadline(turn.start);
             default -> availability.sufficientDeadline(turn.start, list.machines.size() - 1);
@@ -308,7 +337,9 @@ final class JavaClients {
     }
 
     private void perform(Call call, Consumer<List<Reply>> then) {
-        Duration limit = (call.usage() == Usage.CLOSED ? Duration.ZERO : call.deadline())
+        boolean endsAtOnce = call.usage() == Usage.CLOSED
+                || (call.usage() == Usage.INTERRUPTED && call.target().client() == Client.BLOCKING);
+        Duration limit = (endsAtOnce ? Duration.ZERO : call.deadline())
                 .plus(LATENESS_MAX)
                 .plusNanos(call.operations().get(0) instanceof KvOperation.Watch watch ? watch.waitNanos() : 0);
         Timer timer = cluster.sim
@@ -349,6 +380,10 @@ final class JavaClients {
         return turn.any(lists);
     }
 
+    private static String address(Machine node) {
+        return node.name() + ":" + NodeServers.CLIENT_PORT;
+    }
+
     private static Addresses only(Turn turn) {
         return addresses(turn.cluster, List.of(turn.machine));
     }
@@ -356,7 +391,8 @@ final class JavaClients {
     private static Addresses addresses(Deployment cluster, List<Integer> machines) {
         Map<Integer, String> servers = new TreeMap<>();
         machines.forEach(machine -> servers.put(
-                cluster.servers.on(machine).id(), NodeServers.host(machine) + ":" + NodeServers.CLIENT_PORT));
+                cluster.servers.on(machine).id(),
+                address(cluster.servers.on(machine).machine())));
         return new Addresses(servers, new ArrayList<>(machines));
     }
 }

@@ -93,6 +93,7 @@ final class Load {
     private final boolean isVaried;
     private final @Nullable JavaClients java;
     private final @Nullable Availability availability;
+    private final @Nullable KeepAliveClient stalledClient;
     private final Sim sim;
     private final Supplier<List<Integer>> machines;
     private final boolean usesRequestIds;
@@ -134,6 +135,9 @@ final class Load {
                         : isVaried ? new VariedReader(number, requests) : new Reader(number))
                 .toList();
         checked = new CheckedWorkload(sim, cluster.counts, Knobs.USUAL.with(Knob.CLIENTS, CLIENTS), clients::get);
+        stalledClient = isVaried
+                ? credentials.equip(new KeepAliveClient(sim, CLIENTS, "stalled client"), Credentials.USER_TOKEN)
+                : null;
         int reader = KvCluster.CLIENTS_FROM + WRITERS;
         availability = isVaried
                 ? new Availability(cluster, java == null ? List.of(reader) : List.of(reader, java.machine()))
@@ -147,6 +151,7 @@ final class Load {
             node.machine()
                     .environment("ARIADNE_PIPELINED", "2")
                     .environment("ARIADNE_CHANGES", "40")
+                    .environment("ARIADNE_WATCHES", "8")
                     .environment(ReplicaServer.ALL_OPTIONS, "true");
         }
     }
@@ -170,6 +175,10 @@ final class Load {
     /** Returns the oracle of a varied load. */
     Availability availability() {
         return Objects.requireNonNull(availability);
+    }
+
+    KeepAliveClient stalledClient() {
+        return Objects.requireNonNull(stalledClient);
     }
 
     JavaClients java() {
@@ -477,7 +486,7 @@ final class Load {
 
         private RequestKind nextRequest() {
             // On a slow cluster, only an update that the client repeats has a sufficient deadline.
-            if (number == WRITERS && cluster.forwardsWrites && availability().isSlow() && draws.nextBoolean()) {
+            if (number == WRITERS && cluster.forwardsWrites && availability().needsRetries()) {
                 return cluster.runsStore ? StoreRequests.SESSION : ReplicaRequests.SESSION;
             }
             // Stale results need reads that overlap, so plain reads stay frequent.

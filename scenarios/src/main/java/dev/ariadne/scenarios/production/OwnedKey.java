@@ -7,7 +7,9 @@ import dev.ariadne.scenarios.machines.HttpConnections;
 import dev.ariadne.scenarios.machines.store.HttpCall;
 import dev.ariadne.scenarios.machines.store.Response;
 import java.net.URLDecoder;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -29,6 +31,11 @@ final class OwnedKey {
 
     /** Zero while the key is absent. */
     private long revision;
+
+    /** The values of all changes in Base64, with "null" for a deletion. */
+    private final List<String> changes = new ArrayList<>();
+
+    private long firstRevision;
 
     /** A request, and the status with which its condition fails, if it does. */
     private record Conditional(HttpCall call, OptionalInt rejection) {
@@ -113,6 +120,22 @@ final class OwnedKey {
                                                         + revision)));
     }
 
+    /** Watches the key from its first change on. A node that lags may omit only the latest changes. */
+    void watch(Turn turn) {
+        String prefix = key(turn);
+        long after = changes.isEmpty() ? turn.load.newestRevision() : firstRevision - 1;
+        turn.finishWith(HttpCall.get("/v1/watch?wait=0&prefix=" + prefix + "&limit=1000&after=" + after), response -> {
+            if (response.status() != 200) {
+                return response.status() == 410;
+            }
+            List<String> found = Response.objects(response.json(), "changes")
+                    .map(change -> String.valueOf(change.get("value")))
+                    .toList();
+            boolean isComplete = revision > 0 && Response.number(response.json(), "revision") >= revision;
+            return isComplete ? found.equals(changes) : Collections.indexOfSubList(changes, found) == 0;
+        });
+    }
+
     private static String decode(String encoded) {
         return URLDecoder.decode(encoded, ISO_8859_1);
     }
@@ -121,6 +144,7 @@ final class OwnedKey {
         if (key == null) {
             key = "own-" + turn.load.newName() + "-" + HttpCall.encode(randomBytes(turn, 6));
             revision = 0;
+            changes.clear();
         }
         return key;
     }
@@ -196,6 +220,8 @@ final class OwnedKey {
         if (status == 204) {
             value = call.body();
             revision = isPut ? response.revision() : 0;
+            firstRevision = changes.isEmpty() ? revision : firstRevision;
+            changes.add(isPut ? Base64.getEncoder().encodeToString(value.toByteArray()) : "null");
         }
     }
 }

@@ -69,6 +69,7 @@ public final class ReplicaServer {
 
     private static void serve() throws IOException {
         Registers state = new Registers();
+        long[] term = {0};
         int id = Integer.parseInt(setting("ARIADNE_ID"));
         Replica.Builder<Registers, Object> builder = Replica.builder(
                         state,
@@ -81,6 +82,10 @@ public final class ReplicaServer {
                 .maxSessions(Integer.parseInt(setting(SESSIONS)))
                 .logger(new ConsoleLogger())
                 .onLeaderChange(change -> {
+                    if (change.term() < term[0]) {
+                        throw new AssertionError("the listener got " + change + " after term " + term[0]);
+                    }
+                    term[0] = change.term();
                     if (change.isLeader()) {
                         System.out.println("term=" + change.term() + " became leader");
                     }

@@ -68,6 +68,8 @@ final class StoreRequests {
                 new SelfChecking("pipeline", turn -> turn.memory.key.sendPipeline(turn)),
                 new SelfChecking("truncated", turn -> turn.memory.key.sendTruncated(turn)),
                 new SelfChecking("binary-scan", turn -> turn.memory.key.scan(turn)),
+                new SelfChecking("binary-watch", turn -> turn.memory.key.watch(turn)),
+                new SelfChecking("stalled", InvalidRequests::sendStalled),
                 new SelfChecking("abandoned-watch", StoreRequests::abandonWatch),
                 new SelfChecking(
                         "health",
@@ -80,7 +82,7 @@ final class StoreRequests {
                 new Recorded("update", UPDATES, Turn::execute),
                 new SelfChecking("snapshot", StoreRequests::download),
                 new SelfChecking("conditions", turn -> turn.memory.key.sendConditions(turn)),
-                new SelfChecking("watch", turn -> watch(turn, Turn::execute)),
+                new SelfChecking("watch", turn -> watch(turn, StoreRequests::watchPromptly)),
                 new SelfChecking("invalid", invalid::sendMalformed));
         all.addAll(frequent);
         all.addAll(frequent);
@@ -195,6 +197,26 @@ final class StoreRequests {
             }
             turn.end();
         }));
+    }
+
+    /** A healthy node must end a watch when it applies a change, and not only when the wait of a second is over. */
+    private static void watchPromptly(Turn turn, KvOperation watch, Consumer<Outcome> then) {
+        long[] early = {0};
+        turn.cluster.sim.after(Deployment.RETRY_PAUSE, () -> early[0] = turn.load.newestRevision());
+        turn.execute(watch, outcome -> {
+            if (outcome instanceof Outcome.Done done
+                    && done.result() instanceof Result.Changes found
+                    && turn.cluster.since(turn.start).toSeconds() >= 1
+                    && turn.load.availability().followsLeader(turn.machine, turn.start)
+                    && !turn.load.availability().wasSlow(turn.start)) {
+                turn.require(
+                        found.revision() >= early[0]
+                                && found.changes().stream().allMatch(change -> change.revision() > early[0]),
+                        () -> watch + " took a second to return " + LargeValues.abbreviate(found)
+                                + ", although a client had soon seen revision " + early[0]);
+            }
+            then.accept(outcome);
+        });
     }
 
     /** Disconnects from a watch that would wait for a minute. {@link IdleAudit} finds it if the node keeps it. */

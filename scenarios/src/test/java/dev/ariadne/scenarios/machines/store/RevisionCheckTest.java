@@ -52,6 +52,37 @@ class RevisionCheckTest {
     }
 
     @Test
+    void page_may_lack_a_key_only_if_a_client_has_tried_to_delete_it() {
+        KvOperation range = new KvOperation.Range(KEY, null, 2);
+        check.check(range, new Result.Page(List.of(), false, 8), 8);
+        assertThat(violations).singleElement().asString().startsWith("a read at revision 8");
+
+        check.start(new KvOperation.Delete(KEY));
+        check.check(range, new Result.Page(List.of(), false, 9), 8);
+        assertThat(violations).hasSize(1);
+    }
+
+    @Test
+    void failed_condition_must_report_a_current_revision() {
+        KvOperation update = new KvOperation.IfRevision(3, new KvOperation.Put(KEY, Bytes.utf8("third")));
+        check.check(update, new Result.RevisionDiffers(5), 5);
+        assertThat(violations).isEmpty();
+
+        check.check(update, new Result.RevisionDiffers(5), 8);
+        assertThat(violations).singleElement().asString().startsWith("a read at revision 8");
+    }
+
+    @Test
+    void late_acknowledgement_contradicts_an_earlier_watch() {
+        check.check(new KvOperation.Watch(KEY, 8, 2, 0), new Result.Changes(List.of(), 10), 8);
+        check.check(new KvOperation.Put(KEY, Bytes.utf8("late")), new Result.Written(9), 8);
+        assertThat(violations).isEmpty();
+
+        check.checkAgain();
+        assertThat(violations).singleElement().asString().contains("but the changes are");
+    }
+
+    @Test
     void watch_must_not_skip_a_change() {
         Result.Changes onlyNew = new Result.Changes(List.of(new Result.Change(KEY, NEW, 8)), 9);
         check.check(new KvOperation.Watch(KEY, 5, 2, 0), onlyNew, 8);
