@@ -8,6 +8,7 @@ import dev.ariadne.raft.host.FreePorts;
 import dev.ariadne.raft.node.RaftNodeConfig;
 import dev.ariadne.sim.junit.OnMachine;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class RestoredClusterAdviceTest extends KvNodeFixture {
     }
 
     @Test
-    void sole_founder_moves_twice_with_its_first_list() throws Exception {
+    void sole_founder_moves_repeatedly_with_its_first_list() throws Exception {
         List<Address> places = FreePorts.addresses(5);
         cluster = places.subList(0, 1);
         restoreAndStart(1);
@@ -40,10 +41,18 @@ class RestoredClusterAdviceTest extends KvNodeFixture {
         moveFounder(places.get(3));
         nodes.remove(1).shutdown();
 
+        Files.delete(data(1).resolve(".cluster")); // as in a directory of version 0.5
         assertThatThrownBy(() -> startFounder(places.get(4)))
                 .hasMessageEndingWith("That cluster is running, and expects the node at " + places.get(3)
                         + ". If this is the right directory, register the new address (POST /v1/members/1/move)");
         moveFounder(places.get(4));
+
+        nodes.remove(1).shutdown();
+        assertThat(ask(2, "POST", "/v1/members/1/move", places.get(3).toString()))
+                .isEqualTo("204 ");
+        stop_all();
+        startFounder(places.get(3)); // no member can confirm this move
+        assertThat(ask(1, "GET", "/health", "")).startsWith("200 ");
     }
 
     @Test

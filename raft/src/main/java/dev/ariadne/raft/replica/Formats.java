@@ -76,6 +76,6 @@ final class Formats {
 
     /** Explains the format that this node has just applied. */
     String whyRaised() {
-        return need == null ? "another member requested it for the sessions of execute" : need;
+        return need == null ? "another member requested it, and has logged the reason" : need;
     }
 }

@@ -46,6 +46,6 @@ final class MemberFormats {
         List<List<Long>> rows = new ArrayList<>();
         responses.forEach((member, response) ->
                 rows.add(List.of(member.value(), response.from().incarnation(), (long) response.format())));
-        file.write(rows);
+        file.writeDurably(rows);
     }
 }

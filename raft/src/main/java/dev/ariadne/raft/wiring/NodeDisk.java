@@ -3,6 +3,7 @@ package dev.ariadne.raft.wiring;
 import dev.ariadne.raft.host.Address;
 import dev.ariadne.raft.host.CommittedMark;
 import dev.ariadne.raft.host.KnownPeers;
+import dev.ariadne.raft.host.NoteFile;
 import dev.ariadne.raft.host.Roster;
 import dev.ariadne.raft.host.TcpTransport;
 import dev.ariadne.raft.membership.AddressBook;
@@ -13,6 +14,7 @@ import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.storage.Bootstrap;
 import dev.ariadne.raft.storage.CorruptException;
 import dev.ariadne.raft.storage.FileDisk;
+import dev.ariadne.raft.storage.FileErrors;
 import dev.ariadne.raft.storage.Identity;
 import java.io.Closeable;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +43,13 @@ final class NodeDisk implements Closeable {
     private final HostConfig config;
     private final FileDisk disk;
 
+    /** A hash of the list of members with which the node last started, unless the cluster ID is that hash. */
+    private final NoteFile acceptedList;
+
     private NodeDisk(HostConfig config, FileDisk disk) {
         this.config = config;
         this.disk = disk;
+        acceptedList = new NoteFile(config.data().resolve(".cluster"));
     }
 
     static NodeDisk open(HostConfig config) throws IOException {
@@ -113,9 +120,21 @@ final class NodeDisk implements Closeable {
                 || known.contains(config.listen())
                 || known.stream().anyMatch(config.cluster()::contains)
                 || self.clusterId() == config.firstClusterId()
+                || acceptedList.read().contains(List.of(config.firstClusterId()))
                 || (config.joins() && !hasForeignContacts(self));
         if (!isOurs) {
             requireMovedHere(self, known);
+        }
+    }
+
+    /** Records the list of members, so that it still identifies a restored cluster after all of those members have moved. */
+    void recordList(Identity self, Consumer<String> warnings) {
+        if (!config.joins() && self.clusterId() != config.firstClusterId()) {
+            try {
+                acceptedList.writeDurably(List.of(List.of(config.firstClusterId())));
+            } catch (IOException e) {
+                warnings.accept("cannot record the list of members: " + FileErrors.line(e));
+            }
         }
     }
 

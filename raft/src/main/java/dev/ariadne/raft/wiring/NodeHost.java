@@ -206,6 +206,7 @@ public final class NodeHost implements Closeable {
         disk.requireOurs(self, found);
         disk.requireWhole(node);
         disk.requireLiving(node, found);
+        disk.recordList(self, warnings);
         NodeRecords records = files.register(new NodeRecords(config.data(), node, formats, warnings));
         disk.unexpected(self, found).forEach(warnings);
         if (!config.raft().checkQuorum()) {
