@@ -93,7 +93,7 @@ final class Administration {
         for (Message message : messages) {
             if (message.request.verb() == AdminRequest.Verb.REMOVE) {
                 member(message.request.id()).filter(Server::isUp).ifPresent(node -> node.become(Membership.LEAVING));
-                member(message.request.id()).ifPresent(cluster.truth.leaving::add);
+                member(message.request.id()).ifPresent(cluster.signals::removalRequested);
             }
             cluster.send(
                     receiver(),
@@ -105,6 +105,14 @@ final class Administration {
         exchanges.forEach(this::checkResponse);
         MemberList before = listed;
         refresh(exchanges.toString());
+        for (Server node : cluster.members) {
+            if (listed.get(node.id()) != null) {
+                cluster.signals.confirmMember(node);
+            }
+            if (indeterminate.contains(new AdminRequest(AdminRequest.Verb.REMOVE, node.id(), ""))) {
+                cluster.signals.removalRequested(node);
+            }
+        }
         Set<Integer> ids = new TreeSet<>(before.byId().keySet());
         ids.addAll(listed.byId().keySet());
         messages.forEach(message -> ids.add(message.request.id()));
@@ -120,7 +128,6 @@ final class Administration {
                         == listed.byId().size(),
                 () -> "after " + exchanges + ", two members have the same address: " + listed);
         retireRemovedNodes(before);
-        cluster.truth.leaving.clear();
     }
 
     /** Only the leader of the service on {@code Replica} accepts changes, so it gets most requests. */

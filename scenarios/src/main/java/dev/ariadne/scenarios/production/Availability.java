@@ -153,7 +153,7 @@ final class Availability {
         int machine = node.machine().id();
         return node.membership() == Membership.VOTER
                 && node.isServing()
-                && !cluster.truth.leaving.contains(node)
+                && !cluster.signals.isLeaving(node)
                 && cluster.sim.supervisor().process(machine).state() == SimProcess.State.UP
                 && impairedUntil.getOrDefault(machine, 0L) < cluster.now()
                 && clients.stream().allMatch(client -> latency(client, machine) == 0 && latency(machine, client) == 0);

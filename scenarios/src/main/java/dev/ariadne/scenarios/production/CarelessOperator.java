@@ -42,6 +42,11 @@ final class CarelessOperator implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return List.of(Overlap.RESETS);
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         ServiceLevel.whenHealthy(cluster);
         new Shift(cluster).work();

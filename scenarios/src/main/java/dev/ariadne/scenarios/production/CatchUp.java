@@ -53,6 +53,11 @@ final class CatchUp implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return hasSpareNode && interruption != Interruption.LEADER_CRASH ? List.of(Overlap.FOLLOWER_DOWN) : List.of();
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         ServiceLevel level = ServiceLevel.whenHealthy(cluster);
         Server late = cluster.anyFollower();

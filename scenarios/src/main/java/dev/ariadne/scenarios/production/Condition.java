@@ -51,5 +51,14 @@ enum Condition {
     ROLLED_BY_READINESS,
     BARE_MAJORITY_RESTARTED,
     EQUAL_STALLS,
-    HANDOVER_COMPARED
+    HANDOVER_COMPARED,
+    /** The leader had a fault just after a request of the operator. */
+    REQUEST_DISTURBED,
+    IMPAIRED_NODE_BACKED_UP,
+    FILES_VANISHED,
+    STATE_DIVERGED,
+    FORMAT_HELD,
+    FORMAT_RAISED,
+    QUOTA_REACHED,
+    MOVED_AFTER_RESTORE
 }

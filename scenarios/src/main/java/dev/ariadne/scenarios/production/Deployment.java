@@ -38,6 +38,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The machines of a run, their load, and the tools with which situations act on them. A method that waits advances simulated time, and the load
@@ -48,6 +49,9 @@ final class Deployment {
     static final Duration STEP_MAX = Duration.ofSeconds(30);
 
     static final Duration RETRY_PAUSE = Duration.ofMillis(200);
+
+    /** A node has 5 s to notice that its data is wrong, and then gives its requests 3 s to finish. */
+    private static final Duration FAIL_STOP_MAX = Duration.ofSeconds(8);
 
     /** The number of the operator's first client. The load's clients have lower numbers. */
     private static final int OPERATOR = 50;
@@ -68,6 +72,7 @@ final class Deployment {
     final Recipes recipes = new Recipes(this);
     final Ballast ballast = new Ballast(this);
     final Truth truth = new Truth(this);
+    final Interference interference = new Interference(this);
     final Signals signals = new Signals(this);
     final Identifiers identifiers = new Identifiers(this);
     final HandoverComparison handovers;
@@ -199,8 +204,21 @@ final class Deployment {
         return members.stream().filter(member -> member != node).toList();
     }
 
+    /** Returns the members that the current {@link Overlap} does not impair. */
+    List<Server> unimpaired() {
+        return members.stream()
+                .filter(node -> !interference.impaired().contains(node))
+                .toList();
+    }
+
+    /** Returns the followers that the current {@link Overlap} does not impair. */
+    List<Server> followers() {
+        Server leader = leader();
+        return unimpaired().stream().filter(node -> node != leader).toList();
+    }
+
     Server anyFollower() {
-        return any(others(leader()));
+        return any(followers());
     }
 
     <T> T any(List<T> choices) {
@@ -240,6 +258,17 @@ final class Deployment {
         });
     }
 
+    /** Sends a request once, and requires one of the given statuses. */
+    Response expect(String oracle, Server node, HttpCall call, Integer... statuses) {
+        Response response = send(node, call, Operator.TIMEOUT);
+        check(
+                oracle,
+                List.of(statuses).contains(response.status()),
+                () -> call.method() + " " + call.target() + " on " + node.machine() + " got "
+                        + (response.status() == 200 ? "200" : response) + ", but must get one of " + List.of(statuses));
+        return response;
+    }
+
     Response get(Server node, String target) {
         return send(node, "GET", target, Bytes.EMPTY);
     }
@@ -250,13 +279,14 @@ final class Deployment {
 
     /** Repeats a request until it succeeds. It goes to the leader first, and then to the other members in turn. */
     Response perform(Step step) {
-        int[] turn = {members.indexOf(leader())};
-        return perform(step, () -> members.get(turn[0]++ % members.size()));
+        int[] turn = {Math.max(0, unimpaired().indexOf(leader()))};
+        return perform(step, () -> unimpaired().get(turn[0]++ % unimpaired().size()));
     }
 
     Response perform(Step step, Supplier<Server> receivers) {
         List<Response> responses = new ArrayList<>();
         operator.perform(step, () -> receivers.get().machine().id(), responses::add);
+        interference.disturbRequest();
         check(
                 "Liveness",
                 Simulator.of(sim).runUntil(() -> !responses.isEmpty(), STEP_MAX),
@@ -282,8 +312,8 @@ final class Deployment {
 
     // Processes.
 
-    /** Starts a node with the settings in its machine's environment. */
-    void start(Server node, Membership membership) {
+    /** Starts a node with the settings in its machine's environment, and with the given options. */
+    void start(Server node, Membership membership, String... options) {
         record("starts node " + node.id() + " on " + node.machine());
         node.become(membership);
         load.configure(node);
@@ -296,19 +326,40 @@ final class Deployment {
                         Boolean.toString(settings.handover() == ProductionSettings.Switch.OFF))
                 .environment(ReplicaServer.SESSIONS, Integer.toString(settings.sessions()));
         // Busy polling is expensive to simulate.
-        launch(node, "node", "--insecure", "--poll-micros=0");
+        launch(
+                node,
+                Stream.concat(Stream.of("node", "--insecure", "--poll-micros=0"), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     /** Runs a command of the program on the machine of a stopped node, and waits for its success. */
     void runCommand(Server node, String... arguments) {
+        check(
+                "Recipe",
+                exitStatusOf(node, arguments) == 0,
+                () -> arguments[0] + " has failed on " + node.machine() + ": " + node.lastLine());
+    }
+
+    /** Runs a command that may fail. */
+    int exitStatusOf(Server node, String... arguments) {
         record("runs " + String.join(" ", arguments) + " on " + node.machine());
         node.become(Membership.DISABLED);
         launch(node, arguments);
         await(() -> !node.isUp(), () -> arguments[0] + " does not end on " + node.machine());
+        return node.machine().exitStatus().orElseThrow();
+    }
+
+    /** Requires that a node exits with an error, and has logged a line that matches the given reason. The node is not restarted. */
+    void expectFailure(Server node, long since, String cause, String reason) {
+        Polling polling = new Polling(sim, FAIL_STOP_MAX, Duration.ofMillis(20));
+        check("FailStop", polling.until(() -> !node.isUp()), () -> node.machine() + " keeps running with " + cause);
+        node.become(Membership.DISABLED);
+        int status = node.machine().exitStatus().orElseThrow();
         check(
-                "Recipe",
-                node.machine().exitStatus().orElseThrow() == 0,
-                () -> arguments[0] + " has failed on " + node.machine() + ": " + node.lastLine());
+                "FailStop",
+                status != 0 && !node.log().find(since, reason).isEmpty(),
+                () -> node.machine() + " does not report " + cause + ", and exits with status " + status + ": "
+                        + node.lastLine());
     }
 
     private void launch(Server node, String... arguments) {
@@ -321,6 +372,17 @@ final class Deployment {
         node.become(Membership.DISABLED);
         sim.supervisor().stop(node.machine().id());
         await(() -> !node.isUp(), () -> node.machine() + " does not exit after SIGTERM");
+    }
+
+    /** Restarts a member with the given options, and waits until it is ready. */
+    void restart(Server node, String... options) {
+        stop(node);
+        start(node, Membership.VOTER, options);
+        awaitReady(node);
+    }
+
+    void awaitReady(Server node) {
+        await(() -> get(node, "/ready").status() == 200, () -> node.machine() + " does not become ready");
     }
 
     void kill(Server node) {

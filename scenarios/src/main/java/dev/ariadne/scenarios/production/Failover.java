@@ -35,6 +35,11 @@ final class Failover implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return hasSpareNode ? Overlap.ABSENT_FOLLOWER : List.of(Overlap.RESETS);
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         ServiceLevel level = ServiceLevel.whenHealthy(cluster);
         Server leader = cluster.leader();
@@ -47,6 +52,7 @@ final class Failover implements Situation {
 
         int machine = leader.machine().id();
         List<Fault.Direction> links = cluster.linksOf(List.of(leader)).stream()
+                .filter(link -> !cluster.sim.network().isCut(link.from(), link.to()))
                 .filter(link -> cut == Cut.BOTH || (cut == Cut.OUTGOING ? link.from() : link.to()) == machine)
                 .toList();
         cluster.record("cuts " + Parameters.word(cut) + " links of " + leader.machine());

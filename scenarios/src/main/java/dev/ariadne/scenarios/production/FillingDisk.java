@@ -5,9 +5,13 @@ import dev.ariadne.scenarios.machines.store.LargeValues;
 import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
 import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.sim.disk.SimDisk;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -17,6 +21,9 @@ import java.util.function.Predicate;
 final class FillingDisk implements Situation {
     private static final Duration UNTIL_FREED = Duration.ofHours(1);
     private static final int FILLER_BYTES = 96 << 10;
+
+    /** According to the manual, a disk with less free space counts as full. */
+    private static final int USABLE_KIB_MIN = 160;
 
     private enum Restart {
         NONE,
@@ -33,7 +40,12 @@ final class FillingDisk implements Situation {
         victims = parameters.choice("nodes", List.of(Victims.LEADER, Victims.FOLLOWER, Victims.ALL));
         restart = parameters.choice("restart", Restart.class);
         kib = parameters.number("kib", 500, 900);
-        freeKib = parameters.number("free-kib", kib * 2 / 5, kib / 2);
+        freeKib = parameters.number("free-kib", kib / 4, kib / 2);
+    }
+
+    @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return List.of(Overlap.RESETS);
     }
 
     @Override
@@ -46,14 +58,18 @@ final class FillingDisk implements Situation {
         cluster.record("leaves " + freeKib + " KiB free on " + Deployment.machinesOf(nodes));
         cluster.counts.add(Count.FAULTS, nodes.size());
         nodes.forEach(victim -> cluster.diskOf(victim).fill(start, start + UNTIL_FREED.toNanos(), freeKib * 1024L));
+        Map<Server, LongSupplier> freeBytes = new LinkedHashMap<>();
+        for (Server victim : nodes) {
+            long unavailable = unusedBytes(cluster, victim) - freeKib * 1024L;
+            freeBytes.put(victim, () -> unusedBytes(cluster, victim) - unavailable);
+        }
+        nodes.forEach(victim -> checkEarlyWarning(cluster, victim, start));
         checkAbandonedSnapshot(cluster, nodes.get(0), start);
         Server node = fill(cluster, nodes, start);
         cluster.signals.expectProblem(node, "disk full", start, ReportedState::diskFull);
-        List<String> warnings = node.log().find(start, "^WARN.*(disk|space|snapshot)");
-        cluster.check(
-                "Signals",
-                !warnings.get(0).contains("disk full"),
-                () -> node.machine() + " gave no warning before its disk was full");
+        // The simulated disks decide which other nodes must report, because their logs may have stopped growing.
+        freeBytes.forEach((victim, free) -> cluster.signals.expectProblem(
+                victim, "disk full", start, ReportedState::diskFull, () -> free.getAsLong() >= USABLE_KIB_MIN * 1024L));
         cluster.reached(Condition.DISK_FILLED, true);
         if (restart != Restart.NONE) {
             checkRestart(cluster, node);
@@ -61,6 +77,31 @@ final class FillingDisk implements Situation {
         cluster.record("frees disk space");
         nodes.forEach(victim -> cluster.diskOf(victim).clear());
         awaitSnapshots(cluster, nodes);
+    }
+
+    /** Returns the space that a node's disk would have without the fault. */
+    private static long unusedBytes(Deployment cluster, Server node) {
+        SimDisk disk = cluster.sim.supervisor().process(node.machine().id()).disk();
+        return disk.aside(() -> disk.tree("/").room());
+    }
+
+    private void checkEarlyWarning(Deployment cluster, Server node, long start) {
+        cluster.signals.expect(
+                node,
+                "warn of its low disk space",
+                () -> node.log().hasWarned(cluster.truth.of(node).unstarted, "disk space is low"));
+        cluster.signals.expect(
+                node,
+                "show its low disk space in its metrics",
+                () -> cluster.signals.metrics(node).get("ariadne_disk_low") == 1);
+        boolean wasFullAtOnce = freeKib < USABLE_KIB_MIN;
+        cluster.check(
+                "Signals",
+                wasFullAtOnce
+                        || node.log().find(start, "^WARN.*(disk|space|snapshot)").stream()
+                                .limit(1)
+                                .noneMatch(line -> line.contains("disk full")),
+                () -> node.machine() + " gave no warning before its disk was full");
     }
 
     private static void awaitSnapshots(Deployment cluster, List<Server> nodes) {

@@ -27,6 +27,13 @@ final class Handover implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return means == Means.TRANSFER || (hasSpareNode && means != Means.ABDICATION)
+                ? List.of(Overlap.FOLLOWER_DOWN)
+                : List.of();
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         cluster.load.use(Load.Intensity.MANY_WRITERS);
         ServiceLevel level = ServiceLevel.whenHealthy(cluster);

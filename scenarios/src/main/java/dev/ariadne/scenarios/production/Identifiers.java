@@ -97,7 +97,7 @@ final class Identifiers {
 
     /** Requires that each node of the store accepts a plain write, for which it uses a session of its own. */
     void writeWithoutSession() {
-        for (Server node : cluster.members) {
+        for (Server node : cluster.unimpaired()) {
             Response write = cluster.send(node, "PUT", "/v1/kv/plain", VALUE);
             cluster.check("ClientIsolation", write.status() == 204, () -> "a write without a session got " + write);
         }

@@ -74,9 +74,10 @@ final class IdleAudit {
         }
         Map<String, Long> expected = new TreeMap<>();
         peers.forEach(name -> expected.put(name, 0L));
+        expected.put("ariadne_raft_differing_members", 0L);
         metrics.names("ariadne_waiting").forEach(name -> expected.put(name, 0L));
         Metrics ofLeader = node == leader ? metrics : cluster.signals.metrics(leader);
-        for (String replicated : List.of("ariadne_keys", "ariadne_sessions", "ariadne_store_bytes")) {
+        for (String replicated : List.of("ariadne_keys", "ariadne_sessions", "ariadne_store_bytes", "ariadne_format")) {
             expected.put(replicated, ofLeader.get(replicated));
         }
         return expected.entrySet().stream()

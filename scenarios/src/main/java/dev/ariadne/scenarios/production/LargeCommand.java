@@ -3,6 +3,7 @@ package dev.ariadne.scenarios.production;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.scenarios.machines.store.Response;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Writes one value that occupies the narrow links between all nodes for longer than an election timeout. The write must succeed, and the leader must
@@ -18,6 +19,11 @@ final class LargeCommand implements Situation {
     LargeCommand(Parameters parameters) {
         kibPerSecond = parameters.number("kib-per-second", 200, 600);
         kib = parameters.number("kib", 3 * kibPerSecond / 2, Math.min(KIB_MAX, 7 * kibPerSecond / 2));
+    }
+
+    @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return Overlap.ABSENT_FOLLOWER;
     }
 
     @Override

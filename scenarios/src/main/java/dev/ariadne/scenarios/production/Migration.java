@@ -31,6 +31,11 @@ final class Migration implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return method == Method.FORCED_MOVE ? List.of() : List.of(Overlap.LEADER_FAULTS);
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         List<Server> original = List.copyOf(cluster.members);
         for (Server node : original) {

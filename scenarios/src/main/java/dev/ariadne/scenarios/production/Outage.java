@@ -26,6 +26,11 @@ final class Outage implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return hasSpareNode ? List.of(Overlap.FOLLOWER_DOWN) : List.of(Overlap.RESETS);
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         ServiceLevel level = ServiceLevel.whenHealthy(cluster);
         List<Server> nodes = victims.in(cluster);

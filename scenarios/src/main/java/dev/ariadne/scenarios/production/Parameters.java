@@ -55,6 +55,14 @@ final class Parameters {
         return choice(name, List.of(type.getEnumConstants()));
     }
 
+    /** Returns a constant that a plan line may omit. It is also the random value if there are no constants to choose from. */
+    <E extends Enum<E>> E optional(String name, E usual, List<E> random) {
+        if (given.containsKey(name)) {
+            return choice(name, List.of(usual));
+        }
+        return draws == null || random.isEmpty() ? usual : choice(name, random);
+    }
+
     private String given(String name) {
         String text = given.get(name);
         if (text == null) {

@@ -20,6 +20,11 @@ final class PartialRestart implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return List.of(Overlap.LEADER_FAULTS);
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         cluster.load.use(Load.Intensity.PAUSED);
         cluster.leader();

@@ -101,6 +101,7 @@ public final class ProductionRun implements CheckedWorkload.Phases {
 
     @Override
     public void recover() {
+        cluster.interference.changeTo(Overlap.NONE);
         ServiceLevel.whenHealthy(cluster);
         cluster.load.use(Intensity.PAUSED);
     }

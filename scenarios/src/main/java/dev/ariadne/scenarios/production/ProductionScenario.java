@@ -6,7 +6,6 @@ import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cluster.KvCluster;
 import dev.ariadne.scenarios.oracle.Count;
 import dev.ariadne.scenarios.production.ProductionSettings.Commands;
-import dev.ariadne.scenarios.production.Situation.Kind;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultKind;
@@ -25,11 +24,14 @@ import java.util.stream.Stream;
 
 /**
  * Generates the plans of the scenarios {@code production} and {@code production-replica}. Consecutive seeds cycle through the themes, so that a
- * short batch has all of them. The parameters of a theme's situation are random, and some plans add a second situation.
+ * short batch has all of them. The parameters and the overlaps of a theme's situations are random.
  */
 public record ProductionScenario(String text) implements PlanSource {
     public static final String STORE_NAME = "production";
     public static final String REPLICA_NAME = "production-replica";
+
+/** This many consecutive seeds have every theme. */
+public static final int THEMES = Theme.values().length;
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -52,32 +54,6 @@ public record ProductionScenario(String text) implements PlanSource {
             FaultKind.SYNC_FAILURE,
             FaultKind.DISK_FULL,
             FaultKind.DISK_STALL);
-
-    /** The situations that may follow any theme, and so meet the state that it has left behind. */
-    private static final List<Kind> SEQUELS = List.of(Kind.HANDOVER, Kind.WRONG_DIRECTORY, Kind.OUTAGE, Kind.CARELESS);
-
-    /** The main subject of a seed. */
-    private enum Theme {
-        BURST,
-        CATCH_UP,
-        SICK_LEADER,
-        HANDOVER,
-        WRONG_DIRECTORY,
-        SICK_FOLLOWER,
-        LARGE_COMMAND,
-        MIGRATE,
-        SECOND_BURST,
-        SLOW_CLUSTER,
-        RESTORE,
-        FAILOVER,
-        CARELESS,
-        OUTAGE,
-        FILLING_DISK,
-        ROLLING_RESTART,
-        ROGUE_CLIENT,
-        STALLS,
-        SECOND_CARELESS
-    }
 
     public ProductionScenario {
         checkArgument(text.equals(STORE_NAME) || text.equals(REPLICA_NAME), "unknown scenario '%s'", text);
@@ -106,32 +82,26 @@ public record ProductionScenario(String text) implements PlanSource {
     @Override
     public Plan plan(long seed) {
         Draws draws = Draws.of(seed, text + ".plan");
-        Theme theme = Theme.values()[Math.floorMod(seed - 1, Theme.values().length)];
-        boolean hasBurst = theme == Theme.BURST || theme == Theme.SECOND_BURST;
-        int nodes = draws.nextInt(10) == 0 ? 5 : 3;
-        boolean grows = !hasBurst && draws.nextInt(theme == Theme.WRONG_DIRECTORY ? 2 : 8) == 0;
+        Theme theme = Theme.values()[Math.floorMod(seed - 1, THEMES)];
+        boolean hasBurst = theme.hasBurst();
+        int nodes = theme.nodes(draws);
         Draws replicaDraws = Draws.of(seed, "production.replica");
         ProductionSettings settings = new ProductionSettings(
                 nodes,
-                grows ? 1 : nodes,
-                !hasBurst && theme != Theme.FILLING_DISK && draws.nextInt(theme == Theme.FAILOVER ? 2 : 5) == 0
-                        ? 10_000
-                        : (theme == Theme.CATCH_UP || theme == Theme.FILLING_DISK ? 6 : 12) << draws.nextInt(3),
+                theme.grows(draws) ? 1 : nodes,
+                theme.snapshotEntries(draws),
                 1024 >> (2 * draws.nextInt(3)),
-                replicaDraws.nextInt(theme == Theme.FAILOVER ? 2 : 3) == 0 ? Commands.SUBMIT : Commands.EXECUTE,
-                theme == Theme.ROGUE_CLIENT
+                replicaDraws.nextInt(theme == Theme.OUTAGES ? 2 : 3) == 0 ? Commands.SUBMIT : Commands.EXECUTE,
+                theme == Theme.SESSIONS
                         ? 16
-                        : hasBurst && text.equals(REPLICA_NAME) && replicaDraws.nextBoolean() ? 3 : 1_000,
+                        : theme == Theme.MEMBERS && text.equals(REPLICA_NAME) && replicaDraws.nextBoolean() ? 3 : 1_000,
                 ProductionSettings.Switch.ON,
                 ProductionSettings.Switch.ON,
                 DiskModel.defaultFor(Draws.of(seed, "disk.model")),
                 Scheduling.RANDOM,
                 ClientSettings.generate(seed, text.equals(STORE_NAME)));
 
-        List<String> situations = new ArrayList<>(situations(theme, draws));
-        if (draws.nextInt(4) == 0) {
-            situations.add(SEQUELS.get(draws.nextInt(SEQUELS.size())).generate("", draws));
-        }
+        List<String> situations = theme.generate(text.equals(STORE_NAME), nodes, draws);
         return new Plan(
                 text,
                 seed,
@@ -140,50 +110,6 @@ public record ProductionScenario(String text) implements PlanSource {
                 Stream.concat(situations.stream(), settings.clients().situations(seed, settings.sessions()))
                         .map(line -> new TimedOperation(0, line))
                         .toList());
-    }
-
-    private List<String> situations(Theme theme, Draws draws) {
-        return switch (theme) {
-            case BURST, SECOND_BURST -> List.of();
-            case SICK_LEADER -> List.of(Kind.SLOW.generate("nodes=leader", draws));
-            case SICK_FOLLOWER -> List.of(Kind.SLOW.generate("nodes=follower", draws));
-            case SLOW_CLUSTER -> List.of(Kind.SLOW.generate("nodes=all", draws));
-            case CATCH_UP -> List.of(Kind.CATCH_UP.generate("", draws));
-            case LARGE_COMMAND -> List.of(Kind.LARGE_COMMAND.generate("", draws));
-            case HANDOVER -> List.of(Kind.HANDOVER.generate("", draws), Kind.HANDOVER.generate(handover(draws), draws));
-            case FAILOVER ->
-                Stream.generate(() -> Kind.FAILOVER.generate("", draws))
-                        .limit(3)
-                        .toList();
-            case WRONG_DIRECTORY -> List.of(Kind.WRONG_DIRECTORY.generate("", draws));
-            case MIGRATE -> List.of(Kind.MIGRATE.generate("", draws));
-            case RESTORE -> restores(draws);
-            case CARELESS, SECOND_CARELESS -> List.of(Kind.CARELESS.generate("", draws));
-            case OUTAGE -> List.of(Kind.OUTAGE.generate("problem=cut-off", draws), Kind.OUTAGE.generate("", draws));
-            case FILLING_DISK -> List.of(Kind.FILLING_DISK.generate("", draws));
-            case ROLLING_RESTART -> List.of(Kind.ROLLING_RESTART.generate("", draws));
-            case ROGUE_CLIENT -> {
-                List<String> lines = new ArrayList<>(
-                        List.of(Kind.ROGUE_CLIENT.generate("", draws), Kind.ROGUE_CLIENT.generate("", draws)));
-                lines.add(draws.nextBoolean() ? 0 : lines.size(), Kind.PARTIAL_RESTART.generate("", draws));
-                yield lines;
-            }
-            case STALLS -> List.of(Kind.STALLS.generate("", draws));
-        };
-    }
-
-    private static List<String> restores(Draws draws) {
-        List<String> lines = new ArrayList<>(List.of(Kind.RESTORE.generate("", draws)));
-        if (draws.nextInt(4) == 0) {
-            lines.add(Kind.RESTORE.generate("", draws));
-        }
-        lines.add(Kind.RESTORE.generate(draws.nextInt(4) == 0 ? "" : "from=earlier", draws));
-        return lines;
-    }
-
-    /** The store has no route with which a leader chooses its successor. */
-    private String handover(Draws draws) {
-        return text.equals(REPLICA_NAME) && draws.nextBoolean() ? "by=abdication" : "";
     }
 
     /** Returns short faults of the ordinary kinds. Some aim at the leader, whose pending requests are the hardest to get right. */

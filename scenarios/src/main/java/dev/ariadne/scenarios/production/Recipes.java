@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.production;
 
+import dev.ariadne.scenarios.machines.store.HttpCall;
 import dev.ariadne.scenarios.machines.store.NodeServers;
 import dev.ariadne.scenarios.machines.store.NodeServers.Membership;
 import dev.ariadne.scenarios.machines.store.NodeServers.Server;
@@ -77,15 +78,21 @@ final class Recipes {
 
     /** Registers and configures a node with an empty directory, but does not start it. */
     void add(Server node, int id) {
+        prepare(node, id);
+        register(node, Step.add(id, address(node)));
+    }
+
+    /** Configures a joining node with an empty directory. */
+    void prepare(Server node, int id) {
         node.replaceDirectory(id);
+        cluster.signals.replaced(node);
         // Operators often copy the founders' configuration, which suffices while one of its addresses belongs to a
         // member.
-        List<Server> listed = new ArrayList<>(cluster.members);
+        List<Server> listed = new ArrayList<>(cluster.unimpaired());
         boolean reachesMember =
                 listed.stream().map(this::address).anyMatch(List.of(founderAddresses.split(","))::contains);
         listed.add(node);
         configure(node, reachesMember && cluster.draws.nextBoolean() ? founderAddresses : addresses(listed));
-        register(node, Step.add(id, address(node)));
     }
 
     private void register(Server node, Step step) {
@@ -104,16 +111,28 @@ final class Recipes {
 
     /** Removes a member. A node that is running must then exit by itself. */
     void remove(Server node) {
+        remove(node, Step.remove(node.id()).call());
+    }
+
+    void remove(Server node, HttpCall request) {
         cluster.record("removes node " + node.id());
         if (node.isUp()) {
             node.become(Membership.LEAVING);
         }
-        cluster.perform(Step.remove(node.id()).or(response -> response.status() == 404));
+        cluster.signals.removalRequested(node);
+        cluster.perform(new Step(request, response -> response.status() == 204 || response.status() == 404));
         cluster.counts.add(Count.MEMBERSHIP_CHANGES, 1);
         cluster.members.remove(node);
+
         cluster.await(
                 () -> !node.isUp(), () -> node.machine() + " does not exit after its removal: " + node.lastLine());
         node.become(Membership.DISABLED);
+    }
+
+    /** Removes a member, and lets its machine join again with an empty directory. */
+    void replace(Server node) {
+        remove(node);
+        join(node, cluster.draws.nextBoolean() && !cluster.operator.hasPendingRemoval() ? node.id() : newId());
     }
 
     /** Stops a node, registers a new address for it, and starts it there with its list of members unchanged. */

@@ -17,6 +17,7 @@ import java.util.Map;
 final class Restore implements Situation {
     private static final String COPY = "/restore/source";
     private static final String BACKUP = "backup";
+    private static final String LAST_KEY = "last-saved";
 
     private enum Source {
         BACKUP,
@@ -31,8 +32,9 @@ final class Restore implements Situation {
      * @param path the argument of the command
      * @param keys the generation of the load's keys whose writes the copy must have
      * @param token a fencing token that the source's cluster issued shortly before it was lost
+     * @param lastRevision the revision of the last write that the copy must have
      */
-    record Saved(DirectoryCopy files, String path, int keys, int ballastKib, long token) {}
+    record Saved(DirectoryCopy files, String path, int keys, int ballastKib, long token, long lastRevision) {}
 
     private enum Founders {
         /** One node is restored, and the other nodes join it. */
@@ -56,6 +58,11 @@ final class Restore implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return Overlap.ANY_FOLLOWER;
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         ServiceLevel.whenHealthy(cluster);
         // The load moves to other keys, so that no write to the saved keys is lost legitimately.
@@ -63,17 +70,23 @@ final class Restore implements Situation {
         cluster.sim.runFor(Deployment.RETRY_PAUSE);
         ServiceLevel.whenHealthy(cluster);
         List<Server> old = List.copyOf(cluster.members);
-        Server donor = old.get(cluster.draws.nextInt(old.size()));
+        Server donor = cluster.any(cluster.unimpaired());
         cluster.identifiers.useNewClient();
+        // A donor that follows has not applied this write yet when it gets the request for a backup.
+        long lastRevision = cluster.write(LAST_KEY, Bytes.utf8("saved")).revision();
         DirectoryCopy backup = source == Source.BACKUP ? backUp(cluster, donor) : DirectoryCopy.EMPTY;
         cluster.identifiers.useNewClient();
         long token = cluster.identifiers.takeLock();
+        cluster.await(() -> cluster.hasApplied(donor, lastRevision), () -> donor.machine() + " does not catch up");
+        cluster.interference.changeTo(Overlap.NONE);
         cluster.others(donor).forEach(cluster::kill);
         cluster.sim.runFor(Deployment.RETRY_PAUSE);
         cluster.kill(donor);
         Saved saved = switch (source) {
-            case BACKUP -> new Saved(backup, COPY + "/" + BACKUP, savedKeys, cluster.ballast.kib(), token);
-            case SURVIVOR -> new Saved(DirectoryCopy.of(donor), COPY, savedKeys, cluster.ballast.kib(), token);
+            case BACKUP ->
+                new Saved(backup, COPY + "/" + BACKUP, savedKeys, cluster.ballast.kib(), token, lastRevision);
+            case SURVIVOR ->
+                new Saved(DirectoryCopy.of(donor), COPY, savedKeys, cluster.ballast.kib(), token, lastRevision);
             case EARLIER -> earlier(cluster);
         };
         cluster.backups.add(saved);
@@ -94,6 +107,15 @@ final class Restore implements Situation {
         cluster.recipes.grow();
         ServiceLevel.whenHealthy(cluster);
         cluster.load.readBack(saved.keys);
+        for (Server node : cluster.members) {
+            long found = cluster.get(node, "/v1/kv/" + LAST_KEY + "?consistency=stale")
+                    .revision();
+            cluster.check(
+                    "Backup",
+                    found == saved.lastRevision,
+                    () -> "the last write before the backup had revision " + saved.lastRevision + ", but "
+                            + node.machine() + " has restored revision " + found);
+        }
         cluster.identifiers.checkOldClients(Math.max(saved.token, after));
         cluster.reached(Condition.BACKUP_RESTORED, source == Source.BACKUP);
         cluster.reached(Condition.MAJORITY_LOST, source == Source.SURVIVOR);
@@ -126,15 +148,20 @@ final class Restore implements Situation {
         node.machine().delete("/restore");
         saved.files.writeTo(node, COPY);
         node.replaceDirectory(1 + restored.indexOf(node));
-        cluster.runCommand(
-                node,
-                "restore",
-                saved.path,
-                "--cluster=" + cluster.recipes.addresses(restored),
-                "--id=" + node.id(),
-                "--data=" + node.directory(),
-                "--name=restore-" + cluster.backups.size(),
-                "--after=" + after,
-                "--sessions=" + cluster.settings.sessions());
+        cluster.runCommand(node, command(cluster, node, restored, saved.path, after));
+    }
+
+    /** Returns the command that restores a source into the directory of one of the given founders. */
+    static String[] command(Deployment cluster, Server node, List<Server> founders, String source, long after) {
+        return new String[] {
+            "restore",
+            source,
+            "--cluster=" + cluster.recipes.addresses(founders),
+            "--id=" + node.id(),
+            "--data=" + node.directory(),
+            "--name=restore-" + cluster.backups.size(),
+            "--after=" + after,
+            "--sessions=" + cluster.settings.sessions()
+        };
     }
 }

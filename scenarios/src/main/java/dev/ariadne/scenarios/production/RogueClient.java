@@ -35,6 +35,11 @@ final class RogueClient implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return Overlap.ANY_FOLLOWER;
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         ServiceLevel.whenHealthy(cluster);
         Server node = clock == Clock.LEADER ? cluster.leader() : cluster.anyFollower();

@@ -20,10 +20,15 @@ final class RollingRestart implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return hasSpareNode ? List.of(Overlap.FOLLOWER_DOWN) : List.of();
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         cluster.load.use(Load.Intensity.MANY_WRITERS);
         ServiceLevel level = ServiceLevel.whenHealthy(cluster);
-        List<Server> order = new ArrayList<>(cluster.members);
+        List<Server> order = new ArrayList<>(cluster.unimpaired());
         Collections.rotate(order, cluster.draws.nextInt(order.size()));
         for (Server node : order) {
             cluster.drained.add(node);
@@ -34,8 +39,7 @@ final class RollingRestart implements Situation {
             }
             long missed = Math.max(cluster.ballast.lastRevision(), cluster.load.newestRevision());
             cluster.start(node, Membership.VOTER);
-            cluster.await(
-                    () -> cluster.get(node, "/ready").status() == 200, () -> node.machine() + " does not become ready");
+            cluster.awaitReady(node);
             cluster.check(
                     "Signals",
                     cluster.hasApplied(node, missed),

@@ -25,14 +25,15 @@ final class ServiceLevel {
         usualPerSecond = Math.min(throughput.perSecond(start), cluster.load.writesPerSecond());
     }
 
-    /** Waits until every member is up to date and the cluster has served nearly the whole load for a second, and starts to measure. */
+    /** Waits until every unimpaired member is up to date and the cluster has served nearly the whole load for a second, and starts to measure. */
     static ServiceLevel whenHealthy(Deployment cluster) {
+        cluster.interference.awaitLeaderFault();
         long from = cluster.now();
         Outcomes throughput = cluster.load.throughput();
         int offered = cluster.load.writesPerSecond();
         do {
             long revision = cluster.load.newestRevision();
-            for (Server member : cluster.members) {
+            for (Server member : cluster.unimpaired()) {
                 cluster.await(
                         () -> cluster.hasApplied(member, revision), () -> member.machine() + " does not catch up");
             }

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -23,6 +25,9 @@ final class Signals {
 
     private final Deployment cluster;
     private final Map<Server, Reports> reports = new LinkedHashMap<>();
+
+    /** The members whose removal is in flight or complete, each with the leaders that have stopped reporting its lag. */
+    private final Map<Server, List<Server>> removals = new LinkedHashMap<>();
 
     /** The earlier reports of one process. */
     private static final class Reports {
@@ -52,6 +57,27 @@ final class Signals {
         return new Visit(node, known);
     }
 
+    boolean isLeaving(Server node) { return removals.containsKey(node); }
+
+void removalRequested(Server node) {
+        removals.putIfAbsent(node, new ArrayList<>());
+    }
+
+    /** Requires that no leader has omitted the lag of a node that has turned out to be still a member. */
+    void confirmMember(Server node) {
+        List<Server> leaders = Objects.requireNonNullElse(removals.remove(node), List.of());
+        cluster.check(
+                "Signals",
+                leaders.isEmpty(),
+                () -> leaders.get(0).machine() + " reported no lag for " + node.machine()
+                        + ", whose removal had no effect");
+    }
+
+    /** Forgets the removal of the previous node on a machine. */
+    void replaced(Server node) {
+        removals.remove(node);
+    }
+
     /** Waits for a signal that a situation has made due. */
     void expect(Server node, String signal, BooleanSupplier isGiven) {
         cluster.check(
@@ -62,16 +88,19 @@ final class Signals {
 
     /** Waits until the status, the metrics, the readiness and the log of a node all show a problem, such as {@code disk full}. */
     void expectProblem(Server node, String problem, long since, Predicate<ReportedState> shows) {
-        expect(
-                node,
-                "show '" + problem + "' in its status",
-                () -> status(node).filter(shows).isPresent());
-        expect(node, "show '" + problem + "' in its metrics", () -> shows.test(ReportedState.of(metrics(node))));
-        expect(
-                node,
-                "show '" + problem + "' in /ready",
-                () -> cluster.get(node, "/ready").status() == 503);
-        expect(node, "log '" + problem + "'", () -> node.log().hasWarned(since, problem));
+        expectProblem(node, problem, since, shows, () -> false);
+    }
+
+    /** @param isAbsent returns whether the node does not really have the problem at the moment */
+    void expectProblem(
+            Server node, String problem, long since, Predicate<ReportedState> shows, BooleanSupplier isAbsent) {
+        Map<String, BooleanSupplier> places = new LinkedHashMap<>();
+        places.put("its status", () -> status(node).filter(shows).isPresent());
+        places.put("its metrics", () -> shows.test(ReportedState.of(metrics(node))));
+        places.put("/ready", () -> cluster.get(node, "/ready").status() == 503);
+        places.put("its log", () -> node.log().hasWarned(since, problem));
+        places.forEach((place, isShown) -> expect(
+                node, "show '" + problem + "' in " + place, () -> isAbsent.getAsBoolean() || isShown.getAsBoolean()));
     }
 
     Optional<ReportedState> status(Server node) {
@@ -96,8 +125,12 @@ final class Signals {
 
         private final List<String> claims = new ArrayList<>();
 
+        /** The other members at the start of the visit. */
+        private final List<Server> peers;
+
         private Visit(Server node, Reports earlier) {
             this.node = node;
+            peers = cluster.others(node);
             this.earlier = earlier;
             earlierMetrics = earlier.metrics;
         }
@@ -192,18 +225,39 @@ final class Signals {
                         () -> "has decreased its counter " + counter);
             }
             metrics.samples().forEach((name, value) -> require(value >= 0, () -> "reports " + value + " for " + name));
+            if (state.leader() == node.id()) {
+                peers.stream().filter(peer -> !hasLag(metrics, peer)).forEach(this::checkMissingLag);
+            }
             // Entries that were in flight when the peer fell silent may have reached it.
             long missed = cluster.truth.acknowledgedAt(start) - cluster.truth.acknowledgedAt(horizon);
             for (Server peer : silentPeers(state)) {
                 long lag = metrics.get(Metrics.lagOf(peer.id()));
-                boolean isRemoved = cluster.truth.leaving.contains(peer)
-                        && !metrics.samples().containsKey(Metrics.lagOf(peer.id()));
                 require(
-                        isRemoved || lag >= missed / 2 - Load.CLIENTS,
+                        !hasLag(metrics, peer) || lag >= missed / 2 - Load.CLIENTS,
                         () -> "reports a lag of " + lag + " for " + peer.machine() + ", which has missed " + missed
                                 + " entries");
             }
             earlier.metrics = metrics;
+        }
+
+        private static boolean hasLag(Metrics metrics, Server peer) {
+            return metrics.samples().containsKey(Metrics.lagOf(peer.id()));
+        }
+
+        /** Only a removal explains a missing lag. {@link #confirmMember} fails the run if that removal has no effect. */
+        private void checkMissingLag(Server peer) {
+            List<Server> leaders = removals.get(peer);
+            if (leaders != null) {
+                leaders.add(node);
+            } else {
+                // A deposed leader may not know the newest members.
+                boolean isNewestLeader = cluster.servers
+                        .leader()
+                        .equals(OptionalInt.of(node.machine().id()));
+                require(
+                        !isNewestLeader || !cluster.members.contains(peer),
+                        () -> "reports no lag for the member " + peer.machine());
+            }
         }
 
         private boolean hasWarned(String regex) {

@@ -3,13 +3,23 @@ package dev.ariadne.scenarios.production;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.world.Draws;
+import java.util.List;
 
 /** An event in the life of a production cluster, with its check. In a plan, it is an operation such as {@code operator handover by=removal}. */
 interface Situation {
     String PREFIX = "operator ";
 
-    /** Performs the situation on a healthy cluster of at least three voters, and advances simulated time until it is over. */
+    /** Performs the situation on a cluster of at least three voters, and advances simulated time until it is over. */
     void perform(Deployment cluster);
+
+    /**
+     * Returns the overlaps under which all checks of this situation must still hold.
+     *
+     * @param hasSpareNode whether the cluster keeps its quorum without two of its nodes
+     */
+    default List<Overlap> overlaps(boolean hasSpareNode) {
+        return List.of();
+    }
 
     /** The kinds of situations. */
     enum Kind {
@@ -29,7 +39,17 @@ interface Situation {
         ROLLING_RESTART,
         PARTIAL_RESTART,
         ROGUE_CLIENT,
-        STALLS;
+        STALLS,
+        BACKUP,
+        BAD_STARTS,
+        DIVERGENCE,
+        FORMAT,
+        LEARNER,
+        POWER_LOSS,
+        QUOTA,
+        RELOCATE,
+        SLOW_COMMIT,
+        VANISHING_FILES;
 
         private Situation create(Parameters parameters) {
             return switch (this) {
@@ -50,13 +70,24 @@ interface Situation {
                 case PARTIAL_RESTART -> new PartialRestart(parameters);
                 case ROGUE_CLIENT -> new RogueClient(parameters);
                 case STALLS -> new Stalls(parameters);
+                case BACKUP -> new BackupDrill(parameters);
+                case BAD_STARTS -> new BadStarts(parameters);
+                case DIVERGENCE -> new Divergence(parameters);
+                case FORMAT -> new FormatChange(parameters);
+                case LEARNER -> new Learner(parameters);
+                case POWER_LOSS -> new PowerLoss(parameters);
+                case QUOTA -> new FullStore(parameters);
+                case RELOCATE -> new Relocation(parameters);
+                case SLOW_COMMIT -> new SlowCommit(parameters);
+                case VANISHING_FILES -> new VanishingFiles(parameters);
             };
         }
 
         /** Returns a plan line with the given parameters, and random values for the others. */
-        String generate(String fixed, Draws draws) {
+        String generate(String fixed, int nodes, Draws draws) {
             Parameters parameters = new Parameters(fixed, draws);
-            create(parameters);
+            List<Overlap> overlaps = create(parameters).overlaps(nodes >= 5);
+            parameters.optional("during", Overlap.NONE, draws.nextInt(6) == 0 ? List.of() : overlaps);
             return PREFIX + Parameters.word(this) + " " + parameters.toText();
         }
     }
@@ -69,8 +100,12 @@ interface Situation {
             Parameters parameters = new Parameters(words[2], null);
             Situation situation =
                     Parameters.constant("the kind", Kind.class, words[1]).create(parameters);
+            Overlap overlap = parameters.optional("during", Overlap.NONE, List.of());
             parameters.toText();
-            return situation;
+            return cluster -> {
+                cluster.interference.changeTo(overlap);
+                situation.perform(cluster);
+            };
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("operation '" + line + "': " + e.getMessage(), e);
         }

@@ -57,6 +57,11 @@ final class SlowNodes implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return hasSpareNode ? List.of(Overlap.FOLLOWER_DOWN) : List.of();
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         ServiceLevel level = ServiceLevel.whenHealthy(cluster);
         List<Server> slow = choose(cluster);
@@ -83,11 +88,11 @@ final class SlowNodes implements Situation {
 
     private List<Server> choose(Deployment cluster) {
         Server first = nodes == Nodes.LEADER ? cluster.leader() : cluster.anyFollower();
-        List<Server> all = new ArrayList<>(cluster.others(cluster.leader()));
+        List<Server> all = new ArrayList<>(cluster.followers());
         all.add(cluster.leader());
         all.remove(first);
         all.add(0, first);
-        return nodes == Nodes.ALL ? all : all.subList(0, (all.size() - 1) / 2);
+        return nodes == Nodes.ALL ? all : all.subList(0, Math.max(1, all.size() - cluster.members.size() / 2 - 1));
     }
 
     private void slowDown(Deployment cluster, List<Server> slow) {

@@ -4,9 +4,7 @@ import dev.ariadne.scenarios.machines.store.NodeServers;
 import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import dev.ariadne.sim.process.SimProcess;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** The real state of the members over time, as the simulator and the clients know it. No value comes from a node's own signals. */
@@ -33,9 +31,6 @@ final class Truth {
 
     /** The highest revision that a client had seen at each time. */
     private final TreeMap<Long, Long> acknowledged = new TreeMap<>();
-
-    /** The members whose removal the operator has requested, without knowing the outcome yet. */
-    final Set<Server> leaving = new LinkedHashSet<>();
 
     Truth(Deployment cluster) {
         this.cluster = cluster;

@@ -16,10 +16,9 @@ enum Victims {
         return switch (this) {
             case LEADER -> List.of(leader);
             case FOLLOWER -> List.of(cluster.anyFollower());
-            case FOLLOWERS -> cluster.others(leader);
+            case FOLLOWERS -> cluster.followers();
             case ALL ->
-                Stream.concat(Stream.of(leader), cluster.others(leader).stream())
-                        .toList();
+                Stream.concat(Stream.of(leader), cluster.followers().stream()).toList();
         };
     }
 }

@@ -42,10 +42,15 @@ final class WrongDirectory implements Situation {
     }
 
     @Override
+    public List<Overlap> overlaps(boolean hasSpareNode) {
+        return hasSpareNode ? List.of(Overlap.FOLLOWER_DOWN) : List.of();
+    }
+
+    @Override
     public void perform(Deployment cluster) {
         ServiceLevel.whenHealthy(cluster);
         Server node = switch (victim) {
-            case OLDEST -> cluster.members.get(0);
+            case OLDEST -> cluster.unimpaired().get(0);
             case LEADER -> cluster.leader();
             case FOLLOWER -> cluster.anyFollower();
         };
@@ -83,11 +88,6 @@ final class WrongDirectory implements Situation {
                 isSoleFounder ? Condition.SOLE_FOUNDER_WIPED : Condition.MEMBER_WIPED, mistake != Mistake.OLD_COPY);
         cluster.reached(Condition.WIPED_AND_ISOLATED, mistake == Mistake.WIPED_AND_ISOLATED);
         cluster.reached(Condition.OLD_COPY_STARTED, mistake == Mistake.OLD_COPY);
-        cluster.recipes.remove(node);
-        cluster.recipes.join(
-                node,
-                cluster.draws.nextBoolean() && !cluster.operator.hasPendingRemoval()
-                        ? node.id()
-                        : cluster.recipes.newId());
+        cluster.recipes.replace(node);
     }
 }

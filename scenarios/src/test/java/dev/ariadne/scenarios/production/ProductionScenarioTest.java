@@ -1,5 +1,7 @@
 package dev.ariadne.scenarios.production;
 
+import java.util.EnumSet;
+import dev.ariadne.scenarios.production.ProductionScenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,8 +34,8 @@ class ProductionScenarioTest {
     }
 
     @Test
-    void nineteen_consecutive_seeds_have_every_kind_of_situation_and_ordinary_faults() {
-        List<Plan> plans = LongStream.range(500, 519)
+    void four_cycles_of_seeds_have_every_kind_of_situation_and_ordinary_faults() {
+        List<Plan> plans = LongStream.range(500, 500 + 4L * Theme.values().length)
                 .mapToObj(new ProductionScenario(ProductionScenario.STORE_NAME)::plan)
                 .toList();
         List<String> lines = plans.stream()
@@ -45,7 +47,10 @@ class ProductionScenarioTest {
             assertThat(lines).anyMatch(line -> line.startsWith(Situation.PREFIX + Parameters.word(kind)));
         }
         assertThat(String.join(" ", lines)).contains("nodes=leader", "nodes=follower", "nodes=all");
-        assertThat(plans).anyMatch(plan -> !plan.faults().isEmpty());
+        for (Overlap overlap : EnumSet.complementOf(EnumSet.of(Overlap.NONE))) {
+assertThat(lines).anyMatch(line -> line.endsWith("during=" + Parameters.word(overlap)));
+}
+assertThat(plans).anyMatch(plan -> !plan.faults().isEmpty());
     }
 
     @ParameterizedTest
