@@ -30,8 +30,8 @@ public record ProductionScenario(String text) implements PlanSource {
     public static final String STORE_NAME = "production";
     public static final String REPLICA_NAME = "production-replica";
 
-/** This many consecutive seeds have every theme. */
-public static final int THEMES = Theme.values().length;
+    /** This many consecutive seeds have every theme. */
+    public static final int THEMES = Theme.values().length;
 
     private static final long SECOND = 1_000_000_000L;
 

@@ -57,9 +57,11 @@ final class Signals {
         return new Visit(node, known);
     }
 
-    boolean isLeaving(Server node) { return removals.containsKey(node); }
+    boolean isLeaving(Server node) {
+        return removals.containsKey(node);
+    }
 
-void removalRequested(Server node) {
+    void removalRequested(Server node) {
         removals.putIfAbsent(node, new ArrayList<>());
     }
 

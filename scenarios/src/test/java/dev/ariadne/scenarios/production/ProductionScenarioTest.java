@@ -1,7 +1,5 @@
 package dev.ariadne.scenarios.production;
 
-import java.util.EnumSet;
-import dev.ariadne.scenarios.production.ProductionScenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +8,7 @@ import dev.ariadne.sim.nemesis.Plan.TimedOperation;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -48,9 +47,9 @@ class ProductionScenarioTest {
         }
         assertThat(String.join(" ", lines)).contains("nodes=leader", "nodes=follower", "nodes=all");
         for (Overlap overlap : EnumSet.complementOf(EnumSet.of(Overlap.NONE))) {
-assertThat(lines).anyMatch(line -> line.endsWith("during=" + Parameters.word(overlap)));
-}
-assertThat(plans).anyMatch(plan -> !plan.faults().isEmpty());
+            assertThat(lines).anyMatch(line -> line.endsWith("during=" + Parameters.word(overlap)));
+        }
+        assertThat(plans).anyMatch(plan -> !plan.faults().isEmpty());
     }
 
     @ParameterizedTest

@@ -71,7 +71,9 @@ final class CorpusConditions {
             totals.effectiveFaults().forEach(kind -> reached.add(SeedCorpus.FAULT + kind));
             entries.stream()
                     .filter(entry -> entry.seed() == run.seed() && run.failure() == null) // a failed run ends early
-                    .forEach(entry -> expected.addAll(entry.conditions()));
+                    .flatMap(entry -> entry.conditions().stream())
+                    .filter(condition -> !condition.startsWith(SeedCorpus.PLANNED))
+                    .forEach(expected::add);
             return run;
         }
 

@@ -53,10 +53,23 @@ final class ScenarioBatches {
      * Options that choose seeds begin at seed 1, as they do in any other test.
      */
     Stream<DynamicTest> of(Scenario scenario, SeedCorpus corpus, long... regressions) {
+        return of(scenario, corpus, regressionPlans(scenario), regressions);
+    }
+
+    /** Returns the corpus of a scenario on machines as tests. Its regression plans are too expensive for every build. */
+    Stream<DynamicTest> onMachines(PlanSource scenario, SeedCorpus corpus) {
+        return of(scenario, corpus, Stream.empty());
+    }
+
+    private Stream<DynamicTest> of(
+            PlanSource scenario, SeedCorpus corpus, Stream<DynamicTest> planTests, long... regressions) {
         List<Long> selected = corpus.seeds(scenario);
         Options options = new Options(option -> Optional.ofNullable(System.getProperty(option)));
         if (options.isReplay() || options.get(SimOption.SEEDS).isPresent() || options.isGuided(false)) {
-            return of(scenario, selected.size(), regressions);
+            return of(
+                    scenario,
+                    new SeedBatch.Settings(1, selected.size(), Longs.asList(regressions), false, false, false, false),
+                    planTests);
         }
         // A batch takes particular seeds as its regression seeds. Its range of one seed is among them, and so adds no
         // run.
@@ -66,16 +79,8 @@ final class ScenarioBatches {
         return of(
                 scenario,
                 new SeedBatch.Settings(seeds.get(0), 1, seeds, false, false, false, false),
-                regressionPlans(scenario),
+                planTests,
                 runner -> conditions.recording(runner, corpus.entriesOf(scenario)));
-    }
-
-    /** Returns the regression plans and the seeds of a scenario as tests, or else the runs that options such as {@code -Dsim.seed} select. */
-    Stream<DynamicTest> of(PlanSource scenario, long seeds, long... regressions) {
-        return of(
-                scenario,
-                new SeedBatch.Settings(1, seeds, Longs.asList(regressions), false, false, false, false),
-                regressionPlans(scenario));
     }
 
     /** Returns the given plans and seeds as tests, or else the runs that the options select. */

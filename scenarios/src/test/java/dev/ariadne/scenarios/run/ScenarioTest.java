@@ -4,7 +4,6 @@ import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
-import dev.ariadne.sim.batch.SeedBatch;
 import java.util.EnumSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -13,36 +12,26 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs the corpus of the event-driven scenarios, and the first seeds of the scenarios on machines, in each build. {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more. */
+/** Runs the corpus in each build. {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more. */
 @Tag("fuzz")
 class ScenarioTest {
-    static final int NODE_SEEDS = 1;
-    static final int STORE_SEEDS = 3;
-    static final int REPLICA_SEEDS = 5;
 
     private static final SeedCorpus CORPUS = SeedCorpus.read(SeedCorpus.fileOfCheckout());
     private static final ScenarioBatches BATCHES = new ScenarioBatches();
 
-    /** A seed of this scenario has a long outage, and costs as much as five seeds of the production scenarios. */
     @TestFactory
     Stream<DynamicTest> node() {
-        return BATCHES.of(new NodeScenario(), new SeedBatch.Settings(1, NODE_SEEDS), Stream.empty());
+        return BATCHES.onMachines(new NodeScenario(), CORPUS);
     }
 
-    /** These seeds have a burst of faults, a catch-up and a sick leader. */
     @TestFactory
     Stream<DynamicTest> production() {
-        return firstSeeds(ProductionScenario.STORE_NAME, STORE_SEEDS);
+        return BATCHES.onMachines(new ProductionScenario(ProductionScenario.STORE_NAME), CORPUS);
     }
 
-    /** These seeds also have planned changes of the leader and a wrong directory. */
     @TestFactory
     Stream<DynamicTest> production_replica() {
-        return firstSeeds(ProductionScenario.REPLICA_NAME, REPLICA_SEEDS);
-    }
-
-    private static Stream<DynamicTest> firstSeeds(String name, int seeds) {
-        return BATCHES.of(new ProductionScenario(name), new SeedBatch.Settings(1, seeds), Stream.empty());
+        return BATCHES.onMachines(new ProductionScenario(ProductionScenario.REPLICA_NAME), CORPUS);
     }
 
     @TestFactory

@@ -1,11 +1,14 @@
-package dev.ariadne.scenarios.lab.corpus;
+package dev.ariadne.sim.loading;
+
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
- * Counts the outcomes of the code that {@link ProbeInserter} has rewritten. Each {@link ProbingLoader} has its own copy of this class,
- * which only one thread uses. A method's last parameter is the number of its first counter.
+ * Counts the outcomes of the code that the command {@code corpus} has rewritten. Each job of that command loads its own copy of this class, which
+ * the job's machines share because it belongs to the simulator. A method's last parameter is the number of its first counter.
  */
-public final class Probes {
-    static final int COUNTERS_MAX = 1 << 17;
+@Internal
+public final class OutcomeCounters {
+    public static final int COUNTERS_MAX = 1 << 17;
 
     private static final int[] HITS = new int[COUNTERS_MAX];
 
@@ -15,9 +18,9 @@ public final class Probes {
     private static int[] counters = HITS;
     private static int initializers;
 
-    private Probes() {}
+    private OutcomeCounters() {}
 
-    static int[] hits() {
+    public static int[] hits() {
         return HITS;
     }
 

@@ -1,11 +1,11 @@
 package dev.ariadne.scenarios.lab.corpus;
 
-import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.catalog.PlanSource;
 import java.util.Arrays;
 
 /** A seed that may enter the corpus, with its features in a compact form. */
 final class Candidate {
-    final Scenario scenario;
+    final PlanSource scenario;
     final long seed;
 
     /** See {@link Observation#cost}. */
@@ -19,7 +19,7 @@ final class Candidate {
     /** The hit-count bucket of each feature: 0 for one hit, 1 for up to 3 hits, 2 for up to 15, and 3 for more. */
     final byte[] buckets;
 
-    Candidate(Scenario scenario, long seed, Observation run, int[] features, byte[] buckets) {
+    Candidate(PlanSource scenario, long seed, Observation run, int[] features, byte[] buckets) {
         this.scenario = scenario;
         this.seed = seed;
         cost = run.cost();

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         name = "corpus",
         mixinStandardHelpOptions = true,
         description = {
-            "Selects the seeds of the event-driven scenarios that 'mvn test' runs.",
+            "Selects the seeds of the store's scenarios that 'mvn test' runs.",
             "",
             "The command runs many seeds, and keeps those that reach the most code, states and rare conditions for"
                     + " their cost. A seed that fails is reported with its replay command, and is not selected.",
@@ -34,15 +34,30 @@ public final class CorpusCommand extends BaseCommand implements Callable<Integer
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "Number of seeds to select from (default: ${DEFAULT-VALUE}).")
+            description = "Number of event-driven seeds to select from (default: ${DEFAULT-VALUE}).")
     private int seeds = 2_000;
 
     @Option(
             names = "--budget",
             paramLabel = "EVENTS",
             description =
-                    "Total cost of the selected seeds, in simulated events, where a disk call counts as several events (default: ${DEFAULT-VALUE}).")
+                    "Total cost of the selected event-driven seeds, in simulated events, where a disk call counts as several events (default: ${DEFAULT-VALUE}).")
     private long budget = 4_200_000;
+
+    @Option(
+            names = "--machines",
+            paramLabel = "N",
+            arity = "0..1",
+            fallbackValue = "30",
+            description =
+                    "Select the seeds of node, production and production-replica instead, from N seeds (default: ${FALLBACK-VALUE}). Each selection keeps the other seeds of the file.")
+    private @Nullable Integer machineSeeds;
+
+    @Option(
+            names = "--machine-budget",
+            paramLabel = "EVENTS",
+            description = "Total cost of the selected seeds on machines (default: ${DEFAULT-VALUE}).")
+    private long machineBudget = 16_000_000;
 
     @Option(
             names = "--out",
@@ -59,9 +74,13 @@ public final class CorpusCommand extends BaseCommand implements Callable<Integer
 
     @Override
     public Integer call() throws IOException {
+        Pool pool = machineSeeds == null ? Pool.EVENTS : Pool.MACHINES;
+        int count = machineSeeds == null ? seeds : machineSeeds;
         Arguments.require(
-                seeds >= Survey.SEEDS_MIN,
-                "--seeds must be at least " + Survey.SEEDS_MIN + ", so that every scenario runs, not " + seeds);
+                count >= pool.seedsMin(),
+                (pool == Pool.EVENTS ? "--seeds" : "--machines") + " must be at least " + pool.seedsMin()
+                        + ", so that every scenario runs, not " + count);
+        Arguments.require(machineBudget > 0, "--machine-budget must be at least 1, not " + machineBudget);
         Arguments.require(budget > 0, "--budget must be at least 1, not " + budget);
         Arguments.require(jobs > 0, "--jobs must be at least 1, not " + jobs);
         Path file = out == null ? SeedCorpus.fileOfCheckout() : out;
@@ -69,10 +88,10 @@ public final class CorpusCommand extends BaseCommand implements Callable<Integer
         Arguments.require(
                 folder != null && Files.isDirectory(folder) && !Files.isDirectory(file),
                 "--out must name a file in an existing folder, not " + file);
-        Survey survey = new Survey(budget, jobs);
-        ProgressLine progress = new ProgressLine(seeds, err());
+        Survey survey = new Survey(pool, pool == Pool.EVENTS ? budget : machineBudget, jobs);
+        ProgressLine progress = new ProgressLine(count, err());
         List<String> failures = new ArrayList<>();
-        survey.run(seeds, run -> {
+        survey.run(count, run -> {
             if (run.failure() != null) {
                 failures.add(run.failure());
                 progress.clear();
@@ -83,12 +102,12 @@ public final class CorpusCommand extends BaseCommand implements Callable<Integer
         });
         progress.clear();
         SeedCorpus corpus = survey.corpus();
-        corpus.write(file);
+        corpus.replace(pool, file);
         out().printf(Locale.ROOT, ROW, "reached by", "all seeds", "corpus", "first seeds");
         printReach("goals", survey.reach(Kind.GOAL));
         printReach("protocol features", survey.reach(Kind.PROTOCOL));
         printReach("code outcomes", survey.reach(Kind.CODE));
-        out().println("Wrote " + corpus.entries().size() + " of " + seeds + " seeds to " + file + "."
+        out().println("Wrote " + corpus.entries().size() + " of " + count + " seeds to " + file + "."
                 + (failures.isEmpty() ? "" : " Failed seeds: " + failures.size() + "."));
         return failures.isEmpty() ? 0 : 1;
     }

@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.lab.corpus;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.oracle.Feature;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,7 +48,7 @@ final class FeatureTable {
     private final Multiset<String> familySizes = HashMultiset.create();
 
     /** Adds the features of a run to the table. */
-    Candidate add(Scenario scenario, long seed, Observation run) {
+    Candidate add(PlanSource scenario, long seed, Observation run) {
         List<long[]> parts = List.of(
                 add(Map.of(new Feature("scenario " + scenario.text(), ""), 1), Kind.SCENARIO),
                 add(run.goals(), Kind.GOAL),

@@ -1,6 +1,7 @@
 package dev.ariadne.scenarios.lab.corpus;
 
 import dev.ariadne.scenarios.oracle.Feature;
+import dev.ariadne.sim.loading.OutcomeCounters;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -9,9 +10,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Makes a method call {@link Probes} at its entry, at each comparison, and at each case of a switch and each exception handler. */
+/** Makes a method call {@link OutcomeCounters} at its entry, at each comparison, and at each case of a switch and each exception handler. */
 final class ProbeInserter extends MethodVisitor {
-    private static final String PROBES = Type.getInternalName(Probes.class);
+    private static final String PROBES = Type.getInternalName(OutcomeCounters.class);
     private static final int LONG_OUTCOMES = 5;
 
     private final String method;

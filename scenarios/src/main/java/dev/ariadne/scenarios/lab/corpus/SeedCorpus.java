@@ -4,15 +4,18 @@ import com.google.common.base.Splitter;
 import com.google.common.primitives.Longs;
 import dev.ariadne.kvstore.cli.UsageException;
 import dev.ariadne.raft.storage.FileErrors;
-import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.run.Launcher;
+import dev.ariadne.scenarios.run.TestedSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** The selected seeds of the event-driven scenarios, as the corpus file stores them. */
+/** The selected seeds of the store's scenarios, as the corpus file stores them. */
 public record SeedCorpus(List<Entry> entries) {
     /** The command that selects a new corpus. */
     public static final String COMMAND = "./ariadne corpus";
@@ -20,13 +23,16 @@ public record SeedCorpus(List<Entry> entries) {
     /** The prefix of the condition that a kind of fault had an effect. */
     public static final String FAULT = "fault ";
 
+    /** The prefix of a condition that the plan determines, so that no change of the store can lose it. */
+    public static final String PLANNED = "plans ";
+
     private static final String HEADER = """
             # The seeds that 'mvn test' runs. '%s' writes this file.
             # Each line has a scenario, a seed, and some of the conditions that the seed reached when it was selected, separated by tabs.
             """.formatted(COMMAND);
 
     /** @param conditions the names of goals and rare protocol features that the seed reached when it was selected */
-    public record Entry(Scenario scenario, long seed, List<String> conditions) {
+    public record Entry(PlanSource scenario, long seed, List<String> conditions) {
         public Entry {
             conditions = List.copyOf(conditions);
         }
@@ -68,14 +74,35 @@ public record SeedCorpus(List<Entry> entries) {
             throw invalid(where, "the line must begin with a scenario, a tab and a seed");
         }
         try {
-            return new Entry(Scenario.named(fields.get(0)), seed, fields.subList(2, fields.size()));
+            return new Entry(scenario(fields.get(0)), seed, fields.subList(2, fields.size()));
         } catch (IllegalArgumentException unknown) {
             throw invalid(where, "unknown scenario '" + fields.get(0) + "'");
         }
     }
 
+    static PlanSource scenario(String name) {
+        return TestedSystem.of(name).scenario(name, null, List.of());
+    }
+
     private static UsageException invalid(String where, String reason) {
         return new UsageException(where + ": " + reason + "; select a new corpus with " + COMMAND);
+    }
+
+    /** Replaces the seeds of one pool in a file. Malformed lines are dropped, because a new selection is the remedy for them. */
+    void replace(Pool pool, Path file) throws IOException {
+        List<Entry> all = new ArrayList<>(entries);
+        List<String> kept = Stream.of(Pool.values())
+                .filter(other -> other != pool)
+                .flatMap(other -> other.turn().stream())
+                .map(PlanSource::text)
+                .toList();
+        for (String line : Files.isRegularFile(file) ? Files.readAllLines(file) : List.<String>of()) {
+            if (kept.stream().anyMatch(name -> line.matches(name + "\t\\d{1,18}(\t.*)?"))) {
+                all.add(parse(file.toString(), line));
+            }
+        }
+        all.sort(Comparator.comparing(entry -> Pool.of(entry.scenario)));
+        new SeedCorpus(all).write(file);
     }
 
     void write(Path file) throws IOException {
@@ -89,12 +116,23 @@ public record SeedCorpus(List<Entry> entries) {
     }
 
     /** Returns the seeds of a scenario. A scenario that is newer than the corpus gets its first seeds, so that it runs too. */
-    public List<Long> seeds(Scenario scenario) {
+    public List<Long> seeds(PlanSource scenario) {
         List<Long> seeds = entriesOf(scenario).stream().map(Entry::seed).toList();
         return seeds.isEmpty() ? List.of(1L, 2L) : seeds;
     }
 
-    public List<Entry> entriesOf(Scenario scenario) {
-        return entries.stream().filter(entry -> entry.scenario == scenario).toList();
+    public List<Entry> entriesOf(PlanSource scenario) {
+        return entries.stream()
+                .filter(entry -> entry.scenario.text().equals(scenario.text()))
+                .toList();
+    }
+
+    /** Returns the scenarios that have seeds, in the order of the file. */
+    public List<PlanSource> scenarios() {
+        return entries.stream()
+                .map(entry -> entry.scenario.text())
+                .distinct()
+                .map(SeedCorpus::scenario)
+                .toList();
     }
 }

@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.lab.corpus;
 
 import com.google.common.primitives.Ints;
-import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cluster.Knob;
 import dev.ariadne.scenarios.cluster.Knobs;
 import dev.ariadne.scenarios.oracle.Count;
@@ -11,6 +11,7 @@ import dev.ariadne.scenarios.oracle.FeatureCounts;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.Run;
 import dev.ariadne.scenarios.run.RunReport;
+import dev.ariadne.sim.loading.OutcomeCounters;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.world.Trace;
 import java.util.Arrays;
@@ -26,25 +27,43 @@ public final class SeedObserver implements BiFunction<String, Long, Observation>
 
     private final List<Feature> counters;
 
-    /** @param counters the feature of each counter of {@link Probes}; the list grows as classes are loaded */
+    /** @param counters the feature of each counter of {@link OutcomeCounters}; the list grows as classes are loaded */
     public SeedObserver(List<Feature> counters) {
         this.counters = counters;
     }
 
     @Override
     public Observation apply(String name, Long seed) {
-        Scenario scenario = Scenario.named(name);
+        PlanSource scenario = SeedCorpus.scenario(name);
         Plan plan = scenario.plan(seed);
-        Arrays.fill(Probes.hits(), 0, counters.size(), 0);
+        Arrays.fill(OutcomeCounters.hits(), 0, counters.size(), 0);
         FeatureCounts protocol = new FeatureCounts();
         RunReport run;
+        ClassLoader context = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread()
+                .setContextClassLoader(
+                        SeedObserver.class.getClassLoader()); // machines read their classes from this loader
         try {
             run = protocol.record(() -> Run.of(plan, new Trace()));
         } catch (RuntimeException | AssertionError e) {
             String failure = "FAILED " + e + System.lineSeparator() + "again: " + Reproduction.line(plan);
             return new Observation(0, failure, false, false, Map.of(), Map.of(), Map.of());
+        } finally {
+            Thread.currentThread().setContextClassLoader(context);
         }
         String failure = run.violation() == null ? null : Reproduction.of(run);
+        if (Pool.of(scenario) == Pool.MACHINES) {
+            Map<Feature, Integer> features = goals(run);
+            features.putAll(MachineFeatures.choices(plan));
+            return new Observation(
+                    MachineFeatures.cost(run),
+                    failure,
+                    isUsable(scenario, run),
+                    true,
+                    MachineFeatures.goals(run),
+                    features,
+                    code());
+        }
         return new Observation(
                 cost(run.counts()),
                 failure,
@@ -59,7 +78,7 @@ public final class SeedObserver implements BiFunction<String, Long, Observation>
         return counts.get(Count.EVENTS) + EVENTS_PER_DISK_CALL * counts.get(Count.DISK_COMPLETIONS);
     }
 
-    private static boolean isUsable(Scenario scenario, RunReport run) {
+    private static boolean isUsable(PlanSource scenario, RunReport run) {
         boolean hasEffect = run.effects().values().stream().anyMatch(effect -> effect.felt() > 0);
         return run.violation() == null
                 && run.counts().get(Count.UNDECIDED) == 0
@@ -84,7 +103,7 @@ public final class SeedObserver implements BiFunction<String, Long, Observation>
 
     private Map<Feature, Integer> code() {
         Map<Feature, Integer> code = new LinkedHashMap<>();
-        int[] hits = Probes.hits();
+        int[] hits = OutcomeCounters.hits();
         for (int i = 0; i < counters.size(); i++) {
             if (hits[i] != 0) {
                 code.put(counters.get(i), hits[i] < 0 ? Integer.MAX_VALUE : hits[i]);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.stream.Stream;
 
 /** Chooses candidates greedily by the value that they add for their cost. The package's documentation explains the method. */
 final class Selection {
@@ -21,7 +22,7 @@ final class Selection {
     private record Offer(Candidate candidate, double gain) {}
 
     private static final Comparator<Offer> BEST_FIRST = Comparator.comparingDouble((Offer offer) -> -offer.gain)
-            .thenComparing(offer -> offer.candidate.scenario)
+            .thenComparing(offer -> offer.candidate.scenario.text())
             .thenComparingLong(offer -> offer.candidate.seed);
 
     private final long[] remaining;
@@ -40,6 +41,9 @@ final class Selection {
         Selection selection = new Selection(table);
         table.rarestFirst(Kind.GOAL).forEach(goal -> selection.cover(goal, candidates));
         table.rarestFirst(Kind.SCENARIO).forEach(scenario -> selection.cover(scenario, candidates));
+        if (selection.cost > budget) {
+            selection.dropRedundant(table);
+        }
         selection.fill(candidates, budget);
         return selection.chosen;
     }
@@ -51,6 +55,21 @@ final class Selection {
                     .map(this::offer)
                     .min(BEST_FIRST)
                     .ifPresent(best -> choose(best.candidate));
+        }
+    }
+
+    /** Drops the seeds whose goals and scenario later choices have covered too, beginning with the most expensive seed. */
+    private void dropRedundant(FeatureTable table) {
+        List<Candidate> byCost = new ArrayList<>(chosen);
+        byCost.sort(Comparator.comparingLong(candidate -> -candidate.cost));
+        for (Candidate candidate : byCost) {
+            List<Candidate> others = new ArrayList<>(chosen);
+            others.remove(candidate);
+            if (Stream.of(Kind.GOAL, Kind.SCENARIO)
+                    .allMatch(kind -> table.reached(kind, others) == table.reached(kind, chosen))) {
+                chosen.remove(candidate);
+                cost -= candidate.cost;
+            }
         }
     }
 

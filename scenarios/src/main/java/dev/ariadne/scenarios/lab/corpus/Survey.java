@@ -1,8 +1,8 @@
 package dev.ariadne.scenarios.lab.corpus;
 
-import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.lab.corpus.FeatureTable.Kind;
 import dev.ariadne.sim.harness.ParallelRuns;
 import dev.ariadne.sim.settings.Options;
@@ -17,24 +17,23 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * Runs the seeds from which a corpus is selected. The first round runs equally many seeds of each scenario. Later rounds favour the
+ * Runs the seeds from which a corpus is selected. The first round deals out seeds as the {@link Pool} says. Later rounds favour the
  * scenarios that have supplied most of the selection so far.
  */
 final class Survey {
-    private static final int ROUNDS = 4;
-
-    static final int SEEDS_MIN = ROUNDS * Scenario.values().length;
 
     /** The corpus names this many rare protocol features for each seed. A seed whose run has changed rarely reaches any of them. */
     private static final int CONDITIONS_PER_SEED = 3;
 
-    private record Seed(Scenario scenario, long number) {}
+    private record Seed(PlanSource scenario, long number) {}
 
+    private final Pool pool;
+    private final List<PlanSource> scenarios;
     private final long budget;
     private final int threads;
     private final FeatureTable table = new FeatureTable();
     private final List<Candidate> candidates = new ArrayList<>();
-    private final Multiset<Scenario> started = EnumMultiset.create(Scenario.class);
+    private final Multiset<PlanSource> started = HashMultiset.create();
 
     /** The observers that no thread is using. They outlast the rounds, because each one compiles its own copy of the code. */
     private final Queue<BiFunction<String, Long, Observation>> idle = new ConcurrentLinkedQueue<>();
@@ -42,15 +41,17 @@ final class Survey {
     private List<Candidate> chosen = List.of();
 
     /** @param budget the total {@linkplain Observation#cost cost} of the corpus */
-    Survey(long budget, int threads) {
+    Survey(Pool pool, long budget, int threads) {
+        this.pool = pool;
+        scenarios = pool.turn();
         this.budget = budget;
         this.threads = threads;
     }
 
     /** Runs the given number of seeds, and passes each result to the listener. */
     void run(int seeds, Consumer<Observation> listener) {
-        for (int round = 0; round < ROUNDS; round++) {
-            List<Seed> next = nextSeeds((seeds - started.size()) / (ROUNDS - round));
+        for (int round = 0; round < pool.rounds; round++) {
+            List<Seed> next = nextSeeds((seeds - started.size()) / (pool.rounds - round));
             ParallelRuns.<Observation>run(
                     next.size(), index -> observe(next.get((int) index)), threads, Options.UNLIMITED, (index, run) -> {
                         Seed seed = next.get((int) index);
@@ -66,11 +67,11 @@ final class Survey {
 
     /** Deals out seeds in turns. In each turn a scenario gets one seed, and one more for each of its seeds that are selected. */
     private List<Seed> nextSeeds(int count) {
-        List<Scenario> turn = new ArrayList<>(List.of(Scenario.values()));
+        List<PlanSource> turn = new ArrayList<>(scenarios);
         chosen.forEach(candidate -> turn.add(candidate.scenario));
         List<Seed> seeds = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            Scenario scenario = turn.get(i % turn.size());
+            PlanSource scenario = turn.get(i % turn.size());
             started.add(scenario);
             seeds.add(new Seed(scenario, started.count(scenario)));
         }
@@ -89,10 +90,12 @@ final class Survey {
     SeedCorpus corpus() {
         Map<Candidate, List<String>> conditions = new LinkedHashMap<>();
         chosen.forEach(candidate -> conditions.put(candidate, new ArrayList<>()));
-        name(Kind.PROTOCOL, CONDITIONS_PER_SEED, conditions);
+        if (pool == Pool.EVENTS) { // a run on machines differs between JDKs
+            name(Kind.PROTOCOL, CONDITIONS_PER_SEED, conditions);
+        }
         name(Kind.GOAL, Integer.MAX_VALUE, conditions);
         return new SeedCorpus(chosen.stream()
-                .sorted(Comparator.comparing((Candidate candidate) -> candidate.scenario)
+                .sorted(Comparator.comparing((Candidate candidate) -> scenarios.indexOf(candidate.scenario))
                         .thenComparingLong(candidate -> candidate.cost))
                 .map(candidate -> new SeedCorpus.Entry(
                         candidate.scenario, candidate.seed, conditions.getOrDefault(candidate, List.of())))

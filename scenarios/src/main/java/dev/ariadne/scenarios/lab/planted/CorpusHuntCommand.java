@@ -1,7 +1,7 @@
 package dev.ariadne.scenarios.lab.planted;
 
 import dev.ariadne.kvstore.cli.BaseCommand;
-import dev.ariadne.scenarios.catalog.Scenario;
+import dev.ariadne.scenarios.catalog.PlanSource;
 import dev.ariadne.scenarios.cli.support.Batches;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.sim.run.RunResult;
@@ -25,7 +25,7 @@ public final class CorpusHuntCommand extends BaseCommand implements Callable<Int
     @Override
     public Integer call() {
         SeedCorpus corpus = SeedCorpus.read(SeedCorpus.fileOfCheckout());
-        for (Scenario scenario : Scenario.values()) {
+        for (PlanSource scenario : corpus.scenarios()) {
             Runner runner = batches.runner(scenario, List.of(scenario.text()));
             List<RunResult> failed = new ArrayList<>();
             Search.ofSeeds(runner, corpus.seeds(scenario), batches.options().threads(), run -> {

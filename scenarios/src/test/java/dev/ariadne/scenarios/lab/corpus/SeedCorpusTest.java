@@ -45,4 +45,16 @@ class SeedCorpusTest {
         assertThatThrownBy(() -> SeedCorpus.read(file))
                 .hasMessage(file + ", line 1: unknown scenario 'storm'" + remedy);
     }
+
+    @Test
+    void selection_for_one_pool_keeps_the_seeds_of_the_other_pool() throws IOException {
+        Path file = folder.resolve("corpus.tsv");
+        Files.writeString(file, "swarm\t7\nproduction\t12\tplans backup\nproduction 13\n");
+
+        CORPUS.replace(Pool.EVENTS, file);
+
+        assertThat(SeedCorpus.read(file).entries())
+                .extracting(SeedCorpus.Entry::seed)
+                .containsExactly(70L, 9L, 12L);
+    }
 }

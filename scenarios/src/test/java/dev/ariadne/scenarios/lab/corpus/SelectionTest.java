@@ -51,6 +51,15 @@ class SelectionTest {
         assertThat(select(10)).containsExactly(2L, 3L);
     }
 
+    @Test
+    void seed_beyond_the_budget_is_dropped_if_later_choices_cover_its_goals() {
+        add(Scenario.SWARM, 1, new Observation(10, null, true, true, hits(1, "goal"), Map.of(), Map.of()));
+        add(Scenario.SWARM, 2, new Observation(900, null, true, true, hits(1, "goal", "later"), Map.of(), Map.of()));
+        add(Scenario.SWARM, 3, new Observation(2_000, null, true, true, hits(1, "later"), Map.of(), Map.of()));
+
+        assertThat(select(10)).containsExactly(2L);
+    }
+
     private void add(long seed, long cost, String... features) {
         add(Scenario.SWARM, seed, new Observation(cost, null, true, true, Map.of(), hits(1, features), Map.of()));
     }
