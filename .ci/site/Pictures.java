@@ -31,25 +31,19 @@ final class Pictures {
         }
     }
 
-    /** Kills one follower and pauses the other, so that the leader cannot commit a put. */
+    /** Turns on stale reads and cuts off the leader, so that the checker finds a violation. */
     private static void captureDemo(Path folder, Path picture) throws Exception {
         try (Demo demo = new Demo(new LiveCluster(folder.resolve("nodes"), 3, NodeCommand.class.getName()))) {
             demo.start();
             try (DemoServer server = new DemoServer(demo, 0);
                     Browser browser = open(folder, server.url())) {
                 browser.showOn(WIDTH, 1420, false);
-                await(browser, LEADER + " && Number($('count').textContent.replaceAll(',', '')) > 1500");
-                browser.click("load");
-                await(browser, LEADER + " && $('load').textContent.includes('Resume')");
-                int leader = Integer.parseInt((String) browser.evaluate(LEADER + ".dataset.node"));
-                browser.evaluate("$('through').value = " + leader);
-                browser.click("kill-" + (leader % 3 + 1));
-                await(browser, "document.querySelector('tr[data-state=down]')");
-                browser.click("pause-" + ((leader + 1) % 3 + 1));
-                await(browser, "document.querySelector('tr[data-state=paused]')");
-                browser.click("put");
-                await(browser, "$('response').textContent.includes('HTTP 5') && $('quorum').textContent");
-                save(browser, "#quorum", picture);
+                await(browser, LEADER);
+                browser.click("stale-switch");
+                await(browser, LEADER + " && Number($('count').textContent.replaceAll(',', '')) > 4000");
+                browser.click("cut-" + browser.evaluate(LEADER + ".dataset.node"));
+                await(browser, "!$('violation').hidden && now.perSecond > 100");
+                save(browser, "#logs", picture);
             }
         }
     }

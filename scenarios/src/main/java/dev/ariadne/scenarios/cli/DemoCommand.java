@@ -35,7 +35,10 @@ import picocli.CommandLine.Option;
                     + "page to put and get keys, to watch the logs, and "
                     + "to kill, pause, isolate, add and remove nodes. With --no-page, type commands instead: "
                     + "kill N|all, restart N|all, pause N, resume N, cut N,M, heal, add, remove N, "
-                    + "put N KEY VALUE, get N KEY, load on|off, tour. Ctrl-C stops the cluster.",
+                    + "put N KEY VALUE, get N KEY, load on|off, stale on|off, tour. Ctrl-C stops the cluster.",
+            "",
+            "To see the checker find a violation, turn on stale reads and cut off a node. That violation is "
+                    + "expected, and does not change the exit code.",
             ""
         },
         footerHeading = "%nExit codes:%n",

@@ -6,6 +6,7 @@ import com.google.common.base.Ascii;
 import dev.ariadne.checker.history.History;
 import dev.ariadne.checker.search.Answer;
 import dev.ariadne.raft.membership.NodeId;
+import dev.ariadne.scenarios.live.StaleReadHistory.Violation;
 import dev.ariadne.sim.nemesis.Plan;
 import java.io.Closeable;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An interactive demo on a real cluster. Clients write and read continuously, and their history is checked as it grows.
@@ -89,6 +91,9 @@ public final class Demo implements Closeable {
 
     /** Oldest first. */
     private final Deque<DemoSample> past = new ConcurrentLinkedDeque<>();
+
+    /** Null while stale reads are off. */
+    private volatile @Nullable StaleReadClient staleReads;
 
     private volatile String caption = "";
     private final AtomicBoolean touring = new AtomicBoolean();
@@ -148,7 +153,7 @@ public final class Demo implements Closeable {
     /**
      * Executes a command: {@code kill N|all}, {@code restart N|all}, {@code pause N}, {@code resume N}, {@code cut
      * N,…}, {@code heal}, {@code add}, {@code remove N}, {@code put N KEY VALUE}, {@code get N KEY},
-     * {@code load on|off} or {@code tour}.
+     * {@code load on|off}, {@code stale on|off} or {@code tour}.
      *
      * @return a description of the result
      * @throws IllegalArgumentException if the command is invalid or impossible in the current state
@@ -167,13 +172,14 @@ public final class Demo implements Closeable {
                         "adding a node");
             case "remove" -> remove(node(argument));
             case "load" -> load(argument);
+            case "stale" -> switchStaleReads(argument);
             case "tour" -> tour();
             case "kill", "restart", "pause", "resume", "cut", "heal" ->
                 await(faultExecutor.submit(() -> fault(words[0], argument)), line);
             default ->
                 throw new IllegalArgumentException(
                         "'" + line
-                                + "' is not a command; use kill, restart, pause, resume, cut, heal, add, remove, put, get, load or tour");
+                                + "' is not a command; use kill, restart, pause, resume, cut, heal, add, remove, put, get, load, stale or tour");
         };
     }
 
@@ -195,6 +201,39 @@ public final class Demo implements Closeable {
         clients.setPaused(state.equals("off"));
         tell("load " + state);
         return "load " + state;
+    }
+
+    private synchronized String switchStaleReads(String state) {
+        checkArgument(state.equals("on") || state.equals("off"), "stale reads must be 'on' or 'off', not '%s'", state);
+        stopStaleReads();
+        if (state.equals("on")) {
+            clients.setPaused(false);
+            var client = new StaleReadClient(cluster, clients, () -> System.nanoTime() - origin, this::report);
+            staleReads = client;
+            thread(client).start();
+        }
+        tell("stale reads " + state);
+        return "stale reads " + state;
+    }
+
+    private synchronized void stopStaleReads() {
+        if (staleReads != null) {
+            staleReads.stop();
+            staleReads = null;
+        }
+    }
+
+    /** Even a stale read must return a value that was written, so any other value fails the demo. */
+    private void report(Violation violation) {
+        tell(violation.text());
+        if (!violation.isExpected() && isLinearizable()) {
+            history.addViolation(violation.history());
+        }
+    }
+
+    /** Returns the latest violation that stale reads have caused since they were turned on. */
+    Optional<Violation> expectedViolation() {
+        return Optional.ofNullable(staleReads).map(StaleReadClient::lastViolation).filter(Violation::isExpected);
     }
 
     private String remove(int id) throws InterruptedException {
@@ -371,7 +410,7 @@ public final class Demo implements Closeable {
     }
 
     private DemoSample look() throws InterruptedException {
-        Map<Integer, NodeStatus> statuses = cluster.statuses();
+        Map<Integer, NodeStatus> statuses = cluster.statusesLeadersLast();
         String quorumLoss = nemesis.quorumLoss();
         if (quorumLoss.isEmpty() != hadQuorum) {
             hadQuorum = !hadQuorum;
@@ -409,7 +448,7 @@ public final class Demo implements Closeable {
                 told,
                 caption,
                 quorumLoss,
-                clients.isPaused());
+                clients.isPaused(), staleReads != null, expectedViolation().orElse(null));
     }
 
     private void tellElection(Map<Integer, NodeStatus> statuses) {
@@ -423,7 +462,7 @@ public final class Demo implements Closeable {
         });
     }
 
-    /** Returns whether no linearizability violation has been found so far. */
+    /** Returns whether no linearizability violation has been found so far, apart from the expected stale reads. */
     public boolean isLinearizable() {
         return history.tally().answer() != Answer.NOT_LINEARIZABLE;
     }
@@ -452,6 +491,7 @@ public final class Demo implements Closeable {
         sampler.shutdownNow();
         membershipExecutor.shutdownNow();
         faultExecutor.shutdownNow();
+        stopStaleReads();
         clients.close();
         cluster.close();
     }

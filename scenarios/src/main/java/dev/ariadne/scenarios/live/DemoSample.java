@@ -2,10 +2,12 @@ package dev.ariadne.scenarios.live;
 
 import dev.ariadne.checker.edn.JsonWriter;
 import dev.ariadne.checker.search.Answer;
+import dev.ariadne.scenarios.live.StaleReadHistory.Violation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param events the recent events, oldest first
  * @param caption the tour's current caption, or empty if there is none
  * @param quorumLoss why there is no quorum, or empty if there is one
+ * @param expectedViolation the latest violation that stale reads have caused, which the tally does not include
  */
 record DemoSample(
         double seconds,
@@ -30,7 +33,7 @@ record DemoSample(
         List<Event> events,
         String caption,
         String quorumLoss,
-        boolean isLoadPaused) {
+        boolean isLoadPaused, boolean hasStaleReads, @Nullable Violation expectedViolation) {
     /**
      * A member.
      *
@@ -53,16 +56,24 @@ record DemoSample(
     }
 
     String verdict() {
-        return tally.answer() == Answer.NOT_LINEARIZABLE
-                ? "NOT linearizable"
-                : String.format(Locale.ROOT, "linearizable so far: %,d operations", judged());
+        if (tally.answer() == Answer.NOT_LINEARIZABLE) {
+            return "NOT linearizable";
+        }
+        return (expectedViolation == null ? "" : "expected violation under stale reads; otherwise ")
+                + String.format(Locale.ROOT, "linearizable so far: %,d operations", judged());
+    }
+
+    /** A leader that has not yet learned of a later term is deposed, so other nodes may be ahead of it. */
+    private String role(NodeStatus status) {
+        boolean isOutdated = nodes.stream().anyMatch(other -> other.status() != null && other.status().term() > status.term());
+        return status.isLeader() && isOutdated ? "deposed leader" : status.role().toLowerCase(Locale.ROOT);
     }
 
     /** Formats the sample as JSON for the web page. */
     String json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("seconds", rounded(seconds));
-        json.put("nodes", nodes.stream().map(DemoSample::json).toList());
+        json.put("nodes", nodes.stream().map(this::nodeJson).toList());
         json.put("cuts", cuts);
         json.put("canCut", canCut);
         json.put("perSecond", rounded(meter.perSecond()));
@@ -77,6 +88,8 @@ record DemoSample(
         json.put("caption", caption);
         json.put("quorumLoss", quorumLoss);
         json.put("isLoadPaused", isLoadPaused);
+        json.put("hasStaleReads", hasStaleReads);
+        json.put("contradiction", expectedViolation == null ? List.of() : contradiction(expectedViolation));
         json.put(
                 "events",
                 events.stream()
@@ -86,13 +99,13 @@ record DemoSample(
         return JsonWriter.print(json);
     }
 
-    private static Map<String, Object> json(Node node) {
+    private Map<String, Object> nodeJson(Node node) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("id", node.id());
         json.put("state", node.state());
         NodeStatus status = node.status();
         if (status != null) {
-            json.put("role", status.role().toLowerCase(Locale.ROOT));
+            json.put("role", role(status));
             json.put("term", status.term());
             json.put("commit", status.commit());
             json.put("applied", status.applied());
@@ -108,13 +121,21 @@ record DemoSample(
         return Map.of("number", event.number(), "seconds", rounded(event.seconds()), "text", event.text());
     }
 
+    private static List<Map<String, Object>> contradiction(Violation violation) {
+        return violation.operations().stream()
+                .map(operation -> Map.<String, Object>of(
+                        "seconds", rounded(Objects.requireNonNull(operation.completed()).nanos() / 1e9),
+                        "text", violation.describe(operation)))
+                .toList();
+    }
+
     private static double rounded(double number) {
         return Math.round(number * 100) / 100.0;
     }
 
     /** Formats the sample as one line for the terminal. */
     String line() {
-        String all = nodes.stream().map(DemoSample::text).collect(Collectors.joining("  "));
+        String all = nodes.stream().map(this::text).collect(Collectors.joining("  "));
         return String.format(
                 Locale.ROOT,
                 "%s | %,.0f/s, p50 %.1f ms, p99 %.1f ms | %s",
@@ -125,7 +146,7 @@ record DemoSample(
                 verdict());
     }
 
-    private static String text(Node node) {
+    private String text(Node node) {
         NodeStatus status = node.status();
         return status == null || !node.state().equals("up")
                 ? node.id() + " " + node.state()
@@ -133,7 +154,7 @@ record DemoSample(
                         Locale.ROOT,
                         "%d %s term %d commit %d applied %d",
                         node.id(),
-                        status.role().toLowerCase(Locale.ROOT).replace('_', '-'),
+                        role(status).replace('_', '-'),
                         status.term(),
                         status.commit(),
                         status.applied());

@@ -96,6 +96,7 @@ public final class DemoServer implements Closeable {
             case "GET /history.edn" -> send(exchange, 200, "text/plain", JepsenWriter.print(demo.history()));
             case "GET /faults.plan" -> send(exchange, 200, "text/plain", PlanText.write(demo.plan()));
             case "GET /report" -> send(exchange, 200, "text/html", report(demo.history()));
+            case "GET /stale-report" -> reportStaleRead(exchange);
             default -> send(exchange, 404, "text/plain", "there is no " + asked);
         }
     }
@@ -129,6 +130,15 @@ public final class DemoServer implements Closeable {
                         history,
                         LinearizabilityChecker.check(model, history, Limits.steps(CHECKER_STEPS_MAX)))
                 .html();
+    }
+
+    private void reportStaleRead(HttpExchange exchange) throws IOException {
+        var violation = demo.expectedViolation();
+        if (violation.isPresent()) {
+            send(exchange, 200, "text/html", report(violation.get().history()));
+        } else {
+            send(exchange, 404, "text/plain", "no stale read has been found; turn on stale reads and cut off a node");
+        }
     }
 
     private void act(HttpExchange exchange) throws IOException {

@@ -99,6 +99,15 @@ final class LiveClients implements Closeable {
         }
     }
 
+    /** Returns a further client, whose operations are not recorded. */
+    BlockingKvClient connect(List<NodeId> nodes, Duration timeout) {
+        return new BlockingKvClient(config(nodes, timeout.toNanos()), calls);
+    }
+
+    private static ClientConfig config(List<NodeId> nodes, long operationNanos) {
+        return new ClientConfig(nodes, operationNanos, ATTEMPT_NANOS, BACKOFF_NANOS_MIN, BACKOFF_NANOS_MAX, false);
+    }
+
     /** Pauses the clients after their current operation, or resumes them. */
     void setPaused(boolean paused) {
         isPaused = paused;
@@ -148,9 +157,7 @@ final class LiveClients implements Closeable {
             this.process = process;
             random = new SplittableRandom(seed + process);
             nodes = List.copyOf(cluster.servers().keySet());
-            client = new BlockingKvClient(
-                    new ClientConfig(
-                            nodes, OPERATION_NANOS, ATTEMPT_NANOS, BACKOFF_NANOS_MIN, BACKOFF_NANOS_MAX, false),
+            client = new BlockingKvClient(config(nodes, OPERATION_NANOS),
                     process % 4 == 0 ? calls : batching);
         }
 
@@ -232,7 +239,7 @@ final class LiveClients implements Closeable {
         return null;
     }
 
-    private static @Nullable String text(@Nullable Bytes bytes) {
+    static @Nullable String text(@Nullable Bytes bytes) {
         return bytes == null ? null : bytes.toUtf8();
     }
 

@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.Maps;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.kvstore.cli.AdjustableClock;
@@ -303,6 +304,18 @@ public final class LiveCluster implements Closeable {
     /** Returns the status of each member that responds. */
     public Map<Integer, NodeStatus> statuses() throws InterruptedException {
         return probe.ask(servers());
+    }
+
+    /**
+     * Like {@link #statuses}, but queries the leaders again after the other nodes have responded. An older status of a
+     * leader could lack entries that its followers already show.
+     */
+    Map<Integer, NodeStatus> statusesLeadersLast() throws InterruptedException {
+        Map<Integer, NodeStatus> statuses = statuses();
+        List<NodeId> leaders = statuses.values().stream().filter(NodeStatus::isLeader).map(status -> NodeId.of(status.id())).toList();
+        statuses.values().removeIf(NodeStatus::isLeader);
+        statuses.putAll(probe.ask(Maps.filterKeys(servers(), leaders::contains)));
+        return statuses;
     }
 
     /** Returns the node that claims to be the leader. If several do, returns the one with the highest term. */

@@ -159,6 +159,15 @@ final class LiveHistory {
         }
     }
 
+    /** Adds the finished operations of a new key, which another check has found not to be linearizable. */
+    synchronized void addViolation(History violation) {
+        for (Operation operation : violation.operations()) {
+            String name = String.valueOf(operation.key());
+            keys.computeIfAbsent(name, Key::new);
+            end(begin(operation.process(), name, operation.function(), operation.input()), operation.outcome(), operation.output());
+        }
+    }
+
     /** Discards the oldest keys above the retention limit. Once a violation is found, nothing is discarded. */
     private void forget() {
         Iterator<Key> oldest = keys.values().iterator();

@@ -10,7 +10,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -119,6 +125,64 @@ class DemoPageTest {
         assertThat(demo.plan().faults()).hasSizeGreaterThanOrEqualTo(3);
     }
 
+    @Test
+    @Tag("nightly")
+    void switch_shows_the_contradicting_operations_for_each_node_that_is_cut_off() throws Exception {
+        assumeThat(Browser.executable()).as("Chromium on the path").isPresent();
+        try (Browser browser =
+                new Browser(Browser.executable().orElseThrow(), directory.resolve("browser"), server.url())) {
+            browser.showOn(390, 844, false);
+            eventually(browser, "document.querySelectorAll('tr[data-state=up]').length === 3");
+            browser.click("stale-switch");
+            for (int node = 1; node <= 3; node++) {
+                browser.click("cut-" + node);
+                eventually(browser, text("#contradiction", "get from node " + node + " returned"));
+            }
+            eventually(browser, "$('contradiction').offsetHeight > 0 && document.documentElement.scrollWidth <= 390");
+            browser.click("stale-switch");
+            eventually(browser, "$('violation').hidden && $('words').textContent === 'linearizable so far'");
+        }
+    }
+
+    @Test
+    void stale_read_from_a_partitioned_leader_is_reported_but_does_not_fail_the_demo() throws Exception {
+        BlockingQueue<DemoSample> samples = new LinkedBlockingQueue<>();
+        demo.watch(samples::add);
+        int leader = leaders(await(samples, sample -> !leaders(sample).isEmpty())).get(0).id();
+        demo.act("stale on");
+        demo.act("cut " + leader);
+        DemoSample violated = await(samples, sample -> sample.news(0).toString().contains("get from node " + leader));
+        assertThat(violated.line()).contains("expected violation under stale reads; otherwise linearizable so far");
+        assertThat(request("GET", "stale-report", "").body()).containsIgnoringCase("not linearizable");
+
+        demo.act("stale off");
+        DemoSample later = await(samples, sample -> !sample.hasStaleReads() && sample.judged() > violated.judged());
+        assertThat(later.verdict()).startsWith("linearizable so far");
+        assertThat(demo.isLinearizable()).isTrue();
+
+        for (DemoSample sample : demo.past()) {
+            for (NodeStatus status : leaders(sample)) {
+                assertThat(statuses(sample)).as("no status is newer than the leader's").allMatch(other -> other.isLeader() || other.at() < status.at());
+            }
+        }
+    }
+
+    private static DemoSample await(BlockingQueue<DemoSample> samples, Predicate<DemoSample> condition) throws InterruptedException {
+        DemoSample sample = samples.take();
+        while (!condition.test(sample)) {
+            sample = samples.take();
+        }
+        return sample;
+    }
+
+    private static Stream<NodeStatus> statuses(DemoSample sample) {
+        return sample.nodes().stream().map(DemoSample.Node::status).filter(Objects::nonNull);
+    }
+
+    private static List<NodeStatus> leaders(DemoSample sample) {
+        return statuses(sample).filter(NodeStatus::isLeader).toList();
+    }
+
     /** Sends the form's request through a node. The request is repeated, because it can time out during an election. */
     private static void send(Browser browser, String button, int node, String expected) throws Exception {
         browser.evaluate("$('through').value = " + node);
@@ -176,6 +240,9 @@ class DemoPageTest {
         assertThat(request("POST", "act", "put 1 k0.0 x").body()).contains("reserved for the background load");
         assertThat(request("POST", "act", "put 1 k " + "x".repeat(2_000)).statusCode())
                 .isEqualTo(413);
+        assertThat(request("POST", "act", "put 1 stale-reads.1 x").body()).contains("reserved");
+        assertThat(request("POST", "act", "stale yes").body()).contains("must be 'on' or 'off', not 'yes'");
+        assertThat(request("GET", "stale-report", "").statusCode()).isEqualTo(404);
         assertThat(request("POST", "act", "explode").body()).contains("'explode' is not a command");
         assertThat(request("POST", "act", "kill 1", "Origin", "http://example.org")
                         .statusCode())
