@@ -58,8 +58,10 @@
     <!-- Print only failures and totals. The output of each class goes to target/surefire-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <tests.quiet>true</tests.quiet>
-    <!-- Each further JVM loads JUnit, installs the agent and warms up again. A batch of seeds uses all processors anyway. -->
+    <!-- Each further JVM loads JUnit, installs the agent and warms up again. Most modules run in parallel with others instead. -->
     <tests.forks>1</tests.forks>
+    <!-- Few other modules can run during the long tests of `sim` and `scenarios`, so one JVM would leave a processor idle. -->
+    <tests.forks.large>2</tests.forks.large>
     <!-- .ci/run tests one area at a time. These properties skip the tests of the modules that another area depends on. -->
     <tests.skip.sim>false</tests.skip.sim>
     <tests.skip.servers>false</tests.skip.servers>
@@ -461,8 +463,11 @@
           <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
             <disable>${tests.quiet}</disable>
           </statelessTestsetInfoReporter>
-          <!-- Test JVMs exit before the optimizing compiler would pay off. Huge pages save CPU time, but only Linux has the option. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:InitialRAMPercentage=5 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</argLine>
+          <!--
+            Test JVMs exit before the optimizing compiler would pay off. Huge pages save CPU time, but only Linux has the option.
+            Simulated programs call TraceHooks on every line, and inlining those calls triples the time that the JVM spends compiling.
+          -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:InitialRAMPercentage=5 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:CompileCommand=quiet -XX:CompileCommand=dontinline,dev.ariadne.sim.hook.TraceHooks::*</argLine>
           <properties>
             <configurationParameters>
               jqwik.tries.default = 200
@@ -519,13 +524,14 @@
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <tests.forks.large>1</tests.forks.large>
       </properties>
     </profile>
     <profile>
       <!--
-        Maven stops at the first module with a failed test, and the seeded scenarios come last. A sequential `mvn test` that begins with this
-        module and ends with the scenarios therefore continues, and the profile of the same name in scenarios/pom.xml fails it after the summary.
-        `-Dmaven.test.failure.ignore=false` stops at the first module instead.
+        Maven would skip the seeded scenarios after a failed test in a module that they depend on. If `mvn test` includes this module and the
+        scenarios, those modules therefore defer their failures, and the profile of the same name in scenarios/pom.xml reports them after the
+        summary. Any other module may finish later than the scenarios, so it fails by itself, and .mvn/maven.config lets the build continue.
       -->
       <id>fail-after-summary</id>
       <activation>
@@ -550,8 +556,8 @@
                     <setting>
                       <name>maven.test.failure.ignore</name>
                       <!-- In any other build, the property keeps this text, which Surefire reads as false. -->
-                      <value>parallel=${session.parallel} ${session.goals} ${session.projects}.</value>
-                      <regex>^parallel=false \[(clean, )?test\] .*dev.ariadne:ariadne:.*:ariadne-scenarios:(?!.*MavenProject: ).*</regex>
+                      <value>${project.artifactId} ${session.goals} ${session.projects}.</value>
+                      <regex>^ariadne-(raft|kvstore|kvstore-cli|sim-agent|sim|checker|sim-linux|scenarios) \[(clean, )?test\] .*dev.ariadne:ariadne:.*:ariadne-scenarios:.*</regex>
                       <replacement>true</replacement>
                       <failIfNoMatch>false</failIfNoMatch>
                     </setting>
@@ -659,6 +665,7 @@
       <properties>
         <tests.left.out>none</tests.left.out>
         <tests.full>true</tests.full>
+        <tests.forks.large>1</tests.forks.large>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <tests.quiet>false</tests.quiet>
       </properties>
@@ -674,6 +681,7 @@
       <properties>
         <tests.run>live,nightly,sampled</tests.run>
         <tests.forks>2</tests.forks>
+        <tests.forks.large>2</tests.forks.large>
         <tests.left.out>none</tests.left.out>
         <tests.full>true</tests.full>
         <tests.quiet>false</tests.quiet>

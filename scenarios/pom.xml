@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>dev.ariadne.scenarios</module.name>
+    <tests.forks>${tests.forks.large}</tests.forks>
     <microraft.log>off</microraft.log>
     <fuzz.summary>${project.build.directory}/fuzz-summary</fuzz.summary>
   </properties>
@@ -147,6 +148,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- ScenarioTest takes longer than all other classes together, so it must start early. -->
+          <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <!-- MicroRaft logs several thousand lines for each seed. -->
             <org.slf4j.simpleLogger.log.io.microraft>${microraft.log}</org.slf4j.simpleLogger.log.io.microraft>

@@ -16,6 +16,7 @@
   <properties>
     <module.name>dev.ariadne.sim</module.name>
     <skipTests>${tests.skip.sim}</skipTests>
+    <tests.forks>${tests.forks.large}</tests.forks>
     <top.directory>${project.basedir}/..</top.directory>
     <!-- Otherwise a second build would shade the jar that is already shaded. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
