@@ -233,7 +233,9 @@ public final class Demo implements Closeable {
 
     /** Returns the latest violation that stale reads have caused since they were turned on. */
     Optional<Violation> expectedViolation() {
-        return Optional.ofNullable(staleReads).map(StaleReadClient::lastViolation).filter(Violation::isExpected);
+        return Optional.ofNullable(staleReads)
+                .map(StaleReadClient::lastViolation)
+                .filter(Violation::isExpected);
     }
 
     private String remove(int id) throws InterruptedException {
@@ -448,7 +450,9 @@ public final class Demo implements Closeable {
                 told,
                 caption,
                 quorumLoss,
-                clients.isPaused(), staleReads != null, expectedViolation().orElse(null));
+                clients.isPaused(),
+                staleReads != null,
+                expectedViolation().orElse(null));
     }
 
     private void tellElection(Map<Integer, NodeStatus> statuses) {

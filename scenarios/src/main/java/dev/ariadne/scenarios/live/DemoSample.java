@@ -33,7 +33,9 @@ record DemoSample(
         List<Event> events,
         String caption,
         String quorumLoss,
-        boolean isLoadPaused, boolean hasStaleReads, @Nullable Violation expectedViolation) {
+        boolean isLoadPaused,
+        boolean hasStaleReads,
+        @Nullable Violation expectedViolation) {
     /**
      * A member.
      *
@@ -65,8 +67,11 @@ record DemoSample(
 
     /** A leader that has not yet learned of a later term is deposed, so other nodes may be ahead of it. */
     private String role(NodeStatus status) {
-        boolean isOutdated = nodes.stream().anyMatch(other -> other.status() != null && other.status().term() > status.term());
-        return status.isLeader() && isOutdated ? "deposed leader" : status.role().toLowerCase(Locale.ROOT);
+        boolean isOutdated = nodes.stream()
+                .anyMatch(other -> other.status() != null && other.status().term() > status.term());
+        return status.isLeader() && isOutdated
+                ? "deposed leader"
+                : status.role().toLowerCase(Locale.ROOT);
     }
 
     /** Formats the sample as JSON for the web page. */
@@ -124,7 +129,10 @@ record DemoSample(
     private static List<Map<String, Object>> contradiction(Violation violation) {
         return violation.operations().stream()
                 .map(operation -> Map.<String, Object>of(
-                        "seconds", rounded(Objects.requireNonNull(operation.completed()).nanos() / 1e9),
+                        "seconds",
+                                rounded(Objects.requireNonNull(operation.completed())
+                                                .nanos()
+                                        / 1e9),
                         "text", violation.describe(operation)))
                 .toList();
     }

@@ -157,8 +157,7 @@ final class LiveClients implements Closeable {
             this.process = process;
             random = new SplittableRandom(seed + process);
             nodes = List.copyOf(cluster.servers().keySet());
-            client = new BlockingKvClient(config(nodes, OPERATION_NANOS),
-                    process % 4 == 0 ? calls : batching);
+            client = new BlockingKvClient(config(nodes, OPERATION_NANOS), process % 4 == 0 ? calls : batching);
         }
 
         void run() {

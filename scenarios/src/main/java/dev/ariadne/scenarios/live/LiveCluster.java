@@ -312,7 +312,10 @@ public final class LiveCluster implements Closeable {
      */
     Map<Integer, NodeStatus> statusesLeadersLast() throws InterruptedException {
         Map<Integer, NodeStatus> statuses = statuses();
-        List<NodeId> leaders = statuses.values().stream().filter(NodeStatus::isLeader).map(status -> NodeId.of(status.id())).toList();
+        List<NodeId> leaders = statuses.values().stream()
+                .filter(NodeStatus::isLeader)
+                .map(status -> NodeId.of(status.id()))
+                .toList();
         statuses.values().removeIf(NodeStatus::isLeader);
         statuses.putAll(probe.ask(Maps.filterKeys(servers(), leaders::contains)));
         return statuses;

@@ -164,7 +164,10 @@ final class LiveHistory {
         for (Operation operation : violation.operations()) {
             String name = String.valueOf(operation.key());
             keys.computeIfAbsent(name, Key::new);
-            end(begin(operation.process(), name, operation.function(), operation.input()), operation.outcome(), operation.output());
+            end(
+                    begin(operation.process(), name, operation.function(), operation.input()),
+                    operation.outcome(),
+                    operation.output());
         }
     }
 

@@ -49,12 +49,15 @@ final class StaleReadHistory {
 
         String describe(Operation operation) {
             return operation.equals(core.failing())
-                    ? "get from node " + node + " returned " + (operation.output() == null ? "no value" : operation.output())
+                    ? "get from node " + node + " returned "
+                            + (operation.output() == null ? "no value" : operation.output())
                     : "put " + operation.input() + " was acknowledged";
         }
 
         String text() {
-            return (isExpected() ? "expected violation under stale reads: " : "NOT linearizable, and not merely stale: ")
+            return (isExpected()
+                            ? "expected violation under stale reads: "
+                            : "NOT linearizable, and not merely stale: ")
                     + operations().stream().map(this::describe).collect(Collectors.joining(", then "));
         }
     }
@@ -74,8 +77,10 @@ final class StaleReadHistory {
     /** Checks a read that began after the last put. */
     Optional<Violation> checkRead(int node, @Nullable String value, long begunNanos, long endNanos) {
         Operation read = next("get", null, value, begunNanos, endNanos);
-        History history = new History(Stream.concat(puts.stream(), Stream.of(read)).toList());
-        Answer answer = LinearizabilityChecker.check(Models.keyValue(), history, Limits.steps(STEPS_MAX)).answer();
+        History history =
+                new History(Stream.concat(puts.stream(), Stream.of(read)).toList());
+        Answer answer = LinearizabilityChecker.check(Models.keyValue(), history, Limits.steps(STEPS_MAX))
+                .answer();
         if (answer != Answer.NOT_LINEARIZABLE) {
             return Optional.empty();
         }
@@ -83,8 +88,17 @@ final class StaleReadHistory {
         return Optional.of(new Violation(node, history, core));
     }
 
-    private Operation next(String function, @Nullable String input, @Nullable String output, long begunNanos, long endNanos) {
+    private Operation next(
+            String function, @Nullable String input, @Nullable String output, long begunNanos, long endNanos) {
         int event = 2 * puts.size();
-        return new Operation(PROCESS, key, function, input, Outcome.OK, output, new Moment(event, begunNanos), new Moment(event + 1, endNanos));
+        return new Operation(
+                PROCESS,
+                key,
+                function,
+                input,
+                Outcome.OK,
+                output,
+                new Moment(event, begunNanos),
+                new Moment(event + 1, endNanos));
     }
 }

@@ -35,7 +35,9 @@ final class VisitorClient {
     String put(int node, String key, String value) throws InterruptedException {
         // The history check would report a value that none of its clients wrote.
         checkArgument(
-                !LiveHistory.mayUse(key) && !StaleReadClient.mayUse(key), "the key '%s' is reserved for the background load; choose another key", key);
+                !LiveHistory.mayUse(key) && !StaleReadClient.mayUse(key),
+                "the key '%s' is reserved for the background load; choose another key",
+                key);
         return send(
                 request(node, key).PUT(BodyPublishers.ofString(value)).build(), " The write may still take effect.");
     }

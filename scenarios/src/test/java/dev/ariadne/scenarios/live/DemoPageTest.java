@@ -148,7 +148,9 @@ class DemoPageTest {
     void stale_read_from_a_partitioned_leader_is_reported_but_does_not_fail_the_demo() throws Exception {
         BlockingQueue<DemoSample> samples = new LinkedBlockingQueue<>();
         demo.watch(samples::add);
-        int leader = leaders(await(samples, sample -> !leaders(sample).isEmpty())).get(0).id();
+        int leader = leaders(await(samples, sample -> !leaders(sample).isEmpty()))
+                .get(0)
+                .id();
         demo.act("stale on");
         demo.act("cut " + leader);
         DemoSample violated = await(samples, sample -> sample.news(0).toString().contains("get from node " + leader));
@@ -162,12 +164,15 @@ class DemoPageTest {
 
         for (DemoSample sample : demo.past()) {
             for (NodeStatus status : leaders(sample)) {
-                assertThat(statuses(sample)).as("no status is newer than the leader's").allMatch(other -> other.isLeader() || other.at() < status.at());
+                assertThat(statuses(sample))
+                        .as("no status is newer than the leader's")
+                        .allMatch(other -> other.isLeader() || other.at() < status.at());
             }
         }
     }
 
-    private static DemoSample await(BlockingQueue<DemoSample> samples, Predicate<DemoSample> condition) throws InterruptedException {
+    private static DemoSample await(BlockingQueue<DemoSample> samples, Predicate<DemoSample> condition)
+            throws InterruptedException {
         DemoSample sample = samples.take();
         while (!condition.test(sample)) {
             sample = samples.take();
