@@ -38,6 +38,9 @@ final class Availability {
     /** Allows 5 s to detect a hung disk, 4 s for an election with a split vote, and 3 s for a client to find a working node. */
     private static final long FAILOVER = Duration.ofSeconds(12).toNanos();
 
+    /** The time in which all healthy nodes learn of a new leader. */
+    private static final long ANNOUNCEMENT = Duration.ofSeconds(1).toNanos();
+
     /** A request can fail because of an election that ends only this much later. */
     private static final Duration ELECTION = Duration.ofSeconds(3);
 
@@ -73,6 +76,9 @@ final class Availability {
 
     /** The end of the last fault of each machine that a sample could miss. */
     private final Map<Integer, Long> impairedUntil = new TreeMap<>();
+
+    /** The checks of the failures that only an election can excuse. */
+    private final List<Runnable> verdicts = new ArrayList<>();
 
     private long suspendedUntil;
     private long elections;
@@ -237,7 +243,7 @@ final class Availability {
         sample();
         OptionalInt leader = cluster.servers.leader();
         return leader.isPresent()
-                && electedAt < start - sufficientDeadline(start).toNanos() / 2
+                && electedAt < start - ANNOUNCEMENT - states.lastEntry().getValue().delay
                 && areInQuorum(List.of(machine, leader.getAsInt()), start - SETTLING);
     }
 
@@ -250,8 +256,13 @@ final class Availability {
         sample();
         String failure = description + " after " + cluster.since(start).toMillis() + " ms on "
                 + machines.stream().map(NodeServers::host).toList() + ", although the client reached a working quorum";
+        // An operation that began too early must still succeed if enough of its time was left.
+        long latestStart = Math.max(
+                start,
+                Math.min(cluster.now(), start + deadline.toNanos())
+                        - sufficientDeadline(start, machines.size() - 1).toNanos());
         long unusable = machines.stream()
-                .filter(machine -> !followsLeader(machine, start))
+                .filter(machine -> !runsSince(machine, start) || !followsLeader(machine, latestStart))
                 .count();
         long unchangedSince = Math.max(start, states.lastKey());
         if (cluster.since(unchangedSince).compareTo(failoverDeadline(start)) >= 0) {
@@ -262,8 +273,14 @@ final class Availability {
         } else if (unusable < machines.size() && deadline.compareTo(sufficientDeadline(start, unusable)) >= 0) {
             long before = elections;
             String detail = "at " + cluster.since(0).toMillis() + " ms, " + failure;
-            cluster.sim.after(
-                    ELECTION, () -> cluster.check("Availability", cluster.elections() != before, () -> detail));
+            Runnable verdict = () -> cluster.check("Availability", cluster.elections() != before, () -> detail);
+            verdicts.add(verdict);
+            cluster.sim.after(ELECTION, verdict);
         }
+    }
+
+    /** Checks the latest failures at the end of a run, when no election is in progress. */
+    void finish() {
+        verdicts.forEach(Runnable::run);
     }
 }

@@ -19,6 +19,9 @@ final class ClientSession {
     /** No run has enough clients to fill a table of this size. */
     static final int AMPLE_SESSIONS = 1_000;
 
+    /** Few updates fit into a slow period. With this extra time, an update must succeed even if it starts soon after a fault. */
+    private static final Duration SPARE_TIME = Duration.ofSeconds(2);
+
     private @Nullable String name;
     private long sequence;
 
@@ -50,7 +53,10 @@ final class ClientSession {
             this.call = call;
             this.then = then;
             start = turn.cluster.now();
-            deadline = turn.load.availability().sufficientDeadline(start);
+            Availability availability = turn.load.availability();
+            deadline = availability
+                    .sufficientDeadline(start)
+                    .plus(availability.needsRetries() ? SPARE_TIME : Duration.ZERO);
             createdMillis = turn.load.wallClockMillis();
             if (name == null && !turn.cluster.runsStore) {
                 name = turn.load.newName();

@@ -301,7 +301,11 @@ final class Load {
         }
     }
 
+    /** Completes the checks of all earlier operations, and starts to read the current keys. The cluster must be healthy. */
     void readBack() {
+        if (availability != null) {
+            availability.finish();
+        }
         revisions.checkAgain();
         readBack(generation);
     }
