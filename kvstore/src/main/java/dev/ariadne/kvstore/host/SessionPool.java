@@ -1,5 +1,6 @@
 package dev.ariadne.kvstore.host;
 
+import com.google.common.util.concurrent.Runnables;
 import dev.ariadne.kvstore.client.Action;
 import dev.ariadne.kvstore.client.Action.Finish;
 import dev.ariadne.kvstore.client.Action.Send;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * their number does not exceed the peak number of concurrent operations. The caller must limit that number. Thread-safe.
  */
 final class SessionPool {
-    private static final Runnable NOTHING = () -> {};
+    private static final Runnable NOTHING = Runnables.doNothing();
 
     private final Supplier<ClientSession> sessions;
     private final Supplier<List<NodeId>> nodes;
