@@ -103,6 +103,9 @@ final class Administration {
         }
         Simulator.of(cluster.sim).runUntil(() -> exchanges.size() == messages.size(), Deployment.STEP_MAX);
         exchanges.forEach(this::checkResponse);
+        if (messages.stream().anyMatch(message -> message.request.verb() == AdminRequest.Verb.REMOVE)) {
+            Monitor.visitNow(cluster, cluster.leader()); // the periodic visits rarely fall into a removal
+        }
         MemberList before = listed;
         refresh(exchanges.toString());
         for (Server node : cluster.members) {

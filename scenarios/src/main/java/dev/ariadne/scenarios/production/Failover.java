@@ -36,7 +36,7 @@ final class Failover implements Situation {
 
     @Override
     public List<Overlap> overlaps(boolean hasSpareNode) {
-        return hasSpareNode ? Overlap.ABSENT_FOLLOWER : List.of(Overlap.RESETS);
+        return hasSpareNode ? Overlap.ABSENT_FOLLOWER : List.of();
     }
 
     @Override

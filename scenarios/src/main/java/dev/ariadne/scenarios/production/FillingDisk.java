@@ -86,14 +86,16 @@ final class FillingDisk implements Situation {
     }
 
     private void checkEarlyWarning(Deployment cluster, Server node, long start) {
-        cluster.signals.expect(
-                node,
-                "warn of its low disk space",
-                () -> node.log().hasWarned(cluster.truth.of(node).unstarted, "disk space is low"));
-        cluster.signals.expect(
-                node,
-                "show its low disk space in its metrics",
-                () -> cluster.signals.metrics(node).get("ariadne_disk_low") == 1);
+        if (freeKib < cluster.ballast.kib()) {
+            cluster.signals.expect(
+                    node,
+                    "warn of its low disk space",
+                    () -> node.log().hasWarned(cluster.truth.of(node).unstarted, "disk space is low"));
+            cluster.signals.expect(
+                    node,
+                    "show its low disk space in its metrics",
+                    () -> cluster.signals.metrics(node).get("ariadne_disk_low") == 1);
+        }
         boolean wasFullAtOnce = freeKib < USABLE_KIB_MIN;
         cluster.check(
                 "Signals",

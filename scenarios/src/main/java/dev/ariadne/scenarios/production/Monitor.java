@@ -35,11 +35,13 @@ final class Monitor {
 
     /** Checks all signals of all members now, and waits for the result. */
     static void visitAll(Deployment cluster) {
-        for (Server node : cluster.members) {
-            boolean[] isOver = {false};
-            visit(cluster, node, /* scrapes= */ true, () -> isOver[0] = true);
-            Simulator.of(cluster.sim).runUntil(() -> isOver[0], Deployment.STEP_MAX);
-        }
+        cluster.members.forEach(node -> visitNow(cluster, node));
+    }
+
+    static void visitNow(Deployment cluster, Server node) {
+        boolean[] isOver = {false};
+        visit(cluster, node, /* scrapes= */ true, () -> isOver[0] = true);
+        Simulator.of(cluster.sim).runUntil(() -> isOver[0], Deployment.STEP_MAX);
     }
 
     private static void visit(Deployment cluster, Server node, boolean scrapes, Runnable then) {

@@ -23,7 +23,11 @@ enum Theme {
             "rogue-client",
             "bad-starts",
             "slow nodes=leader|slow nodes=leader|slow nodes=follower"),
-    SLOWNESS(Snapshots.USUAL, "stalls|slow nodes=all", "handover", "failover|careless|restore");
+    SLOWNESS(
+            Snapshots.USUAL,
+            "stalls|slow nodes=all",
+            "handover",
+            "failover|careless|restore|vanishing-files|divergence");
 
     private static final List<Situation.Kind> ONLY_IN_STORE =
             List.of(Situation.Kind.QUOTA, Situation.Kind.FORMAT, Situation.Kind.DIVERGENCE);

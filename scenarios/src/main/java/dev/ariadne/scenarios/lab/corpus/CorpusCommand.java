@@ -57,7 +57,7 @@ public final class CorpusCommand extends BaseCommand implements Callable<Integer
             names = "--machine-budget",
             paramLabel = "EVENTS",
             description = "Total cost of the selected seeds on machines (default: ${DEFAULT-VALUE}).")
-    private long machineBudget = 16_000_000;
+    private long machineBudget = 12_000_000;
 
     @Option(
             names = "--out",

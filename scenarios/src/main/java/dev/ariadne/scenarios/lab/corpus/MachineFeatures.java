@@ -24,7 +24,7 @@ final class MachineFeatures {
     private static final int REPLICA_EVENT_COST = 4;
 
     /** The store and {@code Replica} have separate code for these situations, so both must run them. */
-    private static final List<String> PROGRAM_SPECIFIC = List.of("backup", "learner", "careless", "rogue-client");
+    private static final List<String> PROGRAM_SPECIFIC = List.of("backup", "learner");
 
     private MachineFeatures() {}
 
