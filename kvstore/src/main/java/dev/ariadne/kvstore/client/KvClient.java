@@ -39,6 +39,9 @@ public final class KvClient {
     /** With forwarding, the timeout of an attempt doubles at most this often, which bounds the delay after an outage. */
     private static final int DOUBLINGS_MAX = 2;
 
+    /** An attempt at the announced leader gets this much extra time for each byte, which allows for a link of 16 kB/s. */
+    private static final long NANOS_PER_BYTE = 62_500;
+
     private final ClientConfig config;
     private final long id;
     private final RandomGenerator random;
@@ -67,6 +70,9 @@ public final class KvClient {
 
     /** See {@link #useForwarding}. */
     private boolean forwards;
+
+    /** The node in whose process this client runs, if any. A request to that node cannot get lost. */
+    private @Nullable NodeId local;
 
     private final UnreachableNodes unreachable = new UnreachableNodes();
 
@@ -119,6 +125,12 @@ public final class KvClient {
         /** The number of attempts that got no reply in time. */
         int timeouts;
 
+        /** The time of the last attempt. */
+        long sentAt;
+
+        /** The number of nodes that have redirected the operation although they were allowed to forward it. */
+        int failedForwards;
+
         /** The longest pause before the next renewal of the session. */
         long renewalNanos;
 
@@ -162,6 +174,12 @@ public final class KvClient {
     @Internal
     public void useForwarding() {
         forwards = true;
+    }
+
+    /** Names the node in whose process this client runs. */
+    @Internal
+    public void runInside(NodeId node) {
+        local = node;
     }
 
     /**
@@ -294,8 +312,7 @@ public final class KvClient {
             // Operations that are shorter than an attempt must not all wait for the same silent node.
             return forwards && call.inFlight ? elsewhereLater(call, call.deadline) : giveUp(call);
         } else if (call.inFlight && forwards && call.isAtAnnouncedLeader) {
-            call.alarm = now + config.attemptNanos();
-            return Optional.empty();
+            return awaitAnnouncedLeader(call, now);
         } else if (call.inFlight) {
             call.timeouts++;
             return elsewhereLater(call, now);
@@ -303,6 +320,19 @@ public final class KvClient {
             call.followedHint = false;
             return send(call, now);
         }
+    }
+
+    /** Handles a timeout at a leader that is known to be alive. A copy helps only if the connection has failed silently. */
+    private Optional<Action> awaitAnnouncedLeader(Call call, long now) {
+        long transferNanos = call.body instanceof Command command ? NANOS_PER_BYTE * ValueBytes.of(command) : 0;
+        long waitNanos =
+                call.sentAt + (config.attemptNanos() << Math.min(call.timeouts, DOUBLINGS_MAX)) + transferNanos - now;
+        if (call.target.equals(local) || waitNanos > 0) {
+            call.alarm = now + (waitNanos > 0 ? Math.min(waitNanos, config.attemptNanos()) : config.attemptNanos());
+            return Optional.empty();
+        }
+        call.timeouts++;
+        return later(call, now);
     }
 
     private Optional<Action> onResult(Call call, long now, Result result) {
@@ -336,6 +366,12 @@ public final class KvClient {
                     && unreachable.at(now).contains(hint)) {
                 turnAstray(call);
                 return later(call, now); // the refusal comes from the leader, so the route works
+            } else if (nodes.contains(hint)
+                    && unreachable.at(now).contains(hint)
+                    && ++call.failedForwards < nodes.size() - 1) {
+                NodeId next = after(call.target);
+                turnTo(call, next.equals(hint) ? after(next) : next);
+                return send(call, now); // another node may be able to forward
             }
         }
         if (hint == null || !nodes.contains(hint)) {
@@ -416,6 +452,7 @@ public final class KvClient {
         attempt++;
         call.unrefused.add(attempt);
         call.inFlight = true;
+        call.sentAt = now;
         call.isAtAnnouncedLeader = call.target.equals(announced);
         int doublings = forwards ? Math.min(call.timeouts / nodes.size(), DOUBLINGS_MAX) : 0;
         call.alarm = now + (config.attemptNanos() << doublings) + patience(call.body);
@@ -429,10 +466,13 @@ public final class KvClient {
 
     private Optional<Action> elsewhereLater(Call call, long now) {
         unreachable.add(now, call.target);
-        int next = nodes.indexOf(call.target) + 1;
-        turnTo(call, nodes.get(next % nodes.size()));
+        turnTo(call, after(call.target));
         turnAstray(call);
         return later(call, now);
+    }
+
+    private NodeId after(NodeId node) {
+        return nodes.get((nodes.indexOf(node) + 1) % nodes.size());
     }
 
     private void turnTo(Call call, NodeId node) {

@@ -156,7 +156,7 @@ public final class BlockingKvClient {
         private Optional<Action> onEnded(Attempt attempt, CompletableFuture<KvReply> reply) {
             inFlight--;
             try {
-                return session.core.onReply(now(), attempt.to(), reply.join());
+                return session.onReply(now(), attempt, reply.join());
             } catch (CompletionException e) {
                 if (e.getCause() instanceof DeniedException denied) {
                     return session.onDenied(now(), attempt, denied);

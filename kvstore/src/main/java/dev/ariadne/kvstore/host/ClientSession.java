@@ -31,11 +31,16 @@ final class ClientSession {
 
     final KvClient core;
 
-    /** The first transport error of the current operation at each node. The transport's threads add to it. */
+    /** For each node, the first error of the current operation that has a cause, or else the latest error. The transport's threads add to it. */
     private Map<NodeId, IOException> errors = Map.of();
 
     /** The number of the current operation's latest attempt, or zero if it has ended. */
     private long latestAttempt;
+
+    /** The receiver of the latest attempt, until that attempt has ended. */
+    private @Nullable NodeId awaited;
+
+    private long overdueAt;
 
     private @Nullable Throwable denial;
 
@@ -59,11 +64,17 @@ final class ClientSession {
         Optional<Action> first = core.start(now, operation, nanosMax);
         errors = new ConcurrentHashMap<>();
         denial = null;
+        awaited = null;
         return first;
     }
 
     /** Describes a transmission whose reply is accepted until the operation's deadline. */
     Attempt attempt(long now, Send send) {
+        if (awaited != null && now >= overdueAt) {
+            recordSilence(awaited);
+        }
+        awaited = send.to();
+        overdueAt = core.nextWake();
         latestAttempt = send.request().id().attempt();
         long overdueNanos = Math.max(1, core.nextWake() - now);
         long nanosMax = Math.max(overdueNanos, Math.min(core.deadline() - now, RpcOptions.WAIT_NANOS_MAX));
@@ -74,7 +85,18 @@ final class ClientSession {
                 overdueNanos,
                 nanosMax,
                 new RpcOptions(nanosMax, core.forwardTo(now)),
-                error -> ofOperation.putIfAbsent(send.to(), error));
+                error -> ofOperation.merge(send.to(), error, (first, next) -> first.getCause() == null ? next : first));
+    }
+
+    private void recordSilence(NodeId node) {
+        errors.computeIfAbsent(node, silent -> new IOException("node " + silent + " had not responded"));
+    }
+
+    Optional<Action> onReply(long now, Attempt attempt, KvReply reply) {
+        if (attempt.request().id().attempt() == latestAttempt) {
+            awaited = null;
+        }
+        return core.onReply(now, attempt.to(), reply);
     }
 
     /** Ends the operation if the transport has thrown an exception for its latest attempt. */
@@ -83,8 +105,7 @@ final class ClientSession {
             return Optional.empty();
         }
         denial = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
-        return core.onReply(now, attempt.to(), attempt.refused(KvReply.Reason.STOPPED))
-                .or(this::abort);
+        return onReply(now, attempt, attempt.refused(KvReply.Reason.STOPPED)).or(this::abort);
     }
 
     /** Ends the current operation, if there is one, as if it had timed out. */
@@ -100,6 +121,9 @@ final class ClientSession {
                 || (outcome instanceof Outcome.Refused refused
                         && refused.last() != null
                         && refused.last().isFinal());
+        if (!isDecided && awaited != null) {
+            recordSilence(awaited);
+        }
         if (!isDecided && !errors.isEmpty()) {
             List<IOException> all = List.copyOf(errors.values());
             IOException cause = new IOException(

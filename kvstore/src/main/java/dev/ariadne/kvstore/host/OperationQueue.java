@@ -1,11 +1,7 @@
 package dev.ariadne.kvstore.host;
 
 import dev.ariadne.kvstore.client.Outcome;
-import dev.ariadne.kvstore.command.Command.InSession;
-import dev.ariadne.kvstore.command.KvOperation.CompareAndSet;
-import dev.ariadne.kvstore.command.KvOperation.IfRevision;
-import dev.ariadne.kvstore.command.KvOperation.IfRevisionIn;
-import dev.ariadne.kvstore.command.KvOperation.Put;
+import dev.ariadne.kvstore.client.ValueBytes;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Operation;
 import java.util.LinkedHashMap;
@@ -111,20 +107,6 @@ final class OperationQueue {
         unsent.forEach(Task::refuse);
     }
 
-    private static int valueBytes(Operation operation) {
-        if (operation instanceof InSession command) {
-            return valueBytes(command.update());
-        } else if (operation instanceof IfRevision conditional) {
-            return valueBytes(conditional.then());
-        } else if (operation instanceof IfRevisionIn conditional) {
-            return valueBytes(conditional.then());
-        } else if (operation instanceof CompareAndSet swap) {
-            return swap.value().length()
-                    + (swap.expected() == null ? 0 : swap.expected().length());
-        }
-        return operation instanceof Put put ? put.value().length() : 0;
-    }
-
     private final class Task {
         private final Operation operation;
         private final int bytes;
@@ -133,7 +115,7 @@ final class OperationQueue {
 
         Task(Operation operation, long nanosMax) {
             this.operation = operation;
-            bytes = valueBytes(operation);
+            bytes = ValueBytes.of(operation);
             deadline = System.nanoTime() + nanosMax;
         }
 

@@ -1,12 +1,15 @@
 package dev.ariadne.kvstore.host;
 
-import dev.ariadne.kvstore.command.Command;
+import dev.ariadne.kvstore.command.Administration;
+import dev.ariadne.kvstore.command.KvOperation.Read;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.internal.http.RpcOptions;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -21,10 +24,14 @@ import org.jspecify.annotations.Nullable;
  * forwarded request does not permit further forwarding, so it cannot circle among nodes that disagree about the leader.
  */
 final class RpcForwarder {
+    /** Shorter than a client's usual attempt, so that its retry is forwarded on a new connection. */
+    private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+
     private final NodeId self;
     private final Supplier<@Nullable NodeId> leader;
     private final Function<Attempt, CompletableFuture<KvReply>> transport;
     private final PendingCommands pending = new PendingCommands();
+    private final Map<CompletableFuture<KvReply>, Attempt> forwarded = new ConcurrentHashMap<>();
     private final ScheduledThreadPoolExecutor timer = SessionPool.newTimer();
 
     /** @param transport reaches this node and the other nodes */
@@ -48,7 +55,7 @@ final class RpcForwarder {
     /** A sender without options may use one client ID for concurrent commands, so its equal commands need not be retries. */
     private CompletableFuture<KvReply> callHere(KvRequest request, RpcOptions options) {
         Attempt attempt = Attempt.direct(self, request, options.waitNanos());
-        return request.body() instanceof Command && !options.isDefault() && self.equals(leader.get())
+        return !(request.body() instanceof Read) && !options.isDefault() && self.equals(leader.get())
                 ? pending.submit(request, () -> transport.apply(attempt))
                 : transport.apply(attempt);
     }
@@ -66,12 +73,29 @@ final class RpcForwarder {
             return CompletableFuture.completedFuture(local);
         }
         long nanos = options.waitNanos();
-        return transport
-                .apply(new Attempt(to, request, nanos, nanos, new RpcOptions(nanos, List.of()), error -> {}))
+        Attempt attempt = new Attempt(
+                to, request, Math.min(nanos, OVERDUE_NANOS), nanos, new RpcOptions(nanos, List.of()), error -> {});
+        CompletableFuture<KvReply> sent = transport.apply(attempt);
+        forwarded.put(sent, attempt);
+        return sent.whenComplete((reply, error) -> forwarded.remove(sent))
                 .thenApply(
                         reply -> reply instanceof KvReply.Refused refused && refused.reason() == KvReply.Reason.STOPPED
                                 ? local // the sender would otherwise conclude that this node has stopped
                                 : reply);
+    }
+
+    /**
+     * Ends the requests that wait for an earlier leader, so that their clients retry. An administrative request keeps
+     * waiting, because it may have caused the change.
+     */
+    void onNewLeader(@Nullable NodeId elected) {
+        forwarded.forEach((reply, attempt) -> {
+            if (elected != null
+                    && !elected.equals(attempt.to())
+                    && !(attempt.request().body() instanceof Administration)) {
+                reply.complete(attempt.unknown());
+            }
+        });
     }
 
     /** Ends the wait with an unknown outcome. Beyond the default time, a request waits only while its leader remains. */

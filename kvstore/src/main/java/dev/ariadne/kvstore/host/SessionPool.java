@@ -161,7 +161,7 @@ final class SessionPool {
         private void send(Attempt attempt) {
             var unused = transport.apply(attempt).whenComplete((reply, error) -> {
                 Runnable next = process(() -> error == null
-                        ? session.core.onReply(now(), attempt.to(), reply)
+                        ? session.onReply(now(), attempt, reply)
                         : session.onDenied(now(), attempt, error));
                 next.run();
             });

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.kvstore.client.Action.Finish;
 import dev.ariadne.kvstore.client.Action.Send;
+import dev.ariadne.kvstore.command.Command.InSession;
 import dev.ariadne.kvstore.command.Command.OpenSession;
+import dev.ariadne.kvstore.command.KvOperation.Put;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Result;
+import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +76,31 @@ class ForwardingTest {
     }
 
     @Test
-    void announced_leader_gets_no_copy_until_the_leadership_is_in_doubt() {
+    void announced_leader_gets_a_copy_after_a_time_that_grows_with_the_value() {
+        client.onNewLeader(now, TWO);
+        for (int seconds = 1; seconds < 5; seconds++) {
+            long start = now;
+            client.start(now, new InSession(1, 1, new Put(Bytes.EMPTY, Bytes.wrap(new byte[16_000 * (seconds - 1)]))));
+            Send copy = (Send) nextAction();
+            assertThat(copy.to()).isEqualTo(TWO);
+            assertThat((now - start) / SECOND).isEqualTo(seconds);
+            succeed(copy);
+        }
+    }
+
+    @Test
+    void every_follower_may_forward_before_a_silent_leader_is_tried_again() {
+        client.follow(List.of(ONE, TWO, NodeId.of(4)));
+        NodeId silent = start().to();
+        Send second = (Send) nextAction();
+        KvReply hint = new KvReply.Refused(second.request().id(), KvReply.Reason.NOT_LEADER, silent);
+        assertThat(((Send) client.onReply(now, second.to(), hint).orElseThrow()).to())
+                .isNotIn(silent, second.to());
+    }
+
+    @Test
+    void local_leader_gets_no_copy_until_its_leadership_is_in_doubt() {
+        client.runInside(TWO);
         client.onNewLeader(now, TWO);
         assertThat(start().to()).isEqualTo(TWO);
         assertThat(nextAction()).isInstanceOf(Finish.class);
@@ -82,7 +109,7 @@ class ForwardingTest {
         assertThat(first.to()).isEqualTo(TWO);
         client.onNewLeader(now, null);
         client.onNewLeader(now, TWO);
-        assertThat(nextAction()).as("the leader may have restarted").isInstanceOf(Send.class);
+        assertThat(nextAction()).isInstanceOf(Send.class);
         assertThat(succeed(first)).containsInstanceOf(Finish.class);
     }
 

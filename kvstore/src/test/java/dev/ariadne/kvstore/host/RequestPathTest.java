@@ -3,6 +3,7 @@ package dev.ariadne.kvstore.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.Command.OpenSession;
 import dev.ariadne.kvstore.command.KvOperation.Get;
@@ -12,6 +13,7 @@ import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.KvRequest;
 import dev.ariadne.kvstore.command.RequestId;
 import dev.ariadne.kvstore.command.Result;
+import dev.ariadne.kvstore.internal.http.RpcOptions;
 import dev.ariadne.kvstore.server.ServerConfig;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.raft.membership.NodeId;
@@ -22,6 +24,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -117,6 +121,45 @@ class RequestPathTest extends KvNodeFixture {
         assertThat(List.of(ofAnotherClient, next)).noneMatch(CompletableFuture::isDone);
     }
 
+    @Test
+    void forwarded_request_ends_when_another_node_leads() {
+        NodeId self = NodeId.of(1);
+        NodeId silent = NodeId.of(2);
+        KvRequest request = opening(1, 1);
+        RpcForwarder forwarder = new RpcForwarder(
+                self,
+                () -> silent,
+                attempt -> attempt.to().equals(self)
+                        ? CompletableFuture.completedFuture(
+                                new KvReply.Refused(request.id(), KvReply.Reason.NOT_LEADER, silent))
+                        : new CompletableFuture<>());
+        var reply = forwarder.call(request, new RpcOptions(SECOND, List.of(silent)));
+        assertThat(reply).isNotDone();
+        forwarder.onNewLeader(NodeId.of(3));
+        assertThat(reply).isCompletedWithValue(new KvReply.Unknown(request.id()));
+    }
+
+    @Test
+    void callback_threads_exceed_their_limit_only_after_a_standstill() throws Exception {
+        Executor threads = CallbackExecutor.daemonThreads("test");
+        AtomicInteger starts = new AtomicInteger();
+        Executor callbacks = new CallbackExecutor(task -> {
+            if (starts.incrementAndGet() == 1) {
+                throw new OutOfMemoryError("unable to create native thread");
+            }
+            threads.execute(task);
+        });
+        CountDownLatch all = new CountDownLatch(CallbackExecutor.BUSY_MAX + 20);
+        for (long left = all.getCount(); left > 0; left--) {
+            callbacks.execute(() -> {
+                all.countDown();
+                Uninterruptibles.awaitUninterruptibly(all);
+            });
+        }
+        assertThat(all.await(190, TimeUnit.MILLISECONDS)).isFalse();
+        assertThat(all.await(1, TimeUnit.SECONDS)).isTrue();
+    }
+
     private static KvRequest opening(long client, long attempt) {
         return new KvRequest(new RequestId(client, attempt), new OpenSession());
     }
@@ -143,7 +186,7 @@ class RequestPathTest extends KvNodeFixture {
         try (AsyncKvClient client = replyingAfter(60_000, 1)) {
             var nested =
                     client.execute(PUT).thenApply(first -> client.execute(PUT).join());
-            assertThat(nested.get(11, TimeUnit.SECONDS)).isInstanceOf(Outcome.Refused.class);
+            assertThat(nested.get(11, TimeUnit.SECONDS).cause().orElseThrow()).hasMessage("node 1 had not responded");
         }
     }
 

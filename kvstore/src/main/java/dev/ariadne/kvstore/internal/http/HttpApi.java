@@ -45,8 +45,8 @@ public final class HttpApi {
         /** Executes an operation at most once, forwarding it to the leader if necessary. */
         CompletableFuture<Outcome> execute(Operation operation);
 
-        /** Like {@link #execute(Operation)}, for a request that has already spent a part of its time. */
-        default CompletableFuture<Outcome> execute(Operation operation, long spentNanos) {
+        /** Like {@link #execute(Operation)}, for a request that has only the given time left. */
+        default CompletableFuture<Outcome> execute(Operation operation, long nanosMax) {
             return execute(operation);
         }
 
