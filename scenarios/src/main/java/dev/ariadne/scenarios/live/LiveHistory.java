@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,10 @@ final class LiveHistory {
     private final Key[] current;
 
     private int events;
-    private int generations;
+
+    /** Numbers the keys. A resumed cluster still has the keys of earlier runs, whose values this history could not explain. */
+    private long generations = new SplittableRandom().nextLong(1_000_000) * 1_000_000;
+
     private int kept;
     private long done;
     private long updates;

@@ -32,6 +32,11 @@ class LiveHistoryTest {
     }
 
     @Test
+    void a_resumed_cluster_gets_new_keys() {
+        assertThat(new LiveHistory(1, 100).key(0)).isNotEqualTo(new LiveHistory(1, 100).key(0));
+    }
+
+    @Test
     void an_indeterminate_update_may_take_effect_later() {
         LiveHistory history = new LiveHistory(1, 1_000);
         String key = history.key(0);
