@@ -45,7 +45,7 @@ record ClientSettings(Mix mix, Protection protection) {
         if (choice == 0 && sessions >= ClientSession.AMPLE_SESSIONS) {
             return Stream.of(Situation.PREFIX + "client-burst puts=" + (sessions + draws.nextInt(20, 200)));
         }
-        return choice == 1 ? Stream.of(Situation.PREFIX + "blocked-forwarding seconds=20") : Stream.empty();
+        return Stream.empty();
     }
 
     static ClientSettings fromText(Map<String, String> knobs) {

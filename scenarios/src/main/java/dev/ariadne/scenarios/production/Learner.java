@@ -84,18 +84,23 @@ final class Learner implements Situation {
                 removal == Removal.RAFTEXAMPLE && cluster.runsStore
                         ? new HttpCall("DELETE", "/" + id, Bytes.EMPTY)
                         : Step.remove(id).call().withHeader("If-Match", tag(cluster, id)));
-if (cluster.runsStore) { checkAbsentNode(cluster, cluster.recipes.address(node)); }
-}
+        if (cluster.runsStore) {
+            checkAbsentNode(cluster, cluster.recipes.address(node));
+        }
+    }
 
-/** Adds and removes a node that never starts, through the routes of raftexample. It must not get a vote. */
-private static void checkAbsentNode(Deployment cluster, String address) {
-int id = cluster.recipes.newId();
-perform(cluster, new HttpCall("POST", "/" + id, Bytes.utf8("http://" + address)), 204);
-Response member = perform(cluster, HttpCall.get(Operator.path(id)), 200);
-cluster.check("Administration", "learner".equals(member.json().get("role")), () -> "a node that never ran is listed as " + member);
-cluster.perform(new Step(new HttpCall("DELETE", "/" + id, Bytes.EMPTY), Learner::isDefinite));
-perform(cluster, HttpCall.get(Operator.path(id)), 404);
-}
+    /** Adds and removes a node that never starts, through the routes of raftexample. It must not get a vote. */
+    private static void checkAbsentNode(Deployment cluster, String address) {
+        int id = cluster.recipes.newId();
+        perform(cluster, new HttpCall("POST", "/" + id, Bytes.utf8("http://" + address)), 204);
+        Response member = perform(cluster, HttpCall.get(Operator.path(id)), 200);
+        cluster.check(
+                "Administration",
+                "learner".equals(member.json().get("role")),
+                () -> "a node that never ran is listed as " + member);
+        cluster.perform(new Step(new HttpCall("DELETE", "/" + id, Bytes.EMPTY), Learner::isDefinite));
+        perform(cluster, HttpCall.get(Operator.path(id)), 404);
+    }
 
     /** Leaves the leader one voter short of a majority, while it still reaches the learner. */
     private static void checkQuorum(Deployment cluster) {

@@ -149,7 +149,7 @@ final class Signals {
         /** Records a response from which a client would conclude that the node is up to date. */
         void claimsToBeCurrent(String signal) {
             claims.add(signal);
-cluster.truth.sample(); // the node may have been reconnected since the last periodic sample
+            cluster.truth.sample(); // the node may have been reconnected since the last periodic sample
             require(!isCutOff(), () -> "returns 200 for " + signal + " long after it was cut off from the majority");
         }
 

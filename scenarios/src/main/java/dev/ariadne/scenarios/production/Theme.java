@@ -22,15 +22,16 @@ enum Theme {
             "partial-restart",
             "rogue-client",
             "bad-starts",
-            "slow nodes=leader|slow nodes=leader|slow nodes=follower"),
+            "slow nodes=leader|slow nodes=leader|slow nodes=follower",
+            "blocked-forwarding"),
     SLOWNESS(
             Snapshots.USUAL,
             "stalls|slow nodes=all",
             "handover",
             "failover|careless|restore|vanishing-files|divergence");
 
-    private static final List<Situation.Kind> ONLY_IN_STORE =
-            List.of(Situation.Kind.QUOTA, Situation.Kind.FORMAT, Situation.Kind.DIVERGENCE);
+    private static final List<Situation.Kind> ONLY_IN_STORE = List.of(
+            Situation.Kind.QUOTA, Situation.Kind.FORMAT, Situation.Kind.DIVERGENCE, Situation.Kind.BLOCKED_FORWARDING);
     private static final int NO_SNAPSHOT_ENTRIES = 10_000;
 
     private enum Snapshots {
