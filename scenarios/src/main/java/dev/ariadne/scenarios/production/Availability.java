@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * still works, and makes the sufficient deadline longer. An operation must succeed in two cases:
  *
  * <ul>
- *   <li>The quorum includes the leader, has worked since {@link #SETTLING} before the operation, and elects no other leader.
+ *   <li>The quorum includes the leader, has worked since {@link #SETTLING} before the failure, and elects no other leader.
  *   <li>The operation has been pending for {@link #FAILOVER} and a sufficient deadline, while the quorum worked and no new fault began.
  * </ul>
  */
@@ -81,6 +81,7 @@ final class Availability {
     private final List<Runnable> verdicts = new ArrayList<>();
 
     private long suspendedUntil;
+    private long resetAt = Long.MIN_VALUE;
     private long elections;
     private long electedAt;
 
@@ -99,8 +100,9 @@ final class Availability {
             impairedUntil.merge(pause.node(), begun.end(), Math::max);
         } else if (fault instanceof Fault.SlowCpu slow) {
             impairedUntil.merge(slow.node(), begun.end(), Math::max);
-        } else if (fault instanceof Fault.Reset
-                || fault instanceof Fault.BlackHole
+        } else if (fault instanceof Fault.Reset) {
+            resetAt = begun.time();
+        } else if (fault instanceof Fault.BlackHole
                 || fault instanceof Fault.StallConnection
                 || fault instanceof Fault.LateDelivery
                 || fault instanceof Fault.Drift
@@ -115,6 +117,10 @@ final class Availability {
     /** Declares that requests may fail now for a reason that the simulator does not show, such as a change of the members. */
     void suspend() {
         suspendedUntil = Math.max(suspendedUntil, cluster.now());
+    }
+
+    boolean wasSuspended(long start) {
+        return suspendedUntil >= start - SETTLING;
     }
 
     private void sampleRepeatedly() {
@@ -191,18 +197,20 @@ final class Availability {
                 * since(start - SETTLING).stream().mapToLong(State::delay).max().orElseThrow());
     }
 
+    /** Adds the time for attempts that are lost at unusable nodes, or on connections that are reset. */
     Duration sufficientDeadline(long start, long unusableNodes) {
-        return sufficientDeadline(start).plus(PER_UNUSABLE_NODE.multipliedBy(unusableNodes));
+        return sufficientDeadline(start)
+                .plus(PER_UNUSABLE_NODE.multipliedBy(unusableNodes + (resetAt >= start - SETTLING ? 1 : 0)));
     }
 
-    /** Returns a deadline that also suffices if some of the client's nodes or the leader have failed. */
+    /** Returns a deadline that also suffices if some of the client's nodes or the leader fail soon after the start. */
     Duration failoverDeadline(long start) {
-        return sufficientDeadline(start).plusNanos(FAILOVER);
+        return sufficientDeadline(start).plusNanos(FAILOVER + SETTLING);
     }
 
-    /** Returns whether a slow disk or link can have delayed an operation with the given start. */
+    /** Returns whether a slow disk, a slow link or a reset can have delayed an operation with the given start. */
     boolean wasSlow(long start) {
-        return !sufficientDeadline(start).equals(USUAL_DEADLINE);
+        return !sufficientDeadline(start, 0).equals(USUAL_DEADLINE);
     }
 
     /** Returns whether a sufficient deadline now exceeds the time after which a node ends a single request. */
@@ -240,11 +248,21 @@ final class Availability {
 
     /** Returns whether a machine has been in a settled quorum with the same leader since the given time. */
     boolean followsLeader(int machine, long start) {
+return followsLeader(machine, start, start);
+}
+
+/** Returns whether an operation with the given start must not time out on a machine. */
+boolean mustServe(int machine, long start) {
+return followsLeader(machine, start, start + USUAL_DEADLINE.toNanos());
+}
+
+/** @param settledBy the time at which the quorum must have settled; an operation can wait for that, unless it is rejected earlier */
+private boolean followsLeader(int machine, long start, long settledBy) {
         sample();
         OptionalInt leader = cluster.servers.leader();
         return leader.isPresent()
                 && electedAt < start - ANNOUNCEMENT - states.lastEntry().getValue().delay
-                && areInQuorum(List.of(machine, leader.getAsInt()), start - SETTLING);
+                && areInQuorum(List.of(machine, leader.getAsInt()), settledBy - SETTLING);
     }
 
     /**
@@ -262,10 +280,10 @@ final class Availability {
                 Math.min(cluster.now(), start + deadline.toNanos())
                         - sufficientDeadline(start, machines.size() - 1).toNanos());
         long unusable = machines.stream()
-                .filter(machine -> !runsSince(machine, start) || !followsLeader(machine, latestStart))
+                .filter(machine -> !runsSince(machine, start) || !followsLeader(machine, latestStart, Math.min(cluster.now(), latestStart + USUAL_DEADLINE.toNanos())))
                 .count();
         long unchangedSince = Math.max(start, states.lastKey());
-        if (cluster.since(unchangedSince).compareTo(failoverDeadline(start)) >= 0) {
+        if (cluster.since(unchangedSince).compareTo(sufficientDeadline(start).plusNanos(FAILOVER)) >= 0) {
             cluster.check(
                     "Availability",
                     machines.stream().noneMatch(machine -> areInQuorum(List.of(machine), unchangedSince)),

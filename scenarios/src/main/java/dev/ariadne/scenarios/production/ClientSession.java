@@ -98,6 +98,8 @@ final class ClientSession {
             turn.require(response.isFailure() || response.status() == 200, () -> "POST /v1/sessions got " + response);
             if (response.status() == 200) {
                 name = String.valueOf(response.json().get("session"));
+            } else {
+                failure = new Response(Response.NOT_SENT, 0, Bytes.utf8("the request for a session got " + response));
             }
             turn.cluster.sim.after(name == null ? Deployment.RETRY_PAUSE : Duration.ZERO, this::attempt);
         }

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** Requests that the store must reject with an exact status, whatever the state of the cluster is. */
+/** Requests that the store must reject with an exact status, in every state of the cluster. */
 final class InvalidRequests {
     private static final int REQUESTS_PER_TURN = 4;
 

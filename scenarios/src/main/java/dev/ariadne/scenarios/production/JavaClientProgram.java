@@ -58,7 +58,7 @@ public final class JavaClientProgram implements Task {
         }
     }
 
-    /** What the application does around its operations. */
+    /** The ways in which the application uses a client. */
     enum Usage {
         PLAIN,
         /** The callback of an earlier operation starts the operations, and blocks until they end. */

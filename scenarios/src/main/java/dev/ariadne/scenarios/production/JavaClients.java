@@ -274,7 +274,7 @@ final class JavaClients {
         return new KvOperation.Put(burstKey(turn), Bytes.utf8(turn.load.newName()));
     }
 
-    /** So many concurrent operations would be too expensive for the linearizability checker, so only their revisions are checked. */
+    /** The operations of a burst would be too expensive for the linearizability checker, so only their revisions are checked. */
     private static Consumer<List<Reply>> observeAll(Turn turn, List<KvOperation> operations) {
         List<Consumer<Outcome>> observers = operations.stream()
                 .map(operation -> turn.load.observe(
@@ -317,6 +317,7 @@ final class JavaClients {
                 turn.load.availability().suspend(); // the quota is exhausted
             }
             if (!failures.isEmpty() && call.usage() != Usage.CLOSED && call.usage() != Usage.INTERRUPTED) {
+                checkPersistence(turn, call, failures.get(0));
                 turn.failed(
                         turn.start,
                         call.deadline(),
@@ -326,6 +327,21 @@ final class JavaClients {
             }
             then.accept(replies);
         });
+    }
+
+    /** Under any fault, a client must retry until the deadline. The exceptions are a full queue, a full store and an expired session. */
+    private void checkPersistence(Turn turn, Call call, Reply failure) {
+        boolean mayLoseSession = call.operations().get(0) instanceof KvOperation.Update
+                && failure.outcome() instanceof Outcome.Unknown
+                && (turn.load.generation() > 0 || cluster.settings.sessions() < ClientSession.AMPLE_SESSIONS);
+        Duration taken = cluster.since(turn.start);
+        cluster.check(
+                "Availability",
+                taken.plus(LATENESS_MAX).compareTo(call.deadline()) >= 0
+                        || call.operations().size() > 1
+                        || mayLoseSession
+                        || turn.load.availability().wasSuspended(turn.start),
+                () -> describe(call) + " gave up after " + taken.toMillis() + " ms with '" + failure.message() + "'");
     }
 
     private static String describe(Call call) {

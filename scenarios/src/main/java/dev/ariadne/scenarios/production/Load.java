@@ -147,12 +147,13 @@ final class Load {
     /** Gives a node its credentials, and limits that this small load can reach. */
     void configure(Server node) {
         credentials.install(node.machine(), "node-" + node.id());
-        if (isVaried && node.id() % 2 == 0) {
+        if (isVaried && !cluster.runsStore) {
+            node.machine().environment(ReplicaServer.ALL_OPTIONS, "true");
+        } else if (isVaried && node.id() % 2 == 0) {
             node.machine()
                     .environment("ARIADNE_PIPELINED", "2")
                     .environment("ARIADNE_CHANGES", "40")
-                    .environment("ARIADNE_WATCHES", "8")
-                    .environment(ReplicaServer.ALL_OPTIONS, "true");
+                    .environment("ARIADNE_WATCHES", "8");
         }
     }
 
@@ -521,6 +522,7 @@ final class Load {
                             request.name() + " on " + NodeServers.host(machine));
             return new Turn(cluster, http, memory, machine, turn -> {
                 sim.sometimes(request.condition(), !turn.hasFailed());
+                sim.sometimes("availability-required", availability().mustServe(machine, turn.start));
                 isBusy = false;
                 scheduleNext();
             });

@@ -150,6 +150,11 @@ final class Registers implements ReplicatedState<Object> {
         return registers.get(key);
     }
 
+    long digest() {
+        Register digest = get(DIGEST_KEY);
+        return digest == null ? 0 : Long.parseLong(digest.value.toUtf8());
+    }
+
     /** Like {@link #get}, but never sees a snapshot that is only partly restored. */
     synchronized Optional<Register> getBetweenCommands(String key) {
         return Optional.ofNullable(get(key));

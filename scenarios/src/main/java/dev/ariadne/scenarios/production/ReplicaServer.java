@@ -103,6 +103,7 @@ public final class ReplicaServer {
             builder.snapshotEvery(Long.parseLong(setting("ARIADNE_SNAPSHOT_ENTRIES")))
                     .timeout(Duration.ofSeconds(5))
                     .maxPending(PENDING_MAX)
+                    .digest(Registers::digest)
                     .closeOnExit()
                     .exitOnStop();
         }

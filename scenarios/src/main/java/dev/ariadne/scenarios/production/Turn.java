@@ -46,7 +46,7 @@ final class Turn {
     private static final Map<Integer, String> REQUIRED_HEADERS =
             Map.of(401, "www-authenticate", 405, "allow", 503, "retry-after");
 
-    /** What a reader remembers between its turns, until the load moves to new keys. */
+    /** The state that a reader keeps between its turns, until the load moves to new keys. */
     static final class Memory {
         final OwnedKey key = new OwnedKey();
         final ClientSession session = new ClientSession();

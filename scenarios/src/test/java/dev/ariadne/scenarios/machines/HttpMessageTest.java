@@ -29,6 +29,17 @@ class HttpMessageTest {
         assertThat(message.body()).isEqualTo(body);
     }
 
+    @Test
+    void pipelined_responses_are_returned_in_order() {
+        byte[] both = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n0\r\n\r\nHTTP/1.1 204 -\r\n\r\n"
+                .getBytes(ISO_8859_1);
+        HttpMessage.Parser parser = new HttpMessage.Parser();
+
+        assertThat(Objects.requireNonNull(parser.add(both, both.length)).body()).isEqualTo(Bytes.utf8("a"));
+        assertThat(parser.add(both, 0)).isEqualTo(new HttpMessage("HTTP/1.1 204 -\r\n", Bytes.EMPTY));
+        assertThat(parser.add(both, 0)).isNull();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
