@@ -61,11 +61,33 @@ final class ScenarioBatches {
         return of(scenario, corpus, Stream.empty());
     }
 
+    /** Returns a test that the corpus of a scenario, which must have run before it, has reached all given conditions. Other seeds have no such test. */
+    Stream<DynamicTest> reaches(String scenario, List<String> required) {
+        Options options = new Options(option -> Optional.ofNullable(System.getProperty(option)));
+        if (selectsOtherRuns(options) || options.get(SimOption.SHARD).isPresent()) {
+            return Stream.empty();
+        }
+        return Stream.of(DynamicTest.dynamicTest("every route and request", () -> {
+            Statistics totals = results.get(scenario);
+            if (totals == null) {
+                throw new TestAbortedException("the seeds have not passed");
+            }
+            List<String> reached = totals.reached();
+            assertThat(required.stream().filter(name -> !reached.contains(name)))
+                    .as("requests that no default seed completes; select new seeds with ./ariadne corpus --machines")
+                    .isEmpty();
+        }));
+    }
+
+    private static boolean selectsOtherRuns(Options options) {
+        return options.isReplay() || options.get(SimOption.SEEDS).isPresent() || options.isGuided(false);
+    }
+
     private Stream<DynamicTest> of(
             PlanSource scenario, SeedCorpus corpus, Stream<DynamicTest> planTests, long... regressions) {
         List<Long> selected = corpus.seeds(scenario);
         Options options = new Options(option -> Optional.ofNullable(System.getProperty(option)));
-        if (options.isReplay() || options.get(SimOption.SEEDS).isPresent() || options.isGuided(false)) {
+        if (selectsOtherRuns(options)) {
             return of(
                     scenario,
                     new SeedBatch.Settings(1, selected.size(), Longs.asList(regressions), false, false, false, false),

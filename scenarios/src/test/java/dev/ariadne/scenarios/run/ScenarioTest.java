@@ -4,6 +4,8 @@ import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
+import dev.ariadne.scenarios.production.RequestCoverage;
+import java.io.IOException;
 import java.util.EnumSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -25,13 +27,19 @@ class ScenarioTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> production() {
-        return BATCHES.onMachines(new ProductionScenario(ProductionScenario.STORE_NAME), CORPUS);
+    Stream<DynamicTest> production() throws IOException {
+        return withEveryRequest(ProductionScenario.STORE_NAME);
     }
 
     @TestFactory
-    Stream<DynamicTest> production_replica() {
-        return BATCHES.onMachines(new ProductionScenario(ProductionScenario.REPLICA_NAME), CORPUS);
+    Stream<DynamicTest> production_replica() throws IOException {
+        return withEveryRequest(ProductionScenario.REPLICA_NAME);
+    }
+
+    private static Stream<DynamicTest> withEveryRequest(String name) throws IOException {
+        return Stream.concat(
+                BATCHES.onMachines(new ProductionScenario(name), CORPUS),
+                BATCHES.reaches(name, RequestCoverage.of(name)));
     }
 
     @TestFactory
