@@ -38,7 +38,8 @@ final class ClientStream {
 
     private boolean flush(ByteBuffer bytes) throws IOException {
         if (bytes.hasRemaining()) {
-            bytes.position(bytes.position() + tcp.write(bytes.array(), bytes.position(), bytes.remaining()));
+            int offset = bytes.arrayOffset() + bytes.position();
+            bytes.position(bytes.position() + tcp.write(bytes.array(), offset, bytes.remaining()));
         }
         return !bytes.hasRemaining();
     }

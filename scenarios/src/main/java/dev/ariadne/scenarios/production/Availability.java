@@ -248,16 +248,16 @@ final class Availability {
 
     /** Returns whether a machine has been in a settled quorum with the same leader since the given time. */
     boolean followsLeader(int machine, long start) {
-return followsLeader(machine, start, start);
-}
+        return followsLeader(machine, start, start);
+    }
 
-/** Returns whether an operation with the given start must not time out on a machine. */
-boolean mustServe(int machine, long start) {
-return followsLeader(machine, start, start + USUAL_DEADLINE.toNanos());
-}
+    /** Returns whether an operation with the given start must not time out on a machine. */
+    boolean mustServe(int machine, long start) {
+        return followsLeader(machine, start, start + USUAL_DEADLINE.toNanos());
+    }
 
-/** @param settledBy the time at which the quorum must have settled; an operation can wait for that, unless it is rejected earlier */
-private boolean followsLeader(int machine, long start, long settledBy) {
+    /** @param settledBy the time at which the quorum must have settled; an operation can wait for that, unless it is rejected earlier */
+    private boolean followsLeader(int machine, long start, long settledBy) {
         sample();
         OptionalInt leader = cluster.servers.leader();
         return leader.isPresent()
@@ -280,7 +280,9 @@ private boolean followsLeader(int machine, long start, long settledBy) {
                 Math.min(cluster.now(), start + deadline.toNanos())
                         - sufficientDeadline(start, machines.size() - 1).toNanos());
         long unusable = machines.stream()
-                .filter(machine -> !runsSince(machine, start) || !followsLeader(machine, latestStart, Math.min(cluster.now(), latestStart + USUAL_DEADLINE.toNanos())))
+                .filter(machine -> !runsSince(machine, start)
+                        || !followsLeader(
+                                machine, latestStart, Math.min(cluster.now(), latestStart + USUAL_DEADLINE.toNanos())))
                 .count();
         long unchangedSince = Math.max(start, states.lastKey());
         if (cluster.since(unchangedSince).compareTo(sufficientDeadline(start).plusNanos(FAILOVER)) >= 0) {

@@ -40,6 +40,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The program on the machine of the store's Java clients. It performs the calls of {@link JavaClients}, one at a time. */
+@SuppressWarnings("UnnecessaryMethodReference") // a reference makes a built-in transport look like a custom one
 public final class JavaClientProgram implements Task {
     enum Client {
         /** The client of {@link BlockingKvClient#connect}. Its list need not be in the order of the IDs. */
