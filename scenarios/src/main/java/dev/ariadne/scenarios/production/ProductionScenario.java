@@ -82,7 +82,7 @@ public record ProductionScenario(String text) implements PlanSource {
     @Override
     public Plan plan(long seed) {
         Draws draws = Draws.of(seed, text + ".plan");
-        Theme theme = Theme.values()[Math.floorMod(seed - 1, THEMES)];
+        Theme theme = List.of(Theme.values()).get(Math.floorMod(seed - 1, THEMES));
         boolean hasBurst = theme.hasBurst();
         int nodes = theme.nodes(draws);
         Draws replicaDraws = Draws.of(seed, "production.replica");

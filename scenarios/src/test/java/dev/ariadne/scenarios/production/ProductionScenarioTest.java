@@ -33,8 +33,8 @@ class ProductionScenarioTest {
     }
 
     @Test
-    void four_cycles_of_seeds_have_every_kind_of_situation_and_ordinary_faults() {
-        List<Plan> plans = LongStream.range(500, 500 + 4L * Theme.values().length)
+    void ten_cycles_of_seeds_have_every_kind_of_situation_and_ordinary_faults() {
+        List<Plan> plans = LongStream.range(500, 500 + 10L * Theme.values().length)
                 .mapToObj(new ProductionScenario(ProductionScenario.STORE_NAME)::plan)
                 .toList();
         List<String> lines = plans.stream()
