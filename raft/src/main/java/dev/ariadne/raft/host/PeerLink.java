@@ -14,10 +14,12 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -62,6 +64,9 @@ final class PeerLink {
 
     private static final int LONG_CONNECT_MILLIS = 2_000;
 
+    /** A handshake that has begun on a new connection. */
+    private record PendingHandshake(Socket socket, long start, long roundTripNanos) {}
+
     private final NodeId peer;
     private final Wire wire;
     private final Address address;
@@ -96,6 +101,11 @@ final class PeerLink {
     private volatile boolean peerAcceptsPings;
 
     private volatile @Nullable Socket socket;
+
+    private final AtomicReference<@Nullable PendingHandshake> pending = new AtomicReference<>();
+
+    /** Whether a handshake was aborted since the last one succeeded. Two slow nodes must not keep aborting each other's. */
+    private volatile boolean hasAborted;
 
     /** The reason why the last connection attempt failed; null while connected and before the first attempt. */
     private volatile @Nullable String trouble;
@@ -212,6 +222,26 @@ final class PeerLink {
         }
     }
 
+    /**
+     * Notifies the link that the peer has connected to this node. If an older handshake still gets no response, the peer has
+     * probably lost power during it, so the link reconnects without waiting for the handshake's timeout.
+     */
+    void peerIsRunning() {
+        PendingHandshake waiting = pending.get();
+        if (waiting == null || hasAborted) {
+            return;
+        }
+        long graceNanos = TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS_MAX) + 4 * waiting.roundTripNanos();
+        long delayNanos = Math.max(graceNanos, waiting.start() + 2 * graceNanos - System.nanoTime());
+        CompletableFuture.delayedExecutor(delayNanos, TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(() -> {
+                    if (pending.compareAndSet(waiting, null)) {
+                        hasAborted = true;
+                        TcpTransport.close(waiting.socket());
+                    }
+                });
+    }
+
     private void disconnect(@Nullable Socket connection) {
         TcpTransport.close(connection);
         ping(); // wakes the link's thread, whose write then fails
@@ -253,12 +283,16 @@ final class PeerLink {
                 return false; // hangUp ran before it could see this socket
             }
             dialled.setTcpNoDelay(true);
+            long start = System.nanoTime();
             dialled.connect(address.resolve(), connectMillis);
+            pending.set(new PendingHandshake(dialled, start, System.nanoTime() - start));
             dialled.setSoTimeout(HELLO_MILLIS_MAX);
             Socket talk = wire.dialled(dialled);
             Handshake introduction = hello.get();
             String refusal = introduce(talk, introduction);
             if (refusal == null) {
+                pending.set(null);
+                hasAborted = false;
                 welcome = true;
                 trouble = null;
                 PeerOutput begun = PeerOutput.on(talk);
@@ -269,7 +303,7 @@ final class PeerLink {
                 refusals.accept(refusal);
             }
         } catch (SSLException e) {
-            if (!welcome && !isClosed()) {
+            if (pending.get() != null && !isClosed()) {
                 String reason = "node " + peer + " at " + address + " cannot be reached securely: " + Wire.reason(e);
                 trouble = reason;
                 refusals.accept(reason);
@@ -279,6 +313,7 @@ final class PeerLink {
                 unreachable(gone.getMessage() == null ? "it closed the connection" : gone.getMessage());
             }
         } finally {
+            pending.set(null);
             connected(null, 0);
         }
         return welcome;

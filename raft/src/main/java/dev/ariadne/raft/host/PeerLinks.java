@@ -208,6 +208,10 @@ final class PeerLinks {
             hangUp(id); // its address may have changed
         }
         TcpTransport.close(incoming.put(id, socket));
+        PeerLink outgoing = links.get(id);
+        if (outgoing != null) {
+            outgoing.peerIsRunning();
+        }
         if (hello.peerPort() != 0) {
             announced.put(id, addressOf(hello, socket));
         }

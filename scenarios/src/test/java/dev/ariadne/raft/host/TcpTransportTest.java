@@ -116,6 +116,21 @@ class TcpTransportTest extends TransportFixture {
                         + " remove it from the cluster and add it again with this incarnation");
     }
 
+    @Test
+    void unanswered_handshake_is_aborted_once_when_the_peer_connects() throws IOException {
+        assertThat(secondsUntilHandshakeIsAbandoned()).isLessThan(1.5);
+        assertThat(secondsUntilHandshakeIsAbandoned()).isGreaterThan(4.5);
+    }
+
+    private double secondsUntilHandshakeIsAbandoned() throws IOException {
+        try (Socket silent = two.accept()) {
+            long start = System.nanoTime();
+            welcomed(HELLO);
+            assertThat(silent.getInputStream().readAllBytes()).hasSize(Handshake.BYTES);
+            return (System.nanoTime() - start) / 1e9;
+        }
+    }
+
     private void hangs_up_on(Handshake welcome) throws IOException {
         assertThat(accept(two, transport.port(), welcome).getInputStream().read())
                 .isEqualTo(-1);
