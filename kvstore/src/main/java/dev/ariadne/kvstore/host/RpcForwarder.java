@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,7 +41,7 @@ final class RpcForwarder {
         this.self = self;
         this.leader = leader;
         this.transport = transport;
-        timer.setRejectedExecutionHandler(new ScheduledThreadPoolExecutor.DiscardPolicy());
+        timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
     CompletableFuture<KvReply> call(KvRequest request, RpcOptions options) {
@@ -60,6 +61,7 @@ final class RpcForwarder {
                 : transport.apply(attempt);
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     private CompletableFuture<KvReply> forward(KvRequest request, RpcOptions options, KvReply.Refused local) {
         // A follower that is too far behind for a read gives no hint, so the sender could not follow one.
         boolean isBehind = local.leader() == null
