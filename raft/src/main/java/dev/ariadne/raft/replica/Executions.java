@@ -72,6 +72,9 @@ final class Executions<R extends @Nullable Object> {
     private long lastSequence;
     private long ticks;
 
+    /** The tick until which a long message from the leader postpones the retries. */
+    private long postponedUntil;
+
     /** The term of the leader that has received the waiting commands. */
     private long sentTerm;
 
@@ -118,10 +121,23 @@ final class Executions<R extends @Nullable Object> {
             if (!execution.request.isPending()) {
                 release(entry.getKey(), execution);
                 each.remove();
-            } else if (execution.retryTick <= ticks) {
+            } else if (execution.retryTick <= ticks - postponement(execution)) {
                 due.add(execution);
             }
         }
+    }
+
+    /**
+     * Notes that a long message from the leader is arriving, which may be the entry of a forwarded command. A copy of that
+     * command would delay this node's acknowledgement, which uses the same link.
+     */
+    void postponeRetries() {
+        postponedUntil = ticks + node.electionTicks();
+    }
+
+    /** The postponement is limited, because the long messages may all belong to other commands. */
+    private long postponement(Execution execution) {
+        return ticks < postponedUntil ? (long) node.electionTicks() * (execution.entry.length() / BYTES_PER_TICK) : 0;
     }
 
     private void reportTime(long now) {

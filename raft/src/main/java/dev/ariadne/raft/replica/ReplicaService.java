@@ -319,6 +319,13 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
     }
 
     @Override
+    public void receiving(NodeId peer) {
+        if (peer.equals(node.leader())) {
+            executions.postponeRetries();
+        }
+    }
+
+    @Override
     public void disconnected(long now, NodeId peer) {
         node.disconnected(now, peer);
         if (peer.equals(node.leader())) {

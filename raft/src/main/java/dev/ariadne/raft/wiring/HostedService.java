@@ -22,6 +22,9 @@ public interface HostedService extends NodeLoop.Node {
     /** Reports that the host has dropped a message because its sender is not a recognized member. */
     default void droppedMessage() {}
 
+    /** Notifies the service that a long message from a peer is still arriving. */
+    default void receiving(NodeId peer) {}
+
     /** Handles a lost connection to a peer. */
     void disconnected(long now, NodeId peer);
 

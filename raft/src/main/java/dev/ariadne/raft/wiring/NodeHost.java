@@ -484,7 +484,10 @@ public final class NodeHost implements Closeable {
 
         @Override
         public void receiving(Identity from) {
-            loop.offer(now -> node.receiving(now, from));
+            loop.offer(now -> {
+                node.receiving(now, from);
+                service.receiving(from.nodeId());
+            });
         }
 
         @Override
