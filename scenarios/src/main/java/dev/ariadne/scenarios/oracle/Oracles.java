@@ -457,7 +457,7 @@ public final class Oracles implements ClusterListener {
             return;
         }
         applied.set(node - 1, now);
-        machines.applied(node, now, server.inspect().state().digest());
+        machines.applied(node, now, server.digest());
         memberships.applied(node, now, server);
     }
 

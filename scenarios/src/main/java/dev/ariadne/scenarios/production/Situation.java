@@ -42,6 +42,7 @@ interface Situation {
         STALLS,
         BACKUP,
         BAD_STARTS,
+        DEAD_CONNECTIONS,
         DIVERGENCE,
         FORMAT,
         LEARNER,
@@ -72,6 +73,7 @@ interface Situation {
                 case STALLS -> new Stalls(parameters);
                 case BACKUP -> new BackupDrill(parameters);
                 case BAD_STARTS -> new BadStarts(parameters);
+                case DEAD_CONNECTIONS -> new DeadConnections(parameters);
                 case DIVERGENCE -> new Divergence(parameters);
                 case FORMAT -> new FormatChange(parameters);
                 case LEARNER -> new Learner(parameters);

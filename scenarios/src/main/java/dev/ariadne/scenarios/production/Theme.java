@@ -23,7 +23,8 @@ enum Theme {
             "rogue-client",
             "bad-starts",
             "slow nodes=leader|slow nodes=leader|slow nodes=follower",
-            "blocked-forwarding"),
+            "blocked-forwarding",
+            "dead-connections"),
     SLOWNESS(
             Snapshots.USUAL,
             "stalls|slow nodes=all",
