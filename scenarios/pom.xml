@@ -232,7 +232,7 @@
                         </depend>
                         <containsregexp expression="^\s*&lt;(failure|error)\b"/>
                       </fileset>
-                      <regexpmapper from="(.*)TEST-(.*)\.xml" to="  \1\2.txt"/>
+                      <regexpmapper from="(.*)" to="  \1"/>
                     </pathconvert>
                     <fail if="failed" message="Tests have failed. Their errors are shown above, and in these reports:${line.separator}${failed}"/>
                   </target>
