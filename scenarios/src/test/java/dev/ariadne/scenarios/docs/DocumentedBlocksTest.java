@@ -176,6 +176,7 @@ class DocumentedBlocksTest {
                     releasing.md | .ci/site/pictures | by hand
                     releasing.md | .ci/ | .ci/nightly
                     security.md | Access access | RaftexampleTest
+                    store-simulation.md | .ci/measure/seed-coverage | by hand
                     store-simulation.md | mvn test | ScenarioTest
                     transactions.md | Recorder | RecorderExamplesTest
                     transactions.md | $ ./ariadne check | ShownExamplesTest
