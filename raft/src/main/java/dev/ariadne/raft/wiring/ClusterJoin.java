@@ -85,7 +85,7 @@ final class ClusterJoin {
 
     /** Returns the instructions for becoming a member of a cluster that has the given contact for this node's ID. */
     private String howToEnter(Discovery cluster, @Nullable Contact known) throws IOException {
-        String join = "start this node with " + config.remedies().joinOption();
+        String join = "use " + config.remedies().joinOption();
         if (known == null) {
             return "To enter that cluster, add node " + config.id() + " to it, and " + join;
         } else if (known.incarnation() != 0) {
