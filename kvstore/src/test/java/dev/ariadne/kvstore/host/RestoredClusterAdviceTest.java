@@ -63,7 +63,7 @@ class RestoredClusterAdviceTest extends KvNodeFixture {
                 .hasMessageNotContaining("--join");
 
         restoreAndStart(2);
-        assertThatThrownBy(() -> start(3)).hasMessageEndingWith("start this node with --join");
+        assertThatThrownBy(() -> start(3)).hasMessageEndingWith("To enter that cluster, use --join");
         start(joining(3, cluster.get(2), cluster));
         assertThat(ask(3, "PUT", "/v1/kv/k", "v")).isEqualTo("204 ");
 
