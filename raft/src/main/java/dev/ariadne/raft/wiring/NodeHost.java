@@ -75,6 +75,7 @@ public final class NodeHost implements Closeable {
     private final ThreadWorkers workers;
     private final TcpTransport transport;
     private final LeaderDelays delays;
+    private final SplitVotes splitVotes = new SplitVotes();
     private final DiskSpaceMonitor space;
     private final MemberFormats formats;
     private final DigestMonitor digests;
@@ -177,6 +178,7 @@ public final class NodeHost implements Closeable {
                 workers,
                 message -> {
                     delays.sent(message);
+                    resolveSplitVote(message);
                     outbox.send(message);
                 },
                 machine,
@@ -184,6 +186,15 @@ public final class NodeHost implements Closeable {
                 events));
         storage = new Storage(disk, peers, node);
         return node;
+    }
+
+    private void resolveSplitVote(Message message) {
+        if (message instanceof Message.RequestVote request) {
+            RaftNode node = storage().node();
+            if (request.term() == node.term() && splitVotes.shouldYieldAfter(request, node.id())) {
+                node.postponeCampaign();
+            }
+        }
     }
 
     private Storage storage() {
@@ -476,6 +487,7 @@ public final class NodeHost implements Closeable {
                 if (node.mayReceive(from, message)) {
                     delays.received(message);
                     service.receive(now, message);
+                    resolveSplitVote(message);
                 } else {
                     service.droppedMessage();
                 }
