@@ -27,7 +27,11 @@ public record Runs(Class<?> owner) {
     }
 
     public Sim plan(String method, Plan plan) {
-        return Sim.play(simulation(method), plan, BUDGET, new Trace());
+        return plan(method, plan, new Trace());
+    }
+
+    public Sim plan(String method, Plan plan, Trace trace) {
+        return Sim.play(simulation(method), plan, BUDGET, trace);
     }
 
     /** Returns the name and the detail of the violation of seed 1. */

@@ -12,6 +12,7 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.workload.Workload;
 import java.io.IOException;
 import java.io.InputStream;
@@ -557,6 +558,18 @@ class GenericChecksTest {
                 .anyMatch(text -> text.startsWith("LEAK: app has not closed") && text.contains("server:7000"))
                 .anyMatch(
                         text -> text.startsWith("STUCK_THREAD: app, thread waiter") && text.contains("awaitResponse"));
+    }
+
+    @Test
+    void plan_decides_whether_the_system_idles() {
+        Plan plan = RUNS.seed("leaksWhenReconnecting", 1).plan();
+        String knob = "workload.idle-inspection";
+
+        assertThat(plan.knobs()).containsEntry(knob, "false");
+        assertThat(RUNS.plan("leaksWhenReconnecting", plan.withKnob(knob, "true")).warnings())
+                .anyMatch(text -> text.startsWith("STUCK_THREAD"));
+        assertThat(Runs.describe(RUNS.plan("leaksWhenReconnecting", plan.withKnob(knob, "yes"))))
+                .contains("must be true or false, but is 'yes'");
     }
 
     // Traffic.

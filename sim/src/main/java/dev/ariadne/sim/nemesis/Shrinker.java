@@ -140,12 +140,13 @@ public final class Shrinker {
         }
 
         /**
-         * Returns the knobs that may be removed. The knobs for the file system and for scheduling always stay, because a plan
+         * Returns the knobs that may be removed. The knobs for the file system, for scheduling and for each {@link Choice} always stay, because a plan
          * without them would run under the rules of older versions.
          */
         private static List<String> optionalKnobs(Plan plan) {
             return plan.knobs().keySet().stream()
                     .filter(name -> !name.equals(DiskModel.KNOB) && !name.equals(Scheduling.KNOB))
+                    .filter(name -> !name.startsWith(Choice.KNOB))
                     .toList();
         }
 

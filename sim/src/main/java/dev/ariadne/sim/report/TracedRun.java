@@ -3,6 +3,7 @@ package dev.ariadne.sim.report;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.FaultWindow;
 import dev.ariadne.sim.nemesis.Plan;
@@ -149,6 +150,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
                                     FaultWindow.EXTENDED_KNOB)
                             .contains(name)
                     && !name.startsWith(Reference.KNOB)
+                    && !name.startsWith(Choice.KNOB)
                     && !name.startsWith(PlanText.SAVED_KNOBS)
                     && !name.startsWith(Alarms.KNOWN_KNOB)
                     && !name.matches("startup\\d+\\.end")) {

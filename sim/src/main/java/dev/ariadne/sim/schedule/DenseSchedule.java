@@ -42,11 +42,15 @@ public final class DenseSchedule {
     private final int randomRounds;
     private final Draws draws;
 
+    /** Is false only for the plans of earlier releases. */
+    private final boolean isCalmAfterRounds;
+
     /** From 1/4 to 2. Some races need two holds, and others need an undisturbed second thread. */
     private final double holdsPerOperation;
 
     private long longestStallNanos = LONGEST_STALL_NANOS;
     private int round;
+    private boolean isInRounds;
     private long operations;
 
     /** The sites of each machine that the rounds have reached. Each machine gets its own delays, so that a large client does not take those of a small server. */
@@ -55,8 +59,9 @@ public final class DenseSchedule {
     private final Map<Integer, Integer> librarySites = new TreeMap<>();
 
     /** @throws IllegalArgumentException if a knob has an invalid value */
-    DenseSchedule(World world, Map<String, String> knobs) {
+    DenseSchedule(World world, Map<String, String> knobs, boolean isCalmAfterRounds) {
         this.world = world;
+        this.isCalmAfterRounds = isCalmAfterRounds;
         style = DenseStyle.parse(knobs.getOrDefault(DenseStyle.KNOB, ""));
         String rounds = knobs.get(RANDOM_ROUNDS_KNOB);
         checkArgument(
@@ -80,7 +85,17 @@ public final class DenseSchedule {
 
     public void beginRound(int operationsInRound) {
         round++;
+        isInRounds = true;
         operations += operationsInRound;
+    }
+
+    public void endRounds() {
+        isInRounds = false;
+    }
+
+    /** Returns whether the run is outside its rounds, where no thread may be stalled. */
+    public boolean isCalm() {
+        return isCalmAfterRounds && !isInRounds;
     }
 
     boolean isInRandomRounds() {
@@ -108,7 +123,7 @@ public final class DenseSchedule {
     }
 
     private boolean chooses(Site site, double perOperation, double chanceMax) {
-        if (round == 0) {
+        if (round == 0 || isCalm()) {
             return false;
         }
         Map<Integer, Integer> sites = site.isOwn ? ownSites : librarySites;

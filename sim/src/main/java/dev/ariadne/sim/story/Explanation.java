@@ -4,11 +4,13 @@ import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.cause.ListedFault;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.observe.StalledThread;
 import dev.ariadne.sim.text.Abbreviation;
 import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
+import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,9 +79,19 @@ public final class Explanation {
         return lines;
     }
 
-    /** Lists the given faults together with the run's scripted faults, in order of time. */
+    /** Lists the given faults together with the run's scripted faults, in order of time. One further line describes its stalls. */
     public List<String> faultLines(List<TimedFault> faults) {
-        return last(ListedFault.allOf(faults, chronicle), "fault", this::describe);
+        List<String> lines = new ArrayList<>(last(ListedFault.allOf(faults, chronicle), "fault", this::describe));
+        List<StalledThread> stalls = chronicle.attachments(StalledThread.class);
+        if (!stalls.isEmpty()) {
+            StalledThread stall = stalls.get(stalls.size() - 1);
+            lines.add(Lines.timed(
+                    stall.time(),
+                    "stall of thread \"" + stall.thread() + "\" on " + chronicle.nameOf(stall.machine()) + " at "
+                            + Origin.line(stall.line())
+                            + (stalls.size() == 1 ? "" : ", after " + Quantities.count(stalls.size() - 1, "earlier stall"))));
+        }
+        return lines;
     }
 
     private Stream<String> describe(ListedFault fault) {

@@ -5,6 +5,7 @@ import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.world.World;
@@ -41,9 +42,9 @@ final class FinalRequests {
             return;
         }
         // Reads and idle time can flush unsaved data, whereas a power loss can erase a duplicate or a queued job. The
-        // seeds therefore alternate.
+        // order therefore varies.
         boolean losesPower = !runner.losingPower().isEmpty();
-        boolean losesPowerFirst = losesPower && harness.world().seed() % 2 != 0;
+        boolean losesPowerFirst = losesPower && harness.chooses(Choice.POWER_LOSS_FIRST);
         if (losesPowerFirst) {
             checkAfterPowerLoss();
         } else {

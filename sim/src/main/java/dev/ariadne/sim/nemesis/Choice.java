@@ -1,0 +1,47 @@
+package dev.ariadne.sim.nemesis;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/** A choice that a run with workloads makes, and saves as a knob of its plan. A shrinker must keep these knobs. */
+@Internal
+public enum Choice {
+    /** The holds and stalls of a dense run end with its rounds. */
+    CALM_AFTER_ROUNDS("calm-after-rounds"),
+    /** The system idles after its recovery, so that leaks and stuck threads become visible. */
+    IDLE_INSPECTION("idle-inspection"),
+    /** The final power loss precedes the first final check. */
+    POWER_LOSS_FIRST("power-loss-first");
+
+    /** The prefix of the knobs. */
+    public static final String KNOB = "workload.";
+
+    /** Idle time can cost as much as the load, so only one in this many seeds has it. */
+    private static final int IDLE_ONE_IN = 16;
+
+    private static final int FIRST_IDLE_SEED = 5;
+
+    public final String knob;
+
+    Choice(String name) {
+        knob = KNOB + name;
+    }
+
+    /** @throws IllegalArgumentException if the run's plan has an invalid value for the knob */
+    public boolean isMadeIn(Branch run) {
+        String value = run.given().knobs().getOrDefault(knob, Boolean.toString(isDefaultIn(run)));
+        checkArgument(value.matches("true|false"), "The knob %s must be true or false, but is '%s'.", knob, value);
+        return Boolean.parseBoolean(value);
+    }
+
+    /** The plans of earlier releases lack the knobs, so the result for a replay must never change. */
+    private boolean isDefaultIn(Branch run) {
+        long seed = run.given().seed();
+        return switch (this) {
+            case CALM_AFTER_ROUNDS -> run.picksSettings();
+            case IDLE_INSPECTION -> Math.floorMod(seed, IDLE_ONE_IN) == FIRST_IDLE_SEED;
+            case POWER_LOSS_FIRST -> seed % 2 != 0;
+        };
+    }
+}
