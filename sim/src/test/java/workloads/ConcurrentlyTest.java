@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import services.Runs;
@@ -56,5 +57,45 @@ class ConcurrentlyTest {
     void expected_failure_of_one_task_does_not_hide_the_bug_of_another() {
         assertThat(runs.failure("failsAssertion")).startsWith("Uncaught").contains("[planted]");
         assertThat(runs.failure("hasProgrammingError")).startsWith("Programming error");
+    }
+
+    static void failsUndeclared(Sim sim) {
+        run(sim, id -> Concurrently.run(ConcurrentlyTest::reject, () -> {
+            throw new TimeoutException("planted");
+        }));
+    }
+
+    @Test
+    void declared_exception_does_not_hide_an_undeclared_one() {
+        assertThat(runs.failure("failsUndeclared")).contains("TimeoutException: planted");
+    }
+
+    private static void awaitSignal() throws InterruptedException {
+        new SynchronousQueue<>().take();
+    }
+
+    private static void hang() throws Exception {
+        Concurrently.run(() -> {}, () -> Concurrently.run(ConcurrentlyTest::awaitSignal));
+    }
+
+    static void operationHangs(Sim sim) {
+        run(sim, id -> hang());
+    }
+
+    static void clientHangs(Sim sim) {
+        sim.client("app", ConcurrentlyTest::hang);
+        sim.run();
+    }
+
+    @Test
+    void hang_has_the_stack_of_the_stuck_task() {
+        for (String method : List.of("operationHangs", "clientHangs")) {
+            Sim run = runs.seed(method, 1);
+
+            assertThat(Runs.describe(run)).containsPattern("task-2-task-1 is still at .*awaitSignal");
+            assertThat(run.checks().where().getStackTrace())
+                    .extracting(StackTraceElement::getMethodName)
+                    .contains("awaitSignal");
+        }
     }
 }

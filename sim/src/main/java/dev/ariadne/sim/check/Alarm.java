@@ -3,12 +3,12 @@ package dev.ariadne.sim.check;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
-/** The failure of a {@link GenericCheck}. Its stack is the evidence: that of the program's exception, or of the thread that is stuck. */
+/** The failure of a {@link GenericCheck}, or a client that hangs in a task. Its stack is the evidence: that of the program's exception, or of the thread that is stuck. */
 @Internal
 public final class Alarm extends AssertionError {
     private static final long serialVersionUID = 1;
 
-    Alarm(String detail, StackTraceElement[] stack, @Nullable Throwable cause) {
+    public Alarm(String detail, StackTraceElement[] stack, @Nullable Throwable cause) {
         super(detail, cause);
         setStackTrace(stack);
     }

@@ -3,6 +3,7 @@ package dev.ariadne.sim.machine;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.thread.Threads;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,6 +24,7 @@ final class BlockedThreads {
         }
         List<SimThread> waiting = threads.alive().stream()
                 .filter(thread -> !thread.thread().isDaemon() && !Stacks.isIdle(thread.thread()))
+                .sorted(Comparator.comparing(thread -> !thread.awaitedTasks.areFinished())) // tasks precede their callers
                 .toList();
         Stream<SimThread> virtual = threads.alive().stream()
                 .filter(thread -> thread.isVirtual() && !Stacks.isIdle(thread.thread()))

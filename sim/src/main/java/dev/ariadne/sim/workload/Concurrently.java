@@ -2,6 +2,7 @@ package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Task;
+import dev.ariadne.sim.thread.AwaitedTasks;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,8 +20,8 @@ public final class Concurrently {
     /**
      * Runs each task in a new thread, and waits for all of them. Call this method on a machine, such as in the operation of a {@link Workload}.
      *
-     * @throws Exception the unwrapped failure of a task, with the other failures as suppressed exceptions. An assertion or a programming error takes
-     *     precedence, so that an ordinary failure cannot hide it.
+     * @throws Exception the unwrapped failure of a task, with the other failures as suppressed exceptions. An assertion takes precedence, and
+     *     a {@linkplain Workload#expecting declared} exception comes last. A programming error precedes an ordinary failure.
      */
     public static void run(Task... tasks) throws Exception {
         CountDownLatch start = new CountDownLatch(1);
@@ -32,7 +33,9 @@ public final class Concurrently {
                 return null;
             });
             results.add(result);
-            new Thread(result, Thread.currentThread().getName() + "-task-" + results.size()).start();
+            Thread thread = new Thread(result, Thread.currentThread().getName() + "-task-" + results.size());
+            thread.start();
+            AwaitedTasks.add(thread);
         }
         start.countDown();
         List<Throwable> failures = new ArrayList<>();
@@ -41,6 +44,9 @@ public final class Concurrently {
                 result.get();
             } catch (ExecutionException e) {
                 failures.add(Objects.requireNonNull(e.getCause()));
+            } catch (InterruptedException e) {
+                AwaitedTasks.abandon();
+                throw e;
             }
         }
         if (!failures.isEmpty()) {
@@ -49,10 +55,7 @@ public final class Concurrently {
     }
 
     private static void throwWorst(List<Throwable> failures) throws Exception {
-        Throwable worst = SimThread.simulate(() -> Collections.max(
-                failures,
-                Comparator.comparing((Throwable failure) -> failure instanceof Error)
-                        .thenComparing(RunningProcess::isProgrammingError)));
+        Throwable worst = RunningProcess.worstOf(failures);
         for (Throwable failure : failures) {
             if (!failure.equals(worst)) {
                 worst.addSuppressed(failure);
