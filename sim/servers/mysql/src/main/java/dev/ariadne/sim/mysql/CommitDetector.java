@@ -4,7 +4,7 @@ import dev.ariadne.sim.linux.server.SqlWords;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Detects the requests of one connection that may commit a change. The number of affected rows omits the writes of routines and of schema changes. */
+/** Detects the requests of one connection that may commit a change. The number of affected rows omits the writes of routines, triggers and schema changes. */
 final class CommitDetector {
     /** The server executes a comment that begins with an exclamation mark, so only the start of such a comment is skipped. */
     private static final Pattern TOKEN = Pattern.compile(
@@ -34,7 +34,10 @@ final class CommitDetector {
                 .map(MatchResult::group));
         // A procedure can commit at any point, even if it then fails or leaves another transaction open.
         boolean runsHiddenStatements = words.hasStatement("call", "execute");
-        mayWrite = runsHiddenStatements || words.callsUnknownFunction();
+        mayWrite = runsHiddenStatements
+                || words.callsUnknownFunction()
+                || words.hasStatement("insert", "update", "delete", "replace", "load")
+                || (words.hasStatement("with") && words.hasAfter(")", "update", "delete"));
         endsTransaction = words.hasStatement("commit", "begin", "start", "lock");
         hasCommitted = runsHiddenStatements
                 || words.hasStatement("create", "alter", "drop", "truncate", "rename", "grant", "revoke")

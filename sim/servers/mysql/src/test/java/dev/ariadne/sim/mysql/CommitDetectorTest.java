@@ -23,8 +23,17 @@ class CommitDetectorTest {
         assertThat(commits)
                 .accepts("/* job */ CALL pay", "select `pay`(id) from orders", "do pay(1)", "set @id = pay(1)")
                 .accepts("# job\ntruncate orders", "select 1; drop table orders", "/*!50000 alter table t force */")
-                .rejects("select count(*), 'it\\'s pay(1)' from orders", "insert ignore into app.t (id) values (1)")
+                .rejects("select count(*), 'it\\'s pay(1)' from orders")
                 .rejects("set autocommit = 1", "commit", "select '" + "\\'x".repeat(50_000) + "'");
+    }
+
+    @Test
+    void trigger_may_write_although_its_statement_affects_no_rows() {
+        Predicate<String> commits = sql -> commits(sql, false);
+        assertThat(commits)
+                .accepts("insert ignore into app.t (id) values (1)", "update t set n = n")
+                .accepts("with old as (select 1) update t, old set n = n")
+                .rejects("with old as (select 1) select * from t for update");
     }
 
     @Test

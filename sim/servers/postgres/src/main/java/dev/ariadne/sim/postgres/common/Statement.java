@@ -21,6 +21,9 @@ public final class Statement {
     private static final Pattern WRITE_IN_WITH =
             Pattern.compile("(?is)\\s*with\\b.*\\(\\s*(insert|update|delete)\\s.*");
 
+    /** The count of a tag omits the rows that a trigger or a rule has written. */
+    private static final Pattern NO_ROWS_TAG = Pattern.compile("(INSERT \\d+|UPDATE|DELETE|MERGE|COPY) 0");
+
     private static final Pattern OTHER_CHANGE_TAG =
             Pattern.compile("(CREATE|ALTER|DROP|TRUNCATE|REFRESH|GRANT|REVOKE|COMMENT|NOTIFY|COMMIT PREPARED)\\b.*");
     private static final Pattern NEEDS_UNUSED_DATABASE = Pattern.compile(
@@ -88,6 +91,7 @@ public final class Statement {
             hasWritten |= WRITE_IN_WITH.matcher(sql).matches();
         } else if (!next.startsWith("COPY") || SqlToken.split(sql).stream().anyMatch(token -> token.is("stdin"))) {
             hasWritten |= WRITE_TAG.matcher(next).matches();
+            hasOtherChange |= NO_ROWS_TAG.matcher(next).matches();
         }
     }
 
@@ -96,7 +100,7 @@ public final class Statement {
         return hasWritten;
     }
 
-    /** Returns whether the statement may have changed anything. The tag does not show the writes of a function or a nested statement. */
+    /** Returns whether the statement may have changed anything. The tag does not show the writes of a function, a trigger or a nested statement. */
     boolean mayHaveWritten() {
         if (hasWritten || hasOtherChange) {
             return true;

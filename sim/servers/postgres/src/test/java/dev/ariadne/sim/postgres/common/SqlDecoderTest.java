@@ -81,12 +81,19 @@ class SqlDecoderTest {
         SqlDecoder decoder = connected();
         assertThat(commits(decoder, "SELECT 1", 'I')).isFalse();
         assertThat(commits(decoder, "INSERT 0 1", 'I')).isTrue();
-        assertThat(commits(decoder, "UPDATE 0", 'I')).isFalse();
         assertThat(commits(decoder, "CREATE TABLE", 'I')).isTrue();
         assertThat(commits(decoder, "UPDATE 1", 'T')).isFalse();
         assertThat(commits(decoder, "COMMIT", 'I')).isTrue();
         assertThat(commits(decoder, "UPDATE 1", 'T')).isFalse();
         assertThat(commits(decoder, "ROLLBACK", 'I')).isFalse();
+    }
+
+    @Test
+    void a_trigger_may_write_although_its_statement_reports_no_rows() {
+        Predicate<String> mayCommit = tag -> commits(connected(), tag, 'I');
+        assertThat(mayCommit).accepts("INSERT 0 0", "UPDATE 0", "DELETE 0", "MERGE 0").rejects("SELECT 0");
+        assertThat(commits(connected(), "copy t from stdin", "COPY 0", 'I')).isTrue();
+        assertThat(commits(connected(), "copy t to stdout", "COPY 0", 'I')).isFalse();
     }
 
     @Test
