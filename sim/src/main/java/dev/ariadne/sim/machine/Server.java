@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import dev.ariadne.sim.observe.CompletedSetup;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,6 +161,7 @@ final class Server {
             return "The setup step " + step.command().get(0) + " of " + machine.name() + " " + exit + ".";
         }
         setup.remove();
+        machine.machines().world().trace().attach(new CompletedSetup(machine.id(), machine.incarnation()));
         firstIncarnation = machine.incarnation() + 1;
         machine.files().syncAll();
         machine.laterInThisIncarnation(0, machine::start);

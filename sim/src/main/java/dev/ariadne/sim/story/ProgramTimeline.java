@@ -55,6 +55,9 @@ final class ProgramTimeline {
     /** The starts and crashes of each machine, by time. */
     private final Map<Long, TreeMap<Long, Event>> startsAndCrashes = new LinkedHashMap<>();
 
+    /** The exits of processes, by machine and time. */
+    private final Map<List<Long>, Event> exits = new LinkedHashMap<>();
+
     private record Sender(int machine, int peer, long connection) {}
 
     private ProgramTimeline(Chronicle chronicle) {
@@ -64,6 +67,9 @@ final class ProgramTimeline {
                 .forEach(event -> startsAndCrashes
                         .computeIfAbsent(event.subject(), any -> new TreeMap<>())
                         .put(event.time(), event));
+        chronicle.events().stream()
+                .filter(event -> event.isAnyOf(EventKind.HALT, EventKind.FAIL))
+                .forEach(exit -> exits.putIfAbsent(List.of(exit.subject(), exit.time()), exit));
     }
 
     /** See {@link Timeline#of}. */
@@ -108,7 +114,7 @@ final class ProgramTimeline {
                         default -> new OfEvent(event, sentences.what(event));
                     });
         }
-        entries.sort(Comparator.comparingLong(TimelineEntry::time).thenComparingInt(ProgramTimeline::rank));
+        entries.sort(Comparator.comparingLong(TimelineEntry::time).thenComparingInt(this::rank));
         Map<EntryKey, List<EntryKey>> steps = new LinkedHashMap<>();
         entries.stream()
                 .filter(entry -> keys.contains(entry.key()))
@@ -132,16 +138,22 @@ final class ProgramTimeline {
         return FaultDescription.of(event, fault -> FaultDescription.of(new TimedFault(event.time(), fault), chronicle));
     }
 
-    /** Orders the entries of one instant: faults and their effects, then activities, then the end of the process and of the run. */
-    private static int rank(TimelineEntry entry) {
+    /** Orders the entries of one instant: faults and their effects, then activities, then the end of the process, the start of its successor, and the end of the run. */
+    private int rank(TimelineEntry entry) {
         if (!(entry instanceof OfEvent shown)) {
             return 1;
         }
         return switch (shown.event().type()) {
             case VIOLATION -> 3;
             case HALT, FAIL -> 2;
-            default -> 0;
+            default -> followsExit(shown.event()) ? 2 : 0;
         };
+    }
+
+    /** For example, a server starts in the instant in which its setup step exits. */
+    private boolean followsExit(Event event) {
+        Event exit = exits.get(List.of(event.subject(), event.time()));
+        return exit != null && exit.number() < event.number();
     }
 
     private boolean isShown(Event event) {

@@ -3,6 +3,7 @@ package dev.ariadne.sim.story;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultDescription;
+import dev.ariadne.sim.observe.CompletedSetup;
 import dev.ariadne.sim.story.TimelineEntry.EntryKey;
 import dev.ariadne.sim.story.TimelineEntry.EventKey;
 import dev.ariadne.sim.story.TimelineEntry.OfEvent;
@@ -78,7 +79,7 @@ final class RunData {
         json.put("texts", List.copyOf(texts.keySet()));
         json.put(
                 "incarnations",
-                valuesOf(EventKind.START, start -> start.lifecycle().incarnation()));
+                valuesOf(EventKind.START, this::incarnationWithoutSetup));
         json.put("faultLabels", valuesOf(EventKind.NEMESIS, this::describeFault));
         json.put("faults", faults());
         json.put("replication", Replication.json(chronicle, lanes));
@@ -96,6 +97,14 @@ final class RunData {
                         .orElse(-1));
         json.put("difference", index(difference));
         return json;
+    }
+
+    private long incarnationWithoutSetup(Event start) {
+        long incarnation = start.lifecycle().incarnation();
+        return incarnation
+                - chronicle.attachments(CompletedSetup.class).stream()
+                        .filter(step -> step.machine() == start.subject() && step.incarnation() < incarnation)
+                        .count();
     }
 
     private List<Integer> column(Function<TimelineEntry, Integer> value) {
