@@ -1,13 +1,14 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.schedule.DenseSchedule;
+import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.Draws;
 
 /**
  * The barrier between the rounds of one load in a dense run. A round begins as soon as all threads have ended the previous one, and no sooner, so that
  * later operations cannot rescue a stranded thread.
  */
-final class DenseRounds {
+final class DenseRounds implements Pace {
     /** More operations find more races for each boot, but make a failure more expensive to shrink. */
     private static final int OPERATIONS = 480;
 
@@ -19,43 +20,50 @@ final class DenseRounds {
     /** Most races need only one operation in each thread, but some need a thread that returns for another. */
     private static final int[] OPERATIONS_PER_THREAD = {1, 1, 2, 3};
 
-    final int operationsPerThread;
-
+    private final int operationsPerThread;
+    private final Load load;
     private final DenseSchedule schedule;
     private final int threads;
     private int left;
     private int arrived;
 
     /** Begins the first round. */
-    DenseRounds(DenseSchedule schedule, Workload workload, Draws draws) {
+    DenseRounds(DenseSchedule schedule, Load load) {
+        this.load = load;
         this.schedule = schedule;
-        threads = workload.threads;
-        boolean hasFinalCheck = workload.setup instanceof HttpScript script && script.isDurable;
+        threads = load.workload.threads;
+        boolean hasFinalCheck = load.workload.setup instanceof HttpScript script && script.isDurable;
         int operations = hasFinalCheck ? OPERATIONS_WITH_FINAL_CHECK : OPERATIONS;
+        Draws draws = load.harness.world().draws("workload.rounds");
         operationsPerThread = OPERATIONS_PER_THREAD[draws.nextInt(OPERATIONS_PER_THREAD.length)];
         left = Math.max(ROUNDS_MIN, operations / (threads * operationsPerThread));
         schedule.beginRound(threads * operationsPerThread);
     }
 
-    /** Returns the number of rounds that have not ended. */
-    int left() {
-        return left;
+    @Override
+    public int operationsPerTurn() {
+        return operationsPerThread;
     }
 
-    /** Counts a thread that has ended its operations, and returns whether that ends the round. */
-    boolean arrive() {
-        if (++arrived < threads) {
-            return false;
+    @Override
+    public void awaitTurn(Load.Worker worker) {
+        int leftBefore = left;
+        if (++arrived == threads) {
+            arrived = 0;
+            if (--left > 0) {
+                schedule.beginRound(threads * operationsPerThread);
+            } else {
+                load.pause();
+            }
+            SimThread.simulate(load.gate::wakeAll);
         }
-        arrived = 0;
-        if (--left > 0) {
-            schedule.beginRound(threads * operationsPerThread);
+        while (load.hasDenseRoundsLeft() && left == leftBefore) {
+            load.await(Long.MAX_VALUE);
         }
-        return true;
     }
 
-    /** Must be called when the threads have been replaced, because their process has restarted. */
-    void restartRound() {
+    @Override
+    public void threadsReplaced() {
         arrived = 0;
     }
 }

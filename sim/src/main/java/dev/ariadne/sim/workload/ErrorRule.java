@@ -3,6 +3,7 @@ package dev.ariadne.sim.workload;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.schedule.HeldTime;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.workload.Load.Call;
 import dev.ariadne.sim.workload.Load.Failure;
@@ -105,7 +106,7 @@ final class ErrorRule {
             load.raiseAt(
                     failure,
                     GenericCheck.FAILURE_WITHOUT_FAULT,
-                    "The operation " + failure.id() + " failed at " + Load.seconds(failure.at())
+                    "The operation " + failure.id() + " failed at " + Quantities.seconds(failure.at())
                             + ", before any fault, with " + failure.text()
                             + "\nNo operation fails in the reference run, whose threads are not held.");
         }

@@ -30,10 +30,10 @@ final class FinalRequests {
     private boolean isRunning;
     private boolean hasFailed;
 
-    FinalRequests(Load load, ScriptRunner runner, Harness harness) {
+    FinalRequests(Load load, ScriptRunner runner) {
         this.load = load;
         this.runner = runner;
-        this.harness = harness;
+        harness = load.harness;
     }
 
     /** Only the test's thread may call this. */

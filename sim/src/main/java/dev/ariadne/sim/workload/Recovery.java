@@ -2,6 +2,7 @@ package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.workload.Load.Call;
 import dev.ariadne.sim.workload.Load.Failure;
 import dev.ariadne.sim.workload.Outcomes.Share;
@@ -60,21 +61,13 @@ final class Recovery {
         start = harness.world().now();
     }
 
-    /** Records the usual service of a load in the reference run. */
+    /** Records the usual service of a load in the reference run. Its last operations must have ended. */
     static void measure(Load load, Harness harness) {
         long now = harness.world().now();
         Share share = load.outcomes.share(0, now, Long.MAX_VALUE);
         if (share.all() > 0) {
             harness.reference().put(load.measurement(SUCCESSES), share.perMille());
             harness.reference().put(load.measurement(LONGEST), load.outcomes.longest(0, now) / 1_000_000);
-        }
-    }
-
-    /** Measures again if {@link #measure} has missed an operation that was still running, and that would count as late. */
-    static void measureSlowOperations(Load load, Harness harness) {
-        long usualMillis = harness.reference().measured().getOrDefault(load.measurement(LONGEST), 0L);
-        if (load.outcomes.longest(0, harness.world().now()) >= lateNanos(usualMillis)) {
-            measure(load, harness);
         }
     }
 
@@ -98,10 +91,6 @@ final class Recovery {
     private long lateNanos() {
         long usualMillis =
                 elapsed() < PATIENCE ? 0 : usualLongestMillis(load, harness).orElse(0);
-        return lateNanos(usualMillis);
-    }
-
-    private static long lateNanos(long usualMillis) {
         return LATE + 2 * TimeUnit.MILLISECONDS.toNanos(usualMillis);
     }
 
@@ -220,6 +209,6 @@ final class Recovery {
         load.raiseAt(
                 call,
                 GenericCheck.UNFINISHED_OPERATION,
-                "began at " + Load.seconds(call.start()) + ", and is still running " + since + ".");
+                "began at " + Quantities.seconds(call.start()) + ", and is still running " + since + ".");
     }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Looks for lasting effects of the faults that {@link Recovery} accepts: occasional failures, and operations that are moderately slow. Further
- * operations change the hash of a run, so they run only if the test requests them. Times are nanoseconds.
+ * operations cost CPU time in every run, so they run only if the test requests them. Times are nanoseconds.
  */
 final class RecoveryConfirmation {
     /** A correct pool may fail once for each stale connection, so one bad series proves nothing. */

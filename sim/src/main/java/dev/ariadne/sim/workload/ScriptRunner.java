@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.HttpSession.Response;
 import dev.ariadne.sim.workload.ScriptRequest.Mismatch;
@@ -55,6 +56,15 @@ final class ScriptRunner implements Workload.Operation {
     record Context(LongSupplier clock, BooleanSupplier faultsAreActive, LongSupplier starts, Duration patience) {
         /** For a script that the test opens itself. */
         static final Context UNKNOWN = new Context(() -> 0, () -> true, () -> 0, Duration.ZERO);
+
+        static Context of(Load load) {
+            return new Context(
+                    load::now,
+                    load.harness::faultsAreActive,
+                    () -> load.harness.machines().stream().mapToLong(Services::incarnation).sum(),
+                    // A lost write must be reported as such before its retries exhaust the limit of the recovery.
+                    Duration.ofMillis(load.workload.recoveryLimit.toMillis() * 3 / 4));
+        }
     }
 
     /** The state of one operation, which lasts across its retries. */

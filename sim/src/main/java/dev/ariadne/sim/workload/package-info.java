@@ -6,7 +6,7 @@
  *
  * <ol>
  *   <li>The setup runs without faults.
- *   <li>The load runs during the fault window. In a dense run, it runs in {@code DenseRounds} instead.
+ *   <li>The load runs during the fault window, at its {@code Pace}.
  *   <li>The load continues until it has recovered; see {@code Recovery}.
  *   <li>If the test requests it, {@code CapacityProbe} counts the usable connections.
  *   <li>In a few runs, the load pauses for {@code IdleInspection}, and must then recover again.
