@@ -84,7 +84,7 @@ class GenericChecksTest {
 
         assertThat(Runs.describe(run))
                 .startsWith("No recovery: The workload app has not recovered 400 s after the faults ended: 0 of its")
-                .contains("100% do without faults", "Read timed out");
+                .contains("100% do without faults", "Read timed out").doesNotContain("neither sent");
         assertThat(topOfStack(run)).contains("Echo.call");
     }
 
@@ -555,6 +555,7 @@ class GenericChecksTest {
         assertThat(warnings("leaksWhenReconnecting", IDLE_SEED))
                 .hasSize(3)
                 .anyMatch(text -> text.startsWith("LEAK: app has") && text.contains("open files when it is idle"))
+                .anyMatch(text -> text.matches(".* It has not closed /?log\\."))
                 .anyMatch(text -> text.startsWith("LEAK: app has not closed") && text.contains("server:7000"))
                 .anyMatch(
                         text -> text.startsWith("STUCK_THREAD: app, thread waiter") && text.contains("awaitResponse"));

@@ -24,7 +24,7 @@ public final class OpenFile {
         this.file = file;
         this.path = path;
         this.mode = mode;
-        files.openFiles++;
+        files.openFiles.add(path);
     }
 
     /** Reads the next bytes; returns how many, or −1 at the end of the file. */
@@ -140,7 +140,7 @@ public final class OpenFile {
     public void close() throws IOException {
         if (!closed) {
             closed = true;
-            files.openFiles--;
+            files.openFiles.remove(files.openFiles.lastIndexOf(path));
             if (channel != null) {
                 channel.close();
             }

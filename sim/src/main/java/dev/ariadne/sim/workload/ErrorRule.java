@@ -8,6 +8,10 @@ import dev.ariadne.sim.thread.Stacks;
 import dev.ariadne.sim.workload.Load.Call;
 import dev.ariadne.sim.workload.Load.Failure;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -23,6 +27,9 @@ final class ErrorRule {
     /** Many timers check their deadlines only every 100 ms. */
     private static final long TIMER_SLACK = TimeUnit.MILLISECONDS.toNanos(250);
 
+    private static final String DECLARE = "\nIf the failure is intended, declare it with Workload.expecting.";
+    private static final String LOWER_LOAD = "\nIf the service limits its rate, lower the load with Workload.threads or Workload.every.";
+
     private final Load load;
     private final Harness harness;
     private final HeldTime held;
@@ -33,6 +40,12 @@ final class ErrorRule {
 
     /** The first failure that preceded all faults of a run at the usual pace. */
     private @Nullable Failure unprovoked;
+
+    /** The failures long after the last fault. They are findings only if the load recovers. */
+    private final List<Failure> lateFailures = new ArrayList<>();
+
+    /** The operations that have raised an alarm because they were still running after their limit. */
+    private final Set<String> overdue = new TreeSet<>();
 
     ErrorRule(Load load, Harness harness) {
         this.load = load;
@@ -49,14 +62,25 @@ final class ErrorRule {
             unprovoked = failure;
         }
         hasForcedTimeout |= held.hasForcedTimeoutSince(call.start());
-        if (!hasForcedTimeout
-                && !hasFaultSince(
-                        call.start() - Math.max(Recovery.LIMIT.toNanos(), load.workload.recoveryLimit.toNanos()))) {
-            suspect(
-                    failure,
-                    "The operation " + failure.id() + " failed with " + failure.text()
-                            + "\nNo fault can explain that.");
+        long recoveryNanos = Math.max(Recovery.LIMIT.toNanos(), load.workload.recoveryLimit.toNanos());
+        if (hasForcedTimeout || hasFaultSince(call.start() - recoveryNanos)) {
+            return;
+        } else if (hasFaultSince(0)) {
+            lateFailures.add(failure);
+        } else {
+            unexplained(failure, "No fault can explain that.");
         }
+    }
+
+    /** Must be called when the load has ended. */
+    void reportLateFailures() {
+        if (!load.isBroken) {
+            lateFailures.forEach(failure -> unexplained(failure, "No fault can explain that, because the last one had ended minutes earlier."));
+        }
+    }
+
+    private void unexplained(Failure failure, String reason) {
+        suspect(failure, "The operation " + failure.id() + " failed with " + failure.text() + "\n" + reason + DECLARE);
     }
 
     private boolean hasFaultSince(long time) {
@@ -69,32 +93,16 @@ final class ErrorRule {
 
     /** Must be called when a recovery has accepted failures because the reference run has some too. */
     void failsWithoutFaults(Failure failure, long successesPerMille) {
+        boolean isDeclared = !load.workload.expected.isEmpty();
         suspect(
                 failure,
                 "Only " + successesPerMille / 10 + "% of the operations of " + load.workload.name
-                        + " succeed without faults. One failed with " + failure.text());
-    }
-
-    /** Must be called when nearly all operations of the reference run fail, and the test has declared an exception. */
-    void rarelySucceeds(Failure failure, long successesPerMille) {
-        harness.alarms()
-                .suspect(
-                        GenericCheck.FAILURE_WITHOUT_FAULT,
-                        "Only " + successesPerMille / 10 + "% of the operations of " + load.workload.name
-                                + " succeed without faults, so the test checks little. One failed with "
-                                + failure.text()
-                                + "\nIf the service limits its rate, lower the load with Workload.threads or Workload.every.",
-                        Stacks.of(failure.thrown()),
-                        failure.thrown());
+                        + " succeed without faults" + (isDeclared ? ", so the test checks little" : "")
+                        + ". One failed with " + failure.text() + (isDeclared ? LOWER_LOAD : DECLARE));
     }
 
     private void suspect(Failure failure, String detail) {
-        harness.alarms()
-                .suspect(
-                        GenericCheck.FAILURE_WITHOUT_FAULT,
-                        detail + "\nIf the failure is intended, declare it with Workload.expecting.",
-                        Stacks.of(failure.thrown()),
-                        failure.thrown());
+        harness.alarms().suspect(GenericCheck.FAILURE_WITHOUT_FAULT, detail, Stacks.of(failure.thrown()), failure.thrown());
     }
 
     /** A failure that depends on the schedule is certain enough to fail a test that is not strict. Only the test's thread may call this. */
@@ -125,6 +133,7 @@ final class ErrorRule {
             } else if (left.getAsLong() > 0) {
                 limitTime(call, limit, isRunning);
             } else {
+                overdue.add(call.id());
                 load.raiseAt(call, GenericCheck.TIME_LIMIT, "has been running for " + describeExcess(call, limit));
             }
         });
@@ -132,7 +141,7 @@ final class ErrorRule {
 
     /** Checks the duration of an operation that has just ended. */
     void ended(Call call, Duration limit, @Nullable Throwable thrown) {
-        if (elapsed(call) - heldDuring(call) - excused(call) > limit.toNanos() + TIMER_SLACK) {
+        if (!overdue.remove(call.id()) && elapsed(call) - heldDuring(call) - excused(call) > limit.toNanos() + TIMER_SLACK) {
             harness.alarms()
                     .suspect(
                             GenericCheck.TIME_LIMIT,

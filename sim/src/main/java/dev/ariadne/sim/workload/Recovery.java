@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.text.Quantities;
 import dev.ariadne.sim.workload.Load.Call;
@@ -170,27 +171,28 @@ final class Recovery {
         Optional<Call> oldest = load.oldestCall();
         long now = harness.world().now();
         String since = TimeUnit.NANOSECONDS.toSeconds(elapsed()) + " s after " + event;
-        if (isComplete) {
+        if (load.isBroken) {
+            return;
+        } else if (isComplete) {
             if (failure != null && load.workload.acknowledged.isEmpty()) {
                 load.raiseAt(
                         failure,
                         GenericCheck.RECOVERY,
                         "No operation of " + load.workload.name
                                 + " succeeds, even without faults. The last one failed with " + failure.text());
-            } else if (failure != null && usualPerMille() < 1_000 && load.workload.expected.isEmpty()) {
+            } else if (failure != null && usualPerMille() < (load.workload.expected.isEmpty() ? 1_000 : FEW_PER_MILLE)) {
                 load.errors.failsWithoutFaults(failure, usualPerMille());
-            } else if (failure != null && usualPerMille() < FEW_PER_MILLE) {
-                load.errors.rarelySucceeds(failure, usualPerMille());
             }
         } else if (oldest.isPresent() && now - oldest.get().start() >= ENDLESS.toNanos()) {
             raiseEndless(load, oldest.get(), since);
         } else {
+            load.isBroken = harness.alarms().fails(GenericCheck.RECOVERY);
             Share recent = recent();
             OptionalLong usual = usualPerMille(load, harness);
             String detail = "The workload " + load.workload.name + " has not recovered " + since + ": "
                     + recent.successes() + " of its last " + recent.all() + " operations succeeded within "
                     + TimeUnit.NANOSECONDS.toSeconds(lateNanos()) + " s"
-                    + (usual.isPresent() ? ", but " + usual.getAsLong() / 10 + "% do without faults." : ".");
+                    + (usual.isPresent() ? ", but " + usual.getAsLong() / 10 + "% do without faults." : ".") + describeSilence();
             String crashLoops = Services.crashLoops(harness.machines());
             if (!crashLoops.isEmpty()) {
                 harness.alarms().raiseFatal(GenericCheck.RECOVERY, detail + crashLoops);
@@ -203,6 +205,15 @@ final class Recovery {
                 harness.alarms().raise(GenericCheck.RECOVERY, detail);
             }
         }
+    }
+
+    private String describeSilence() {
+        return RunningProcess.of(load.workload.machine)
+                .map(RunningProcess::sockets)
+                .filter(usage -> usage.sentBytes() > 0 && usage.silentNanos() > elapsed() / 2)
+                .map(usage -> "\nIts process has neither sent a request nor tried to connect for "
+                        + TimeUnit.NANOSECONDS.toSeconds(usage.silentNanos()) + " s.")
+                .orElse("");
     }
 
     static void raiseEndless(Load load, Call call, String since) {
