@@ -4,8 +4,8 @@ import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.raft.log.Bytes;
 import dev.ariadne.scenarios.machines.store.KeepAliveClient;
 import dev.ariadne.scenarios.machines.store.PacedWriter;
+import dev.ariadne.scenarios.machines.store.Throughput;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.workload.Outcomes;
 import java.time.Duration;
 import java.util.List;
 
@@ -26,7 +26,7 @@ final class OutageCheck {
 
     private final Sim sim;
     private final LivenessCheck liveness;
-    private final Outcomes throughput = new Outcomes();
+    private final Throughput throughput = new Throughput();
     private final PacedWriter writer;
     private final long start;
 

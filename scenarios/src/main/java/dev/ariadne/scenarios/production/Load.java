@@ -16,12 +16,12 @@ import dev.ariadne.scenarios.machines.store.NodeServers;
 import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import dev.ariadne.scenarios.machines.store.PacedWriter;
 import dev.ariadne.scenarios.machines.store.RevisionCheck;
+import dev.ariadne.scenarios.machines.store.Throughput;
 import dev.ariadne.scenarios.workload.PlannedOperation;
 import dev.ariadne.scenarios.workload.PlannedOperation.Kind;
 import dev.ariadne.scenarios.workload.StoreClient;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Plan.TimedOperation;
-import dev.ariadne.sim.workload.Outcomes;
 import dev.ariadne.sim.world.Draws;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,7 +98,7 @@ final class Load {
     private final Supplier<List<Integer>> machines;
     private final boolean usesRequestIds;
 
-    private final Outcomes throughput = new Outcomes();
+    private final Throughput throughput = new Throughput();
     private final CheckedWorkload checked;
     private final List<Client> clients;
     private final SortedSet<Bytes> keys = new TreeSet<>();
@@ -248,7 +248,7 @@ final class Load {
         return checked;
     }
 
-    Outcomes throughput() {
+    Throughput throughput() {
         return throughput;
     }
 

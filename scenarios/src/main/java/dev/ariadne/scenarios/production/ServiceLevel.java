@@ -2,7 +2,7 @@ package dev.ariadne.scenarios.production;
 
 import dev.ariadne.scenarios.machines.store.NodeServers.Server;
 import dev.ariadne.scenarios.machines.store.PacedWriter;
-import dev.ariadne.sim.workload.Outcomes;
+import dev.ariadne.scenarios.machines.store.Throughput;
 import java.time.Duration;
 
 /** Compares the service of a cluster during a situation with the service of the same cluster just before it. */
@@ -11,7 +11,7 @@ final class ServiceLevel {
     private static final Duration HANDOVER_MAX = Duration.ofMillis(300);
 
     private final Deployment cluster;
-    private final Outcomes throughput;
+    private final Throughput throughput;
     private final long start;
     private final long elections;
     private final int usualPerSecond;
@@ -29,7 +29,7 @@ final class ServiceLevel {
     static ServiceLevel whenHealthy(Deployment cluster) {
         cluster.interference.awaitLeaderFault();
         long from = cluster.now();
-        Outcomes throughput = cluster.load.throughput();
+        Throughput throughput = cluster.load.throughput();
         int offered = cluster.load.writesPerSecond();
         do {
             long revision = cluster.load.newestRevision();

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.workload;
 
+import com.google.common.collect.Lists;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,15 +12,13 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Records when the operations of a load end, so that a check can compare the service in one interval with the usual service. All times are
- * simulated nanoseconds, and an interval excludes its start.
+ * simulated nanoseconds, and an interval excludes its start and ends now.
  */
-@Internal
-public final class Outcomes {
-    private static final long SECOND = 1_000_000_000L;
+final class Outcomes {
+    /** In the order in which the operations ended. */
+    private final List<Outcome> all = new ArrayList<>();
 
-    private final TreeMap<Long, List<Outcome>> byEnd = new TreeMap<>();
-
-    private record Outcome(long nanos, boolean isSuccess) {}
+    private record Outcome(long end, long nanos, boolean isSuccess) {}
 
     /** The operations of an interval. A late success counts as a failure. */
     record Share(long successes, long all) {
@@ -28,68 +27,27 @@ public final class Outcomes {
         }
     }
 
-    public void add(long start, long end, boolean isSuccess) {
-        byEnd.computeIfAbsent(end, any -> new ArrayList<>(1)).add(new Outcome(end - start, isSuccess));
+    void add(long start, long end, boolean isSuccess) {
+        all.add(new Outcome(end, end - start, isSuccess));
     }
 
-    private Stream<Outcome> between(long from, long to) {
-        return byEnd.subMap(from, false, to, true).values().stream().flatMap(List::stream);
+    private Stream<Outcome> after(long from) {
+        return Lists.reverse(all).stream().takeWhile(outcome -> outcome.end > from);
     }
 
     /** @param lateNanos the duration from which a success is late */
-    Share share(long from, long to, long lateNanos) {
+    Share share(long from, long lateNanos) {
         return new Share(
-                between(from, to)
+                after(from)
                         .filter(outcome -> outcome.isSuccess && outcome.nanos < lateNanos)
                         .count(),
-                between(from, to).count());
+                after(from).count());
     }
 
     /** Returns the durations of the operations that began at or after the given time, and have ended. */
     LongSummaryStatistics durationsSince(long start) {
-        return byEnd.tailMap(start).entrySet().stream()
-                .flatMapToLong(ended -> ended.getValue().stream()
-                        .mapToLong(Outcome::nanos)
-                        .filter(nanos -> ended.getKey() - nanos >= start))
+        return after(start - 1).filter(outcome -> outcome.end - outcome.nanos >= start).mapToLong(Outcome::nanos)
                 .summaryStatistics();
     }
 
-    long longest(long from, long to) {
-        return between(from, to).mapToLong(Outcome::nanos).max().orElse(0);
-    }
-
-    /** Returns the number of successes in the second that ends at the given time. */
-    public int perSecond(long end) {
-        return (int) share(end - SECOND, end, Long.MAX_VALUE).successes;
-    }
-
-    /** Returns the number of seconds of an interval in which the throughput was at most half of the given one. */
-    public long halvedSeconds(long from, long to, int usualPerSecond) {
-        return secondsOf(from, to)
-                .filter(end -> 2 * perSecond(end) <= usualPerSecond)
-                .count();
-    }
-
-    /** Returns the longest part of an interval in which no operation succeeded. */
-    public Duration longestGap(long from, long to) {
-        long longest = 0;
-        long previous = from;
-        for (var ended : byEnd.subMap(from, to).entrySet()) {
-            if (ended.getValue().stream().anyMatch(Outcome::isSuccess)) {
-                longest = Math.max(longest, ended.getKey() - previous);
-                previous = ended.getKey();
-            }
-        }
-        return Duration.ofNanos(Math.max(longest, to - previous));
-    }
-
-    /** Compares the successes in each second of an interval with the usual number. */
-    public String describe(long from, long to, int usualPerSecond) {
-        return "the successes per second were "
-                + secondsOf(from, to).mapToObj(this::perSecond).toList() + " instead of " + usualPerSecond;
-    }
-
-    private static LongStream secondsOf(long from, long to) {
-        return LongStream.iterate(from + SECOND, end -> end <= to, end -> end + SECOND);
-    }
 }

@@ -64,11 +64,10 @@ final class Recovery {
 
     /** Records the usual service of a load in the reference run. Its last operations must have ended. */
     static void measure(Load load, Harness harness) {
-        long now = harness.world().now();
-        Share share = load.outcomes.share(0, now, Long.MAX_VALUE);
+        Share share = load.outcomes.share(0, Long.MAX_VALUE);
         if (share.all() > 0) {
             harness.reference().put(load.measurement(SUCCESSES), share.perMille());
-            harness.reference().put(load.measurement(LONGEST), load.outcomes.longest(0, now) / 1_000_000);
+            harness.reference().put(load.measurement(LONGEST), load.outcomes.durationsSince(0).getMax() / 1_000_000);
         }
     }
 
@@ -105,7 +104,7 @@ final class Recovery {
     }
 
     private Share recent() {
-        return load.outcomes.share(recentStart(), harness.world().now(), lateNanos());
+        return load.outcomes.share(recentStart(), lateNanos());
     }
 
     /** Returns whether the load has recovered, has been shown to fail without faults too, or has missed its limit. */
@@ -152,7 +151,7 @@ final class Recovery {
                         .isPresent()) {
             return false;
         }
-        return isUsual(load.outcomes.share(time, now, lateNanos()), usualPerMille());
+        return isUsual(load.outcomes.share(time, lateNanos()), usualPerMille());
     }
 
     /** @param usual the successes in 1,000 operations of the reference run */

@@ -82,13 +82,13 @@ final class RecoveryConfirmation {
     }
 
     private Outcomes.Share share() {
-        return load.outcomes.share(start, harness.world().now(), Long.MAX_VALUE);
+        return load.outcomes.share(start, Long.MAX_VALUE);
     }
 
     private boolean isAdvancing() {
         long now = harness.world().now();
         return load.outcomes
-                        .share(now - Recovery.ENDLESS.toNanos(), now, Long.MAX_VALUE)
+                        .share(now - Recovery.ENDLESS.toNanos(), Long.MAX_VALUE)
                         .all()
                 > 0;
     }

@@ -4,7 +4,6 @@ import dev.ariadne.kvstore.client.Outcome;
 import dev.ariadne.kvstore.command.KvOperation;
 import dev.ariadne.scenarios.workload.StoreClient;
 import dev.ariadne.sim.harness.Sim;
-import dev.ariadne.sim.workload.Outcomes;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,7 +26,7 @@ public final class PacedWriter implements StoreClient {
     private final Sim sim;
     private final KeepAliveClient http;
     private final Supplier<List<Integer>> machines;
-    private final Outcomes throughput;
+    private final Throughput throughput;
     private final long paceNanos;
     private long turn;
     private int receiver;
@@ -41,7 +40,7 @@ public final class PacedWriter implements StoreClient {
             Sim sim,
             KeepAliveClient http,
             Supplier<List<Integer>> machines,
-            Outcomes throughput,
+            Throughput throughput,
             Duration pace,
             long firstTurn) {
         this.sim = sim;
@@ -65,7 +64,9 @@ public final class PacedWriter implements StoreClient {
         http.execute(candidates.get(receiver % candidates.size()), write, TIMEOUT, outcome -> {
             long now = sim.world().now();
             failures = outcome instanceof Outcome.Done ? 0 : failures + 1;
-            throughput.add(start, now, failures == 0);
+            if (failures == 0) {
+ throughput.addSuccess(now);
+}
             if (failures > 0 || now - start > paceNanos) {
                 receiver++;
             }
