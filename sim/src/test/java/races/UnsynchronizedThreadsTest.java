@@ -40,7 +40,8 @@ class UnsynchronizedThreadsTest {
     @Test
     void threads_that_other_code_starts_need_a_search_for_data_races() {
         assertThat(List.of("tasks", "workers", "parallelStream", "singleWorker"))
-                .filteredOn(method -> Simulator.of(RUNS.seed(method, 1)).schedule().hasConcurrentOwnCode())
+                .filteredOn(
+                        method -> Simulator.of(RUNS.seed(method, 1)).schedule().hasConcurrentOwnCode())
                 .containsExactly("tasks", "workers", "parallelStream");
     }
 }

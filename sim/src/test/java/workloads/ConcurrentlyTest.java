@@ -60,9 +60,11 @@ class ConcurrentlyTest {
     }
 
     static void failsUndeclared(Sim sim) {
-        run(sim, id -> Concurrently.run(ConcurrentlyTest::reject, () -> {
-            throw new TimeoutException("planted");
-        }));
+        run(
+                sim,
+                id -> Concurrently.run(ConcurrentlyTest::reject, () -> {
+                    throw new TimeoutException("planted");
+                }));
     }
 
     @Test

@@ -126,6 +126,8 @@ class ConsequencesTest {
 
     @Test
     void stuck_thread_of_a_stub_is_named_as_such() {
-        assertThat(Runs.describe(RUNS.seed("losesConnections", IDLE_SEED))).startsWith("Stuck thread: server").contains("only a stub");
+        assertThat(Runs.describe(RUNS.seed("losesConnections", IDLE_SEED)))
+                .startsWith("Stuck thread: server")
+                .contains("only a stub");
     }
 }

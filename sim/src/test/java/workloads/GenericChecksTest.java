@@ -84,7 +84,8 @@ class GenericChecksTest {
 
         assertThat(Runs.describe(run))
                 .startsWith("No recovery: The workload app has not recovered 400 s after the faults ended: 0 of its")
-                .contains("100% do without faults", "Read timed out").doesNotContain("neither sent");
+                .contains("100% do without faults", "Read timed out")
+                .doesNotContain("neither sent");
         assertThat(topOfStack(run)).contains("Echo.call");
     }
 
@@ -567,7 +568,8 @@ class GenericChecksTest {
         String knob = "workload.idle-inspection";
 
         assertThat(plan.knobs()).containsEntry(knob, "false");
-        assertThat(RUNS.plan("leaksWhenReconnecting", plan.withKnob(knob, "true")).warnings())
+        assertThat(RUNS.plan("leaksWhenReconnecting", plan.withKnob(knob, "true"))
+                        .warnings())
                 .anyMatch(text -> text.startsWith("STUCK_THREAD"));
         assertThat(Runs.describe(RUNS.plan("leaksWhenReconnecting", plan.withKnob(knob, "yes"))))
                 .contains("must be true or false, but is 'yes'");

@@ -56,7 +56,9 @@ class StallsTest {
         assertThat(Runs.describe(run)).isEqualTo("passed");
         assertThat(Runs.describe(stalled)).contains("final read");
 
-        Plan listed = Switches.expansions(run.plan(), Simulator.of(stalled).schedule().switches()).get(0);
+        Plan listed = Switches.expansions(
+                        run.plan(), Simulator.of(stalled).schedule().switches())
+                .get(0);
         assertThat(Runs.describe(RUNS.plan("readsFinally", listed))).isEqualTo("passed");
     }
 

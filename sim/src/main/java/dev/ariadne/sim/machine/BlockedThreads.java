@@ -24,7 +24,8 @@ final class BlockedThreads {
         }
         List<SimThread> waiting = threads.alive().stream()
                 .filter(thread -> !thread.thread().isDaemon() && !Stacks.isIdle(thread.thread()))
-                .sorted(Comparator.comparing(thread -> !thread.awaitedTasks.areFinished())) // tasks precede their callers
+                .sorted(Comparator.comparing(
+                        thread -> !thread.awaitedTasks.areFinished())) // tasks precede their callers
                 .toList();
         Stream<SimThread> virtual = threads.alive().stream()
                 .filter(thread -> thread.isVirtual() && !Stacks.isIdle(thread.thread()))

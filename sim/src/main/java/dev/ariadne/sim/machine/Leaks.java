@@ -26,7 +26,8 @@ public final class Leaks {
                 .map(SocketUsage.Connection::peer)
                 .toList();
         if (!peers.isEmpty()) {
-            List<String> others = peers.stream().filter(peer -> !peer.equals(peers.get(0))).toList();
+            List<String> others =
+                    peers.stream().filter(peer -> !peer.equals(peers.get(0))).toList();
             String detail = machine.name() + " has not closed " + peers.size()
                     + " of its sockets, although it saw their connections end at least " + DEAD_SOCKET_TIME.toSeconds()
                     + " s ago. The first was connected to " + peers.get(0) + "."
@@ -39,7 +40,8 @@ public final class Leaks {
     public static Map<String, List<String>> filesByKind(RunningProcess process) {
         return process.openFiles().stream()
                 .collect(Collectors.groupingBy(
-                        path -> Integer.toHexString(path.replaceAll("\\p{XDigit}{4,}|\\d+", "#").hashCode()),
+                        path -> Integer.toHexString(
+                                path.replaceAll("\\p{XDigit}{4,}|\\d+", "#").hashCode()),
                         LinkedHashMap::new,
                         Collectors.toList()));
     }

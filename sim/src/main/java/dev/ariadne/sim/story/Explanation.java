@@ -89,7 +89,9 @@ public final class Explanation {
                     stall.time(),
                     "stall of thread \"" + stall.thread() + "\" on " + chronicle.nameOf(stall.machine()) + " at "
                             + Origin.line(stall.line())
-                            + (stalls.size() == 1 ? "" : ", after " + Quantities.count(stalls.size() - 1, "earlier stall"))));
+                            + (stalls.size() == 1
+                                    ? ""
+                                    : ", after " + Quantities.count(stalls.size() - 1, "earlier stall"))));
         }
         return lines;
     }

@@ -77,9 +77,7 @@ final class RunData {
         json.put("l", hasPrograms ? column(entry -> number(texts, entry.origin().line())) : List.of());
         json.put("kinds", List.copyOf(kinds.keySet()));
         json.put("texts", List.copyOf(texts.keySet()));
-        json.put(
-                "incarnations",
-                valuesOf(EventKind.START, this::incarnationWithoutSetup));
+        json.put("incarnations", valuesOf(EventKind.START, this::incarnationWithoutSetup));
         json.put("faultLabels", valuesOf(EventKind.NEMESIS, this::describeFault));
         json.put("faults", faults());
         json.put("replication", Replication.json(chronicle, lanes));

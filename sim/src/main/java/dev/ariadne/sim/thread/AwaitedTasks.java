@@ -51,7 +51,8 @@ public final class AwaitedTasks {
     public StackTraceElement[] decisiveStack() {
         return unfinished()
                 .map(task -> Stacks.of(task.thread()))
-                .filter(stack -> Stream.of(stack).anyMatch(frame -> Stacks.isOfProgram(frame) && frame.getLineNumber() > 0))
+                .filter(stack ->
+                        Stream.of(stack).anyMatch(frame -> Stacks.isOfProgram(frame) && frame.getLineNumber() > 0))
                 .findFirst()
                 .orElseGet(() -> Stacks.of(caller.thread()));
     }

@@ -28,7 +28,8 @@ final class ErrorRule {
     private static final long TIMER_SLACK = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final String DECLARE = "\nIf the failure is intended, declare it with Workload.expecting.";
-    private static final String LOWER_LOAD = "\nIf the service limits its rate, lower the load with Workload.threads or Workload.every.";
+    private static final String LOWER_LOAD =
+            "\nIf the service limits its rate, lower the load with Workload.threads or Workload.every.";
 
     private final Load load;
     private final Harness harness;
@@ -75,7 +76,8 @@ final class ErrorRule {
     /** Must be called when the load has ended. */
     void reportLateFailures() {
         if (!load.isBroken) {
-            lateFailures.forEach(failure -> unexplained(failure, "No fault can explain that, because the last one had ended minutes earlier."));
+            lateFailures.forEach(failure ->
+                    unexplained(failure, "No fault can explain that, because the last one had ended minutes earlier."));
         }
     }
 
@@ -102,7 +104,8 @@ final class ErrorRule {
     }
 
     private void suspect(Failure failure, String detail) {
-        harness.alarms().suspect(GenericCheck.FAILURE_WITHOUT_FAULT, detail, Stacks.of(failure.thrown()), failure.thrown());
+        harness.alarms()
+                .suspect(GenericCheck.FAILURE_WITHOUT_FAULT, detail, Stacks.of(failure.thrown()), failure.thrown());
     }
 
     /** A failure that depends on the schedule is certain enough to fail a test that is not strict. Only the test's thread may call this. */
@@ -141,7 +144,8 @@ final class ErrorRule {
 
     /** Checks the duration of an operation that has just ended. */
     void ended(Call call, Duration limit, @Nullable Throwable thrown) {
-        if (!overdue.remove(call.id()) && elapsed(call) - heldDuring(call) - excused(call) > limit.toNanos() + TIMER_SLACK) {
+        if (!overdue.remove(call.id())
+                && elapsed(call) - heldDuring(call) - excused(call) > limit.toNanos() + TIMER_SLACK) {
             harness.alarms()
                     .suspect(
                             GenericCheck.TIME_LIMIT,

@@ -121,8 +121,8 @@ final class FinalRequests {
             String detail = "The workload " + load.workload.name + " could not check its writes after " + event
                     + ". A request kept failing for " + limit.toSeconds() + " s, last with " + e;
             if (!load.isBroken) {
-            SimThread.simulate(() -> harness.alarms().raise(GenericCheck.RECOVERY, detail, Stacks.of(e), e));
-}
+                SimThread.simulate(() -> harness.alarms().raise(GenericCheck.RECOVERY, detail, Stacks.of(e), e));
+            }
         } catch (AssertionError e) {
             hasFailed = true;
             if (!RunningProcess.stepsOver(e)) {

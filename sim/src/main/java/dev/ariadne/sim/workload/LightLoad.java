@@ -7,7 +7,6 @@ import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.thread.SimThread;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The pace of a default load in the sweep's runs, if operations are costly. An aimed fault needs only one operation that reaches its step. The threads

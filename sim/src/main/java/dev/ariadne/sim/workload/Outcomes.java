@@ -1,14 +1,10 @@
 package dev.ariadne.sim.workload;
 
 import com.google.common.collect.Lists;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.TreeMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Records when the operations of a load end, so that a check can compare the service in one interval with the usual service. All times are
@@ -46,8 +42,9 @@ final class Outcomes {
 
     /** Returns the durations of the operations that began at or after the given time, and have ended. */
     LongSummaryStatistics durationsSince(long start) {
-        return after(start - 1).filter(outcome -> outcome.end - outcome.nanos >= start).mapToLong(Outcome::nanos)
+        return after(start - 1)
+                .filter(outcome -> outcome.end - outcome.nanos >= start)
+                .mapToLong(Outcome::nanos)
                 .summaryStatistics();
     }
-
 }

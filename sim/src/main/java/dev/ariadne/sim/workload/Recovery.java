@@ -67,7 +67,10 @@ final class Recovery {
         Share share = load.outcomes.share(0, Long.MAX_VALUE);
         if (share.all() > 0) {
             harness.reference().put(load.measurement(SUCCESSES), share.perMille());
-            harness.reference().put(load.measurement(LONGEST), load.outcomes.durationsSince(0).getMax() / 1_000_000);
+            harness.reference()
+                    .put(
+                            load.measurement(LONGEST),
+                            load.outcomes.durationsSince(0).getMax() / 1_000_000);
         }
     }
 
@@ -179,7 +182,8 @@ final class Recovery {
                         GenericCheck.RECOVERY,
                         "No operation of " + load.workload.name
                                 + " succeeds, even without faults. The last one failed with " + failure.text());
-            } else if (failure != null && usualPerMille() < (load.workload.expected.isEmpty() ? 1_000 : FEW_PER_MILLE)) {
+            } else if (failure != null
+                    && usualPerMille() < (load.workload.expected.isEmpty() ? 1_000 : FEW_PER_MILLE)) {
                 load.errors.failsWithoutFaults(failure, usualPerMille());
             }
         } else if (oldest.isPresent() && now - oldest.get().start() >= ENDLESS.toNanos()) {
@@ -191,7 +195,8 @@ final class Recovery {
             String detail = "The workload " + load.workload.name + " has not recovered " + since + ": "
                     + recent.successes() + " of its last " + recent.all() + " operations succeeded within "
                     + TimeUnit.NANOSECONDS.toSeconds(lateNanos()) + " s"
-                    + (usual.isPresent() ? ", but " + usual.getAsLong() / 10 + "% do without faults." : ".") + describeSilence();
+                    + (usual.isPresent() ? ", but " + usual.getAsLong() / 10 + "% do without faults." : ".")
+                    + describeSilence();
             String crashLoops = Services.crashLoops(harness.machines());
             if (!crashLoops.isEmpty()) {
                 harness.alarms().raiseFatal(GenericCheck.RECOVERY, detail + crashLoops);

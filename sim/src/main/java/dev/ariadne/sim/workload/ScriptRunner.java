@@ -61,7 +61,9 @@ final class ScriptRunner implements Workload.Operation {
             return new Context(
                     load::now,
                     load.harness::faultsAreActive,
-                    () -> load.harness.machines().stream().mapToLong(Services::incarnation).sum(),
+                    () -> load.harness.machines().stream()
+                            .mapToLong(Services::incarnation)
+                            .sum(),
                     // A lost write must be reported as such before its retries exhaust the limit of the recovery.
                     Duration.ofMillis(load.workload.recoveryLimit.toMillis() * 3 / 4));
         }

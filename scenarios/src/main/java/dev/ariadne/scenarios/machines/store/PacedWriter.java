@@ -65,8 +65,8 @@ public final class PacedWriter implements StoreClient {
             long now = sim.world().now();
             failures = outcome instanceof Outcome.Done ? 0 : failures + 1;
             if (failures == 0) {
- throughput.addSuccess(now);
-}
+                throughput.addSuccess(now);
+            }
             if (failures > 0 || now - start > paceNanos) {
                 receiver++;
             }

@@ -16,7 +16,9 @@ public final class Throughput {
 
     /** Returns the number of successes in the second that ends at the given time. */
     public int perSecond(long end) {
-        return successes.subMap(end - SECOND, false, end, true).values().stream().mapToInt(Integer::intValue).sum();
+        return successes.subMap(end - SECOND, false, end, true).values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
     }
 
     /** Returns the number of seconds of an interval in which the throughput was at most half of the given one. */

@@ -91,7 +91,9 @@ class SqlDecoderTest {
     @Test
     void a_trigger_may_write_although_its_statement_reports_no_rows() {
         Predicate<String> mayCommit = tag -> commits(connected(), tag, 'I');
-        assertThat(mayCommit).accepts("INSERT 0 0", "UPDATE 0", "DELETE 0", "MERGE 0").rejects("SELECT 0");
+        assertThat(mayCommit)
+                .accepts("INSERT 0 0", "UPDATE 0", "DELETE 0", "MERGE 0")
+                .rejects("SELECT 0");
         assertThat(commits(connected(), "copy t from stdin", "COPY 0", 'I')).isTrue();
         assertThat(commits(connected(), "copy t to stdout", "COPY 0", 'I')).isFalse();
     }
