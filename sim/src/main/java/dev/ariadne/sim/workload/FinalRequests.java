@@ -43,14 +43,14 @@ final class FinalRequests {
         }
         // Reads and idle time can flush unsaved data, whereas a power loss can erase a duplicate or a queued job. The
         // order therefore varies.
-        boolean losesPower = !runner.losingPower().isEmpty();
+        boolean losesPower = !runner.script.losingPower.isEmpty();
         boolean losesPowerFirst = losesPower && harness.chooses(Choice.POWER_LOSS_FIRST);
         if (losesPowerFirst) {
             checkAfterPowerLoss();
         } else {
             check("the recovery");
         }
-        if (!hasFailed && runner.hasFinalRequests()) {
+        if (!hasFailed && runner.script.isDurable) {
             checkAfterIdleTime();
         }
         if (!hasFailed && losesPower && !losesPowerFirst) {
@@ -59,8 +59,8 @@ final class FinalRequests {
     }
 
     private void checkAfterPowerLoss() {
-        runner.losingPower().forEach(Machine::powerOff);
-        runner.losingPower().forEach(Machine::start);
+        runner.script.losingPower.forEach(Machine::powerOff);
+        runner.script.losingPower.forEach(Machine::start);
         harness.awaitReady();
         check("the final power loss");
     }

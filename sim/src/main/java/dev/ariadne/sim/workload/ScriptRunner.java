@@ -2,7 +2,6 @@ package dev.ariadne.sim.workload;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.thread.SimThread;
@@ -36,7 +35,7 @@ final class ScriptRunner implements Workload.Operation {
     private static final long POLL_MILLIS = 250;
     private static final long FINAL_POLL_MILLIS_MAX = 8_000;
 
-    private final HttpScript script;
+    final HttpScript script;
     private final Context context;
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -244,14 +243,6 @@ final class ScriptRunner implements Workload.Operation {
 
     boolean needsFinalCheck() {
         return script.isDurable || operations.values().stream().anyMatch(progress -> progress.isPending);
-    }
-
-    boolean hasFinalRequests() {
-        return script.isDurable;
-    }
-
-    List<Machine> losingPower() {
-        return script.losingPower;
     }
 
     /**
