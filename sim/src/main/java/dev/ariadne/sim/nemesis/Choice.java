@@ -9,6 +9,8 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 public enum Choice {
     /** The holds and stalls of a dense run end with its rounds. */
     CALM_AFTER_ROUNDS("calm-after-rounds"),
+    /** In the rounds of a dense run, the file operations of the user's code are switch points. */
+    FILE_SWITCHES("file-switches"),
     /** The system idles after its recovery, so that leaks and stuck threads become visible. */
     IDLE_INSPECTION("idle-inspection"),
     /** The final power loss precedes the first final check. */
@@ -39,7 +41,7 @@ public enum Choice {
     private boolean isDefaultIn(Branch run) {
         long seed = run.given().seed();
         return switch (this) {
-            case CALM_AFTER_ROUNDS -> run.picksSettings();
+            case CALM_AFTER_ROUNDS, FILE_SWITCHES -> run.picksSettings();
             case IDLE_INSPECTION -> Math.floorMod(seed, IDLE_ONE_IN) == FIRST_IDLE_SEED;
             case POWER_LOSS_FIRST -> seed % 2 != 0;
         };

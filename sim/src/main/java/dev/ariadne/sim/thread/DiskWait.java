@@ -45,6 +45,7 @@ final class DiskWait {
         } finally {
             thread.inside = was;
         }
+        thread.passes.afterDiskCall();
     }
 
     boolean isPending() {

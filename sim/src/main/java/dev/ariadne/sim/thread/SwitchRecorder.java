@@ -114,7 +114,13 @@ final class SwitchRecorder implements AccessListener {
                         thread.number(),
                         position,
                         0,
-                        site.code().action()));
+                        actionAt(site)));
+    }
+
+    /** The switch point of a file operation follows its effect. */
+    private String actionAt(Site site) {
+        String action = site.code().action();
+        return schedule.switchesAfterDiskCall(site) ? action.replaceFirst("^calls ", "returns from ") : action;
     }
 
     private Origin origin(SimThread thread, CodeSite code, List<StackTraceElement> callers) {
