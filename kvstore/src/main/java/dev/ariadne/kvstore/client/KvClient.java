@@ -136,6 +136,9 @@ public final class KvClient {
 
         KvReply.@Nullable Reason lastRefusal;
 
+        /** Whether a server has rejected the operation permanently, so that the client only awaits its earlier attempts. */
+        boolean isRejected;
+
         Call(Operation operation, boolean isAnywhere, NodeId target, long deadline) {
             this.operation = operation;
             this.isAnywhere = isAnywhere;
@@ -261,9 +264,12 @@ public final class KvClient {
             return onResult(call, now, done.result());
         } else if (reply instanceof KvReply.Refused refused) {
             call.unrefused.remove(answered);
-            call.lastRefusal = refused.reason();
-            if (isLast && refused.reason().isFinal()) {
-                return giveUp(call);
+            call.lastRefusal = call.isRejected ? call.lastRefusal : refused.reason();
+            call.isRejected |= isLast && refused.reason().isFinal();
+            if (call.isRejected) {
+                // The refusal of an earlier attempt may still arrive, and show that the operation had no effect.
+                call.inFlight = false;
+                return forwards && !call.unrefused.isEmpty() ? Optional.empty() : giveUp(call);
             }
             return isLast ? onRefusal(call, now, refused.leader()) : Optional.empty();
         } else if (reply instanceof KvReply.Unknown) {
@@ -297,7 +303,7 @@ public final class KvClient {
             return Optional.empty();
         }
         leader = elected;
-        if (call == null || call.isAnywhere || call.target.equals(elected)) {
+        if (call == null || call.isRejected || call.isAnywhere || call.target.equals(elected)) {
             return Optional.empty();
         }
         call.target = elected;
@@ -308,7 +314,7 @@ public final class KvClient {
     public Optional<Action> wake(long now) {
         if (call == null || now < nextWake()) {
             return Optional.empty();
-        } else if (now >= call.deadline) {
+        } else if (now >= call.deadline || call.isRejected) {
             // Operations that are shorter than an attempt must not all wait for the same silent node.
             return forwards && call.inFlight ? elsewhereLater(call, call.deadline) : giveUp(call);
         } else if (call.inFlight && forwards && call.isAtAnnouncedLeader) {
@@ -442,6 +448,7 @@ public final class KvClient {
 
     private void prepare(Call call, KvRequest.Body body) {
         call.body = body;
+        call.isRejected = false;
         call.firstAttempt = attempt + 1;
         call.unrefused.clear();
         call.backoffNanos = config.backoffNanosMin();

@@ -66,6 +66,20 @@ class ForwardingTest {
     }
 
     @Test
+    void final_refusal_awaits_the_attempt_at_the_old_leader() {
+        for (boolean responds : List.of(true, false)) {
+            client.onNewLeader(now, ONE);
+            Send first = start();
+            Send second = (Send) client.onNewLeader(now, TWO).orElseThrow();
+            KvReply.Reason full = KvReply.Reason.STORE_FULL;
+            assertThat(client.onReply(now, TWO, new KvReply.Refused(second.request().id(), full, null))).isEmpty();
+
+            assertThat(responds ? redirect(first).orElseThrow() : nextAction())
+                    .isEqualTo(new Finish(responds ? new Outcome.Refused(full) : new Outcome.Unknown()));
+        }
+    }
+
+    @Test
     void copies_become_rarer_after_each_round_of_timeouts() {
         start();
         List<Long> seconds = new ArrayList<>();
