@@ -65,6 +65,12 @@ public final class HttpConnections {
 
     private @Nullable Exchange exchange;
 
+    private final Map<Integer, Use> lastUses = new TreeMap<>();
+    private long orphanNanos = Long.MAX_VALUE;
+
+    /** The time of a request to a server, and the incarnation of the server's process at that time. */
+    private record Use(long time, int incarnation) {}
+
     /** The request in flight. */
     private final class Exchange {
         final int machine;
@@ -143,6 +149,17 @@ public final class HttpConnections {
         secrets = sim.draws("http.tls", process.id());
     }
 
+    /** Discards a connection to an earlier incarnation of a server after an idle time, as TCP keep-alive would. A power loss closes no connection. */
+    public void dropOrphansAfter(Duration idle) {
+        orphanNanos = idle.toNanos();
+    }
+
+    private boolean isOrphaned(int machine) {
+        Use now = new Use(sim.world().now(), sim.supervisor().process(machine).incarnations());
+        Use last = lastUses.put(machine, now);
+        return last != null && last.incarnation != now.incarnation && now.time - last.time >= orphanNanos;
+    }
+
     public boolean isIdle() {
         return exchange == null;
     }
@@ -158,7 +175,8 @@ public final class HttpConnections {
         checkState(isIdle(), "the client has a request in flight");
         exchange = new Exchange(machine, requests, timeout, then, failure);
         ClientStream idle = connections.get(machine);
-        if (idle != null && idle.tcp.isReadable()) { // the server has closed the connection
+        boolean isClosed = idle != null && idle.tcp.isReadable();
+        if (isOrphaned(machine) || isClosed) {
             disconnect(machine);
         }
         advance();

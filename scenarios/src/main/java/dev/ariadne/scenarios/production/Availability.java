@@ -33,7 +33,7 @@ import java.util.TreeMap;
  */
 final class Availability {
     /** The time in which nodes start, reconnect and catch up after a fault. */
-    private static final long SETTLING = Duration.ofSeconds(4).toNanos();
+    static final long SETTLING = Duration.ofSeconds(4).toNanos();
 
     /** Allows 5 s to detect a hung disk, 4 s for an election with a split vote, and 3 s for a client to find a working node. */
     private static final long FAILOVER = Duration.ofSeconds(12).toNanos();

@@ -338,6 +338,7 @@ final class Load {
         Client(int number, String role) {
             this.number = number;
             http = credentials.equip(new KeepAliveClient(sim, number, role + " " + number), Credentials.USER_TOKEN);
+            http.dropOrphansAfter(Duration.ofNanos(Availability.SETTLING));
         }
 
         abstract void startNext();

@@ -26,6 +26,11 @@ public final class KeepAliveClient {
         http.useTls();
     }
 
+    /** See {@link HttpConnections#dropOrphansAfter}. */
+    public void dropOrphansAfter(Duration idle) {
+        http.dropOrphansAfter(idle);
+    }
+
     public void useToken(String token) {
         authorization = "Authorization: Bearer " + token + "\r\n";
     }
