@@ -1,12 +1,15 @@
 package searching;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.workload.Workload;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -91,9 +94,18 @@ class CostlySearchTest {
 
         @SimTest(seeds = 8)
         void charges_twice(Sim sim) {
-            assertThat(shop(sim, 1_500_000, Faults.of(FaultKind.PAUSE, FaultKind.RESET)))
-                    .filteredOn(entry -> entry.startsWith("charge"))
-                    .doesNotHaveDuplicates();
+            List<String> ledger = shop(sim, 1_500_000, Faults.of(FaultKind.PAUSE, FaultKind.RESET));
+            assumeTrue(
+                    sim.seed() > 1 || sim.plan().faults().isEmpty(),
+                    "the first random seed must leave the bug to the sweep");
+            assertThat(ledger).filteredOn(entry -> entry.startsWith("charge")).doesNotHaveDuplicates();
+        }
+
+        @SimTest(seeds = 8)
+        void outlasts_a_second(Sim sim) {
+            Deadline end = Deadline.after(Duration.ofSeconds(1));
+            correct(sim);
+            Uninterruptibles.sleepUninterruptibly(end.left());
         }
 
         @SimTest(seeds = 3, reachAll = true)
@@ -126,13 +138,15 @@ class CostlySearchTest {
 
     @Test
     void series_keeps_the_window_that_the_test_has_declared() {
-        assertThat(LAUNCHES.failures("limited", "cpu=1s")).isEmpty();
+        assertThat(LAUNCHES.failures("limited", "dense=false")).isEmpty();
     }
 
     @Test
     void failure_of_a_series_is_reduced_to_one_fault_and_replays_and_fails_the_next_job(@TempDir Path folder) {
         String report = LAUNCHES.report("charges_twice", "failures=1", "shrink=1", "progress=" + folder);
-        assertThat(report).containsPattern("Minimal faults \\(1 of \\d\\d\\)").contains("1 of 2 failed");
+        assertThat(report)
+                .containsPattern("Minimal faults \\(1 of \\d\\d\\)")
+                .contains("1 of 3 failed: 1 run of the sweep");
 
         String replayed =
                 LAUNCHES.report("charges_twice", "shrink=0", "plan=" + Launches.find("-Dsim.plan=([^\\s']+)", report));
@@ -142,12 +156,10 @@ class CostlySearchTest {
     }
 
     @Test
-    void each_short_job_advances_the_sweep(@TempDir Path folder) throws IOException {
-        assertThat(LAUNCHES.failures("correct", "cpu=1s", "progress=" + folder)).isEmpty();
-        assertThat(LAUNCHES.summary("correct")).contains("Stage 2 is complete");
-
-        assertThat(LAUNCHES.failures("correct", "cpu=1s", "progress=" + folder)).isEmpty();
-        assertThat(LAUNCHES.summary("correct")).contains("in earlier jobs", "Stage 1 is complete");
+    void no_run_starts_after_the_deadline() throws IOException {
+        assertThat(LAUNCHES.failures("outlasts_a_second", "time=1s")).isEmpty();
+        assertThat(LAUNCHES.summary("outlasts_a_second"))
+                .contains("1 seed passed", "Not run: 7 seeds", "Not run: the check of determinism");
     }
 
     @Test
@@ -158,11 +170,7 @@ class CostlySearchTest {
                 .contains("1 of 3 failed: 5");
         assertThat(LAUNCHES.report("fails_with_seed_five", "progress=" + folder))
                 .contains("1 of 4 failed: 5");
-        assertThat(LAUNCHES.failures("fails_with_seed_five", "progress=" + folder, "seeds=1..3"))
-                .isEmpty();
-        assertThat(LAUNCHES.summary("fails_with_seed_five"))
-                .contains("Not run: seed 5, which failed in an earlier job");
-        assertThat(LAUNCHES.report("fails_with_seed_five", "progress=" + folder))
+        assertThat(LAUNCHES.report("fails_with_seed_five", "progress=" + folder, "seeds=1..3"))
                 .contains("1 of 4 failed: 5");
     }
 

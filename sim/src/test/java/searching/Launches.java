@@ -8,6 +8,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import com.google.common.collect.ObjectArrays;
+import dev.ariadne.sim.settings.BuildTool;
 import dev.ariadne.sim.settings.ReplayLine;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -114,6 +115,11 @@ public record Launches(Class<?> samples) {
         List<String> failures = failures(method, options);
         assertThat(failures).hasSize(1);
         return failures.get(0);
+    }
+
+    /** Returns the whole report that the excerpt of a further failure names. */
+    public static String wholeReport(String excerpt) throws IOException {
+        return Files.readString(BuildTool.top().resolve(find("Report: (.*)", excerpt)));
     }
 
     /** Returns the summary of a test's last batch. */

@@ -32,7 +32,7 @@ class ConsequencesTest {
         Plan plan = Branch.ofSeed(IDLE_SEED).asPlan();
         while (true) {
             Sim run = RUNS.plan(method, plan);
-            Optional<String> knob = Simulator.of(run).alarms().newFinding();
+            Optional<String> knob = Simulator.of(run).alarms().newFinding(false);
             if (knob.isEmpty()) {
                 findings.addAll(run.warnings());
                 return findings;

@@ -72,7 +72,8 @@ class DenseRunsTest {
         assertThat(samples.failures("two_assertions", "shrink=0", "dense=false"))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("[early]"),
-                        second -> assertThat(second).contains("[late]", "that may have caused this one"));
+                        second -> assertThat(Launches.wholeReport(second))
+                                .contains("[late]", "that may have caused this one"));
     }
 
     @Test

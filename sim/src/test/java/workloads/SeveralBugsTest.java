@@ -3,6 +3,7 @@ package workloads;
 import static org.assertj.core.api.Assertions.assertThat;
 import static searching.Launches.find;
 
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,17 +15,18 @@ class SeveralBugsTest {
     private final Launches samples = new Launches(SeveralBugsSamples.class);
 
     @Test
-    void later_runs_continue_past_a_known_finding_and_their_plans_replay() {
+    void later_runs_continue_past_a_known_finding_and_their_plans_replay() throws IOException {
         List<String> reports = samples.failures("early_error_and_no_recovery", "shrink=0");
 
         assertThat(reports).hasSize(2);
         assertThat(reports.get(0)).startsWith("Programming error at SeveralBugsSamples.java");
-        assertThat(reports.get(1))
+        String second = Launches.wholeReport(reports.get(1));
+        assertThat(second)
                 .startsWith("No recovery at Echo.java")
                 .contains("This run also has a failure that is reported separately");
         String plan = find("Replay: .*-Dsim.plan=(\\S+)", reports.get(1));
         assertThat(samples.report("early_error_and_no_recovery", "plan=" + plan))
-                .contains(find("(hash \\w+)", reports.get(1)));
+                .contains(find("(hash \\w+)", second));
     }
 
     @Test
@@ -39,17 +41,16 @@ class SeveralBugsTest {
     void dying_thread_of_a_library_fails_the_test_but_does_not_end_the_search() {
         assertThat(samples.failures("dying_thread_and_lost_state", "shrink=0"))
                 .satisfiesExactly(
-                        first -> assertThat(first).startsWith("Uncaught NoSuchElementException"),
-                        second -> assertThat(second)
-                                .startsWith("Assertion failed")
-                                .contains("[starts]"));
+                        first ->
+                                assertThat(first).startsWith("Assertion failed").contains("[starts]"),
+                        second -> assertThat(second).startsWith("Uncaught NoSuchElementException"));
     }
 
     @Test
-    void report_lists_the_runs_that_fail_the_same_assertion_for_another_reason() {
-        assertThat(samples.report("two_bugs_at_one_assertion"))
-                .contains("[the value is intact when written]", "power loss on app")
-                .contains("Other runs fail at the same place", "[the value is intact when being rewritten]");
+    void two_bugs_that_fail_one_assertion_get_a_report_each() {
+        assertThat(samples.failures("two_bugs_at_one_assertion", "shrink=5"))
+                .map(report -> find("intact when (.*)]", report))
+                .containsExactlyInAnyOrder("written", "being rewritten");
     }
 
     @Test

@@ -72,7 +72,9 @@ class ForwardingTest {
             Send first = start();
             Send second = (Send) client.onNewLeader(now, TWO).orElseThrow();
             KvReply.Reason full = KvReply.Reason.STORE_FULL;
-            assertThat(client.onReply(now, TWO, new KvReply.Refused(second.request().id(), full, null))).isEmpty();
+            assertThat(client.onReply(
+                            now, TWO, new KvReply.Refused(second.request().id(), full, null)))
+                    .isEmpty();
 
             assertThat(responds ? redirect(first).orElseThrow() : nextAction())
                     .isEqualTo(new Finish(responds ? new Outcome.Refused(full) : new Outcome.Unknown()));

@@ -1,112 +1,81 @@
 package dev.ariadne.sim.batch;
 
-import com.google.common.util.concurrent.Futures;
-import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.finding.Finding;
 import dev.ariadne.sim.report.Diagnosis;
-import dev.ariadne.sim.run.FailureKind;
+import dev.ariadne.sim.report.TracedRun;
+import dev.ariadne.sim.run.FindingId;
 import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.RunResult.Failed;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.shrink.RunBudget;
+import dev.ariadne.sim.shrink.Variants;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each kind of failure a {@link FirstReport} during the search, and completes that report after the search. */
+/** Gives each finding a {@link FirstReport} during the search, and completes that report after the search. */
 final class BatchReports {
     /** The share of the remaining time in which a first report may shrink. A larger share leaves less time to find a second bug. */
     private static final int SHRINKING_PERCENT = 50;
 
     private final Runner runner;
     private final Options options;
+    private final Deadline deadline;
     private final long shrinkBudget;
 
-    /** The first run of each kind of failure. The search threads read this map. */
-    private final Map<FailureKind, Pending> pending = new ConcurrentHashMap<>();
+    /** The first report of each finding's first run. The search threads read this map. */
+    private final Map<RunResult, FirstReport> first = new ConcurrentHashMap<>();
 
-    /** @param report returns a first report from which the complete one can continue. The task runs only once. */
-    private record Pending(RunResult failed, FutureTask<Optional<FirstReport>> report) {}
+    private final Map<FindingId, SimilarFailures> similar = new LinkedHashMap<>();
 
-    BatchReports(Runner runner, Options options) {
+    BatchReports(Runner runner, Options options, Deadline deadline) {
         this.runner = runner;
         this.options = options;
+        this.deadline = deadline;
         shrinkBudget = options.shrinkBudget(true);
     }
 
-    /** Returns whether a run needs a first report. Any thread may call this method. */
-    boolean isNew(RunResult run) {
-        return run instanceof Failed failed
-                && failed.sim().hasMachines()
-                && !options.isCommandLine()
-                && !pending.containsKey(FailureKind.of(failed.failure()));
+    /** Receives each run that fails the test, in order. A cheap test without a deadline needs no first report, because its complete report follows soon. */
+    void add(RunResult run, Finding finding, Set<FindingId> others, boolean isCostly) {
+        similar.computeIfAbsent(finding.id, any -> new SimilarFailures()).add(run);
+        if (finding.runs() == 1 && suitsFirstReport(run) && (isCostly || SearchTime.isLimited(options))) {
+            RunBudget budget = RunBudget.of(isCostly ? shrinkBudget : 0, deadline.share(SHRINKING_PERCENT));
+            Variants variants = new Variants(runner, budget).avoiding(others);
+            Diagnoser diagnoser = new Diagnoser(runner, shrinkBudget, options).ofFirstReport();
+            first.put(run, new FirstReport(variants, diagnoser, run.asEnded(), deadline));
+        }
     }
 
-    /** Receives each failed run in order, and selects the first of each kind for a first report. */
-    void add(RunResult run, boolean isCostly, Deadline deadline) {
-        if (run instanceof Failed failed && isNew(failed) && !runner.needsIsolation()) {
-            pending.put(
-                    Objects.requireNonNull(failed.kind()),
-                    new Pending(failed, new FutureTask<>(() -> begin(failed, isCostly, deadline))));
-        }
+    private boolean suitsFirstReport(RunResult run) {
+        return run instanceof Failed failed && failed.sim().hasMachines() && !options.isCommandLine();
     }
 
     /** Returns the task that writes a run's first report if {@link #add} has selected the run by then, or null if the run needs no report. */
     @Nullable
     Runnable followUpOf(RunResult run) {
-        return !isNew(run) ? null : () -> pendingFor(run).ifPresent(first -> first.report.run());
+        return suitsFirstReport(run) ? () -> Optional.ofNullable(first.get(run)).ifPresent(FirstReport::begin) : null;
     }
 
-    private Optional<Pending> pendingFor(RunResult failed) {
-        return Optional.ofNullable(pending.get(Objects.requireNonNull(failed.kind())))
-                .filter(first -> first.failed.equals(failed));
-    }
-
-    /**
-     * Writes a first report. If runs are costly, this method also finds the minimal faults and prints the report. A cheap test without a deadline needs
-     * no first report, because its complete report follows soon.
-     */
-    private Optional<FirstReport> begin(Ended failed, boolean isCostly, Deadline deadline) {
-        FirstReport report =
-                new FirstReport(runner, new Diagnoser(runner, shrinkBudget, options).ofFirstReport(), failed);
-        String text = runner.withPurpose(Diagnoser.PURPOSE, () -> {
-            if (isCostly) {
-                report.writeAndShrink(RunBudget.of(shrinkBudget, deadline.share(SHRINKING_PERCENT)));
-            } else if (isTimed() && !deadline.hasPassed()) {
-                report.write();
-            }
-            return report.text();
-        });
-        if (isCostly && report.traced().isPresent()) {
-            System.out.println(text);
-            return Optional.of(report);
+    /** @param end the end of this report's share of the time */
+    Diagnosis complete(Finding finding, Set<FindingId> others, Deadline end) {
+        RunResult failed = finding.failedRun();
+        SimilarFailures alike = similar.getOrDefault(finding.id, new SimilarFailures());
+        Diagnoser diagnoser = new Diagnoser(runner, shrinkBudget, options)
+                .inBatch(others, deadline)
+                .until(end);
+        FirstReport begun = first.get(failed);
+        Optional<TracedRun> traced = begun != null && (failed.isCostly() || shrinkBudget == 0 || end.hasPassed())
+                ? begun.finish()
+                : Optional.empty();
+        if (begun == null || traced.isEmpty()) {
+            return diagnoser.ofBatch(failed, alike);
         }
-        return Optional.empty();
-    }
-
-    /** Diagnoses the first run of a kind of failure. A costly run that has a first report needs no further run after the deadline. */
-    Diagnosis complete(RunResult failed, SimilarFailures similar, Deadline deadline) {
-        Diagnoser diagnoser = new Diagnoser(runner, shrinkBudget, options).until(deadline);
-        FirstReport first = pendingFor(failed)
-                .flatMap(selected -> {
-                    selected.report.run();
-                    return Futures.getUnchecked(selected.report);
-                })
-                .orElse(null);
-        if (first == null) {
-            return diagnoser.ofBatch(failed, similar);
-        }
-        return (isTimed() ? diagnoser.withLoadedClasses() : diagnoser)
-                .resume(failed.asEnded(), first.shrunk(), first.traced().orElseThrow(), similar);
-    }
-
-    private boolean isTimed() {
-        return options.get(SimOption.TIME).isPresent()
-                || options.get(SimOption.CPU).isPresent();
+        return (SearchTime.isLimited(options) ? diagnoser.withLoadedClasses() : diagnoser)
+                .resume(failed.asEnded(), begun.shrunk(), traced.get(), alike);
     }
 }

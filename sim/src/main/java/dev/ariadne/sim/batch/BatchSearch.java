@@ -1,284 +1,226 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.batch.FailureGroups.Group;
-import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.check.Severity;
+import dev.ariadne.sim.finding.Finding;
+import dev.ariadne.sim.finding.Findings;
 import dev.ariadne.sim.nemesis.Branch;
-import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.ProgressLine;
 import dev.ariadne.sim.run.RunResult;
-import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.run.SavedPlans;
 import dev.ariadne.sim.run.Search;
-import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.search.Sweep;
 import dev.ariadne.sim.search.SweepCoverage;
 import dev.ariadne.sim.search.SweepProgress;
-import dev.ariadne.sim.search.strategy.SweepingStrategy;
+import dev.ariadne.sim.search.source.SavedFindings;
+import dev.ariadne.sim.search.source.Scheduler;
+import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.text.Quantities;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Performs the runs of a batch once: its warm-up, its seeds and its sweep, and its search for data races. It also saves the progress for the next job. */
+/** Performs the runs of a batch once, passes every result to its {@link BatchResults}, and saves the progress for the next job. */
 final class BatchSearch {
-    /** A batch gets one further run that searches for data races for each this many seeds. A smaller batch gets none. */
-    private static final int SEEDS_PER_DATA_RACE_RUN = 10;
+    /** A batch with a deadline repeats its first run after this share of its time, because it may never reach its last seed. */
+    private static final int PERCENT_BEFORE_REPETITION = 50;
 
-    private static final int DATA_RACE_RUNS_MIN = 3;
+    /** A test has at most ten failures, so this limit applies only to its warnings. */
+    private static final int SAVED_FINDINGS_MAX = 20;
+
+    private static final String OUT_OF_TIME = ", because the time limit was reached";
 
     private final Runner runner;
     private final Options options;
     private final SeedSelection selection;
-    private final List<Long> seeds;
-    private final StrategyChoice choice;
     private final SearchTime time;
     private final BatchReports reports;
-    private final BiConsumer<RunResult, Group<RunResult>> onFailure;
-    private final boolean shrinks;
+    private final BiConsumer<RunResult, Finding> onFailure;
     private final BatchResults results;
+    private final StopRule stop;
+    private final ProgressLine progress;
     private final @Nullable ProgressFile progressFile;
     private final SweepProgress resumed;
+    private final Sources sources;
+    private final Search search;
 
-    /** The seeds that have failed in an earlier job, and that this job has not yet run. */
-    private final Set<Long> unrepeatedSeeds;
+    /** Null unless the batch has a sweep and saves its progress. */
+    private final @Nullable ProgramVersion version;
 
-    /** Both are null if the batch has no sweep. The version is also null if the batch saves no progress. */
-    private @Nullable SweepingStrategy sweeping;
+    private volatile boolean hasResult;
+    private volatile boolean isStopped;
 
-    private @Nullable ProgramVersion version;
-
-    BatchSearch(
-            Runner runner,
-            Options options,
-            SeedSelection selection,
-            StrategyChoice choice,
-            SearchTime time,
-            BatchReports reports,
-            BiConsumer<RunResult, Group<RunResult>> onFailure) {
-        this.runner = runner;
-        this.options = options;
-        this.selection = selection;
-        this.choice = choice;
-        this.time = time;
-        this.reports = reports;
+    BatchSearch(SeedBatch batch, BiConsumer<RunResult, Finding> onFailure) {
+        runner = batch.runner;
+        options = batch.options;
+        selection = batch.selection;
+        time = batch.time;
+        reports = batch.reports;
         this.onFailure = onFailure;
-        seeds = selection.seeds();
-        shrinks = options.shrinkBudget(true) > 0;
-        results = new BatchResults(
-                runner, seeds.isEmpty() ? selection.from() : seeds.get(0), selection.required(), options);
-        progressFile = ProgressFile.of(options, runner.folder.test());
-        resumed = ProgressFile.readOrNone(progressFile);
-        unrepeatedSeeds = new LinkedHashSet<>(resumed.failedSeeds());
+        Findings findings = new Findings(batch.acceptance, runner.isStrict());
+        results = new BatchResults(runner, selection, findings);
+        stop = new StopRule(options);
+        progress = runner.progress(selection.seeds().size());
+        progress.endsAfter(time::left);
+        progressFile = batch.progressFile;
+        resumed = new SweepProgress(batch.savedProgress);
+        sources = new Sources(batch, resumed, findings);
+        version = progressFile != null && sources.sweepObstacle == null
+                ? new ProgramVersion(resumed, runner, options)
+                : null;
+        search = new Search(runner, sources.scheduler, runner.hang, this::ended)
+                .revising(batch.acceptance::revise)
+                .followingUp(reports::followUpOf);
     }
 
     BatchResults run() {
-        boolean hasSweep = choice.sweepObstacle(selection).isEmpty();
-        RunResult first = seeds.isEmpty()
-                ? null
-                : time.measureWarmUp(() -> hasSweep && choice.isOrdinary()
-                        ? runner.warmUpForSweep(seeds.get(0), options.threads())
-                        : runner.warmUp(seeds.get(0), null));
-        results.hasShortWarmUp = first != null && first.hasStoppedAfterBoot();
-        RunResult warmUp = isCostly() ? null : first;
-        results.warmUp = warmUp;
-
-        // If the warm-up run passed, its seed runs last in the batch. Comparing those two runs then checks determinism
-        // without a third run. A batch with a time limit may never reach its last seed.
-        boolean isDeferred = choice.isOrdinary() && !time.isLimited && warmUp != null && warmUp.failure() == null;
-        List<Long> order = isDeferred ? new ArrayList<>(seeds) : seeds;
-        if (isDeferred) {
-            Collections.rotate(order, -1);
+        if (!selection.seeds().isEmpty() && !options.time().isZero()) {
+            Deadline pause = time.deadline.share(PERCENT_BEFORE_REPETITION);
+            warmUp(search.peek().orElseThrow());
+            search.startingWhile(() -> !hasResult || !(time.isUp() || pause.hasPassed()))
+                    .run(options.threads(), sources::newTrace);
+            repeatFirstRun();
+            search.startingWhile(() -> !time.isUp() && !isStopped).run(options.threads(), sources::newTrace);
         }
-        Strategy strategy = choice.strategy(order, selection.required().size());
-        search(hasSweep ? addSweep(strategy) : strategy);
-        if (isDeferred && warmUp != null) {
-            results.addWarmUp(warmUp);
-        } else if (!choice.isOrdinary() && !runner.needsIsolation()) {
-            results.strategy = strategy.finish();
-        }
-
-        if (needsDataRaceRuns() && !time.isUp() && (!isCostly() || time.allowsReloadingClasses(false))) {
-            searchDataRaces();
-        } else if (needsDataRaceRuns()) {
-            results.omissions.add("the search for data races, because the time limit was reached");
-        }
-        if (results.statistics().failures() == 0) {
+        progress.clear();
+        results.seconds = progress.seconds();
+        if (!runner.needsIsolation()) {
+            results.strategy = sources.finish();
             recordOmissions();
+            recordCoverage();
         }
-        recordCoverage();
         return results;
     }
 
-    private boolean isCostly() {
-        return results.hasShortWarmUp;
-    }
-
-    private Strategy addSweep(Strategy strategy) {
-        version = progressFile == null ? null : new ProgramVersion(resumed, runner, options);
-        Shard shard = options.shard();
-        Sweep sweep = new Sweep(selection.from(), shard.index() - 1, shard.count(), resumed);
-        sweeping = new SweepingStrategy(strategy, sweep, selection.required().size(), seeds.size());
-        if (isCostly()) {
-            sweeping.adaptToCostlyRuns();
-        } else if (time.isLimited && resumed.isResumed()) {
-            sweeping.beginEarly();
-        }
-        return sweeping;
-    }
-
-    private void search(Strategy strategy) {
-        ProgressLine progress = runner.progress(seeds.size());
-        progress.endsAfter(time.left());
-        time.suspendLimit(true); // the first run always takes place
-        BiPredicate<Branch, RunResult> listener = (branch, run) -> ended(branch, run, progress);
-        boolean isDense = runner.plans().support(SimOption.DENSE) && options.isOn(SimOption.DENSE, true);
-        Strategy chosen = sweeping != null && isDense
-                ? new DenseRuns(sweeping, runner, options, seeds, listener, this::configure, this::hasTimeForDataRaces)
-                : strategy;
-        if (!options.time().isZero()) {
-            configure(new Search(runner, chosen, runner.hang, listener))
-                    .run(options.threads(), chosen::newTrace, progress::expectAtLeast);
-        }
-        progress.clear();
-        runner.completeWarmUp();
-        results.seconds = progress.seconds();
+    /** The warm-up is the first run of the search. If it hangs, the search repeats it, because loading the classes may have taken the time. */
+    private void warmUp(Branch first) {
+        runner.warmUp(
+                first,
+                sources.newTrace(),
+                options.threads(),
+                () -> sources.sweepObstacle == null && !isStopped && !time.isUp(),
+                run -> {
+                    boolean needsRevision =
+                            results.findings.acceptance.revise(first, run).isPresent();
+                    if (run instanceof Hung) {
+                        results.warmUp = run;
+                    } else if (!needsRevision || (time.isUp() && !run.hasPassed())) {
+                        results.warmUp = run;
+                        Runnable followUp = reports.followUpOf(run);
+                        if (search.deliver(run) && followUp != null) {
+                            followUp.run();
+                        }
+                    }
+                });
     }
 
     /** Records a run, and returns whether the search continues. */
-    private boolean ended(Branch branch, RunResult run, ProgressLine progress) {
-        if (branch instanceof Branch.Fresh && !branch.isDense()) {
-            unrepeatedSeeds.remove(run.seed());
+    private boolean ended(Branch branch, RunResult run) {
+        Scheduler.Source source = sources.scheduler.sourceOfOldestRun();
+        if (source instanceof SavedFindings && !SavedPlans.stillSuitsTest(branch.given(), run)) {
+            results.remarks.add("The failing plan of seed " + run.seed()
+                    + " from an earlier job was dropped, because the test has changed its faults");
+        } else {
+            add(branch, run, source.isAdditional());
         }
-        Group<RunResult> group = branch.isDense() ? results.addDenseRun(branch, run) : results.add(branch, run);
+        return !isStopped && !runner.needsIsolation();
+    }
+
+    private void add(Branch branch, RunResult run, boolean isAdditional) {
+        Finding failure = results.add(branch, run, isAdditional).orElse(null);
         if (version != null) {
             version.add(branch, run);
         }
-        results.isExploring = sweeping != null && sweeping.isExploring();
-        if (group != null) {
-            progress.clear();
-            report(run, group);
+        if (failure != null || !isAdditional) {
+            hasResult = true;
+            stop.add(run, failure);
         }
-        if (!results.endsWithFailure()) {
-            if (!branch.isDense()) {
-                progress.done(results.statistics().failures());
-            }
-        } else if (shrinks && group != null && !run.isCostly()) {
+        if (failure != null && !runner.needsIsolation()) {
+            progress.clear();
+            onFailure.accept(run, failure);
+            reports.add(run, failure, results.findings.otherThan(failure), run.isCostly());
+        }
+        if (!stop.endsWithFailure() && !isAdditional) {
+            progress.expectAtLeast(sources.plannedCrashes());
+            progress.done(results.statistics().failures());
+        } else if (stop.endsWithFailure() && options.shrinkBudget(true) > 0 && !run.isCostly()) {
             time.reserveForReports();
         }
-        time.reserve(reservedSeconds(progress.seconds()));
-        // A costly test has no other run with faults, and a resumed job must advance.
-        time.suspendLimit((isCostly() || resumed.isResumed()) && sweeping != null && sweeping.awaitsFirstFaults());
-        // A costly run that is already in progress is worth its result.
-        return !results.isComplete() && (isCostly() || time.allowsRun()) && !runner.needsIsolation();
+        isStopped = stop.isMet(sources.sweep.isExploring());
+    }
+
+    /** Repeats the first run of a passing test, which {@link SeedBatch} then compares with that run. */
+    private void repeatFirstRun() {
+        RunResult first = results.first;
+        if (first == null
+                || options.isCommandLine()
+                || results.statistics().failures() > 0
+                || runner.needsIsolation()) {
+            return;
+        } else if (time.isUp()) {
+            results.omissions.add("the check of determinism" + OUT_OF_TIME);
+            return;
+        }
+        RunResult again = runner.withPurpose("check of determinism", () -> runner.run(first.seed(), first.given()));
+        results.repetition = again;
+        if (first.equals(results.warmUp) && first.failure() == null && again.failure() != null) {
+            add(Branch.ofSeed(again.seed()), again, /* isAdditional= */ true);
+        }
     }
 
     private void recordOmissions() {
-        if (time.isLimited && !choice.crashes && results.seedsRun() < seeds.size()) {
-            results.omissions.add(
-                    0,
-                    Quantities.count(seeds.size() - results.seedsRun(), "seed")
-                            + ", because the time limit was reached");
+        if (results.statistics().failures() > 0) {
+            return;
         }
-        unrepeatedSeeds.forEach(seed -> results.omissions.add("seed " + seed + ", which failed in an earlier job"));
-        if (sweeping != null && sweeping.earlierFailures() > 0) {
-            results.omissions.add(Quantities.count(sweeping.earlierFailures(), "fault")
-                    + " of the runs that failed in an earlier job");
+        long left = selection.seeds().size() - results.seedsRun;
+        if (search.peek().isPresent()) {
+            String runs = left > 0 ? Quantities.count(left, "seed") : "the last runs";
+            results.omissions.add(0, runs + OUT_OF_TIME);
+        }
+        if (sources.threads.lacksDataRaceRuns()) {
+            results.omissions.add("the search for data races" + OUT_OF_TIME);
+        }
+        for (Plan plan : sources.saved.unrepeated()) {
+            results.omissions.add("seed " + plan.seed() + ", which failed in an earlier job");
         }
     }
 
     /** Adds the coverage and its gaps to the results, and saves the progress for the next job. */
     private void recordCoverage() {
+        Optional<Sweep> sweep = sources.sweep.sweep();
         SweepCoverage.Report report =
-                sweeping == null ? null : sweeping.report().orElse(null);
+                sweep.map(begun -> begun.report(results.seedsRun)).orElse(null);
+        results.isExploring = sources.sweep.isExploring();
         if (results.suitsSweep && (report == null || !report.hasBegun())) {
-            results.sweepObstacle = choice.sweepObstacle(selection).orElseGet(() -> sweepObstacle(report));
+            results.sweepObstacle = Objects.requireNonNullElseGet(sources.sweepObstacle, () -> sweepObstacle(report));
         }
-        if (sweeping != null && report != null) {
+        if (report != null) {
             results.cover(report, options.shard());
         }
-        if (progressFile != null && !runner.needsIsolation()) {
-            if (sweeping != null && report != null) {
-                sweeping.save();
-            } else {
-                resumed.keepCoverage();
-            }
+        if (progressFile != null) {
+            sweep.ifPresentOrElse(begun -> begun.save(results.seedsRun), resumed::keepCoverage);
+            Stream<Plan> found = results.findings.all().stream()
+                    .filter(finding -> finding.severity != Severity.ACCEPTED)
+                    .limit(SAVED_FINDINGS_MAX).map(finding -> finding.planForNextJob);
             resumed.jobEnded(
                     selection.count(),
-                    Stream.concat(results.firstFailedSeeds.stream(), unrepeatedSeeds.stream())
-                            .toList());
+                    Stream.concat(found, sources.saved.unrepeated().stream()).toList());
             progressFile.write(resumed);
         }
-    }
-
-    private Search configure(Search search) {
-        return search.startingWhile(time::allowsRun).followingUp(reports::followUpOf);
-    }
-
-    private void report(RunResult failed, Group<RunResult> group) {
-        onFailure.accept(failed, group);
-        reports.add(failed, failed.isCostly(), time.deadline);
-    }
-
-    /** Returns the time that must be left when a further run starts. */
-    private double reservedSeconds(double elapsed) {
-        long runs = Math.max(1, results.statistics().runs());
-        if (isCostly()) {
-            // The run must end in time, and a passing test then repeats its shortest run.
-            double ofRun = elapsed * Math.min(options.threads(), runs) / runs;
-            return results.statistics().failures() == 0 ? 1.5 * ofRun : ofRun;
-        }
-        // Without a warm-up run, the check of determinism needs the time for one more run.
-        double ofRepetition = results.warmUp == null && !options.isCommandLine() ? elapsed / runs : 0;
-        return ofRepetition + (needsDataRaceRuns() ? elapsed / SEEDS_PER_DATA_RACE_RUN : 0);
     }
 
     /** Returns why a requested sweep has not begun, although the test has machines and faults. */
     private String sweepObstacle(SweepCoverage.@Nullable Report report) {
         if (report != null && report.runs() > 0) {
             return "no run without faults passed";
-        } else if (results.seedsRun() >= seeds.size()) {
+        } else if (results.seedsRun >= selection.seeds().size()) {
             return "no seed was left for it";
         }
-        return results.statistics().failures() > 0 ? "a failure ended the search" : "the time limit was reached";
-    }
-
-    private boolean hasTimeForDataRaces() {
-        return results.statistics().failures() == 0 || time.allowsReloadingClasses(shrinks);
-    }
-
-    /** After a failure, only a batch with a time limit searches for data races, because its user has chosen how long to wait. */
-    private boolean needsDataRaceRuns() {
-        return results.hasConcurrentOwnCode()
-                && (results.statistics().failures() == 0 || (time.isLimited && results.acceptsFailures()))
-                && hasTimeForDataRaces()
-                && selection.count() >= SEEDS_PER_DATA_RACE_RUN
-                && !choice.crashes
-                && runner.plans().support(SimOption.DATA_RACES)
-                && options.get(SimOption.DATA_RACES).isEmpty();
-    }
-
-    /** Repeats the first seeds with switch points at plain fields. The ordinary runs stay as they are, so a seed always means the same run. */
-    private void searchDataRaces() {
-        List<Branch> runs = seeds.stream()
-                .limit(Math.max(DATA_RACE_RUNS_MIN, results.statistics().runs() / SEEDS_PER_DATA_RACE_RUN))
-                .map(Branch::ofDataRaces)
-                .toList();
-        Search.of(runner, Strategy.of(runs), options.threads(), run -> {
-            if (sweeping != null && run instanceof Ended ended) {
-                sweeping.observe(ended);
-            }
-            Group<RunResult> group = results.addDataRaceRun(run);
-            if (group != null) {
-                report(run, group);
-            }
-            return group == null && !time.isUp();
-        });
+        return isStopped ? "a failure ended the search" : "the time limit was reached";
     }
 }

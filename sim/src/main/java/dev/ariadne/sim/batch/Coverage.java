@@ -4,6 +4,10 @@ import dev.ariadne.sim.harness.OperationCounts;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.RecordedCounts;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +29,35 @@ final class Coverage {
     private OperationCounts operations = OperationCounts.NONE;
     private boolean requiresFaults;
     private boolean hasRequestedKinds;
+
+    private int denseRuns;
+    private int failedDenseRuns;
+    private long stalls;
+    private int passedDataRaceRuns;
+
+    /** Counts a run that has searched the thread schedules, and ignores any other run. */
+    void addSchedule(Branch branch, RunResult run) {
+        if (branch.isDense()) {
+            denseRuns++;
+            failedDenseRuns += run.failure() == null ? 0 : 1;
+            stalls += run instanceof Ended ended ? ended.stalls() : 0;
+        } else if (branch.searchesDataRaces() && run.hasPassed()) {
+            passedDataRaceRuns++;
+        }
+    }
+
+    List<String> scheduleLines() {
+        List<String> lines = new ArrayList<>();
+        if (denseRuns > 0) {
+            lines.add(
+                    "Dense runs: " + (denseRuns - failedDenseRuns) + " of " + Quantities.count(denseRuns, "further run")
+                            + " passed, with " + Quantities.count(stalls, "stall"));
+        }
+        if (passedDataRaceRuns > 0) {
+            lines.add("Data races: " + Quantities.count(passedDataRaceRuns, "further run") + " passed");
+        }
+        return lines;
+    }
 
     void add(Sim sim, boolean generatesFaults) {
         Map<String, Long> generated = generatesFaults ? sim.faultCounts() : Map.of();

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.batch;
 
+import com.google.common.collect.ImmutableSet;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.Conclusion;
@@ -12,14 +13,15 @@ import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.Diagnosis;
+import dev.ariadne.sim.report.FirstRun;
 import dev.ariadne.sim.report.Nondeterminism;
 import dev.ariadne.sim.report.TracedRun;
+import dev.ariadne.sim.run.FindingId;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.RunResult.Hung;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Search;
-import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.search.Inevitability;
 import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.FaultSelection;
@@ -34,6 +36,7 @@ import dev.ariadne.sim.shrink.Variants;
 import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -41,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a failing run into a {@link Diagnosis}: it shrinks the run, repeats it with a trace, and examines it. The package's documentation has the order of the stages. */
@@ -64,6 +68,10 @@ public final class Diagnoser {
     private boolean isFirstReport;
     private boolean mayLoadClasses = true;
     private Deadline deadline;
+    private Set<FindingId> otherFindings = ImmutableSet.of();
+
+    /** After this time, a failure is not even repeated for its trace. */
+    private Deadline lastRun = Deadline.none();
 
     /** @param shrinkBudget the value of {@code -Dsim.shrink}, which is zero if failures are not shrunk */
     public Diagnoser(Runner runner, long shrinkBudget, Options options) {
@@ -73,10 +81,7 @@ public final class Diagnoser {
         inevitabilityRuns = options.inevitabilityRuns();
         threads = options.threads();
         // The flags of the command line limit only the search.
-        deadline = options.isCommandLine()
-                ? Deadline.none()
-                : Deadline.after(options.time())
-                        .or(Deadline.afterCpuTime(options.duration(SimOption.CPU, Options.UNLIMITED)));
+        deadline = options.isCommandLine() ? Deadline.none() : SearchTime.deadlineOf(options);
     }
 
     /** Declares that the test has threads and no faults, and passes on other seeds. A failure without thread switches can then be a race too. */
@@ -91,6 +96,13 @@ public final class Diagnoser {
      */
     public Diagnoser until(Deadline end) {
         deadline = end;
+        return this;
+    }
+
+    /** Declares the other findings of the failure's batch, and the deadline after which that batch starts no run at all. */
+    Diagnoser inBatch(Set<FindingId> others, Deadline ofBatch) {
+        otherFindings = others;
+        lastRun = ofBatch;
         return this;
     }
 
@@ -122,6 +134,7 @@ public final class Diagnoser {
                 inBatch instanceof Hung || deadline.hasPassed() ? inBatch : runner.run(inBatch.seed(), inBatch.given());
         if (alone.isSameRun(inBatch)
                 || alone instanceof Hung
+                || lastRun.hasPassed()
                 || !alone.isSameRun(runner.run(inBatch.seed(), inBatch.given()))) {
             return ofRun(inBatch, similar); // also explains a run that differs every time
         }
@@ -129,6 +142,9 @@ public final class Diagnoser {
                 inBatch.trace().hashText() + " in the batch, " + alone.trace().hashText() + " alone";
         if (alone.failure() != null) {
             return ofRun(alone, similar).withField("Hashes", hashes + "; this report shows the run alone");
+        }
+        if (inBatch.trace().recordHashes().length > 0) { // only the trace of a warm-up keeps them
+            var unused = FirstRun.check(runner, inBatch, alone);
         }
         return Diagnosis.of(inBatch, Long.toString(inBatch.seed()), null)
                 .withRemark(Section.remark(List.of(
@@ -174,7 +190,9 @@ public final class Diagnoser {
             String stem = stemOf(whole);
             Variants variants = mayLoadClasses ? newVariants() : newVariants().withoutProbes();
             Shrunk shrunk = FaultShrinking.resume(forShrinking(variants, FAULTS_PERCENT), whole, first);
-            boolean isShown = shrunk.run().isSameRun(traced.result()) && !SecondRun.isRequested(options);
+            boolean isLate = lastRun.hasPassed();
+            shrunk = isLate ? first : shrunk;
+            boolean isShown = isLate || (shrunk.run().isSameRun(traced.result()) && !SecondRun.isRequested(options));
             TracedRun shown = isShown ? traced : trace(FaultShrinking.resolveSteps(runner, shrunk), stem);
             Examined examined = Examined.of(
                     shrunk, commandOf(shrunk, whole, stem, replayOf(whole)), shown, Optional.empty(), variants);
@@ -233,8 +251,10 @@ public final class Diagnoser {
         // In a debugger, each further run would stop at the user's breakpoints again.
         boolean isOptional = Jdwp.isLoaded() || !runner.plans().allowExperiments();
         return new Variants(
-                runner,
-                RunBudget.of(isOptional || shrinkBudget > 0 ? shrinkBudget : options.shrinkBudget(true), deadline));
+                        runner,
+                        RunBudget.of(
+                                isOptional || shrinkBudget > 0 ? shrinkBudget : options.shrinkBudget(true), deadline))
+                .avoiding(otherFindings);
     }
 
     private Variants forShrinking(Variants variants, int percent) {
@@ -253,22 +273,32 @@ public final class Diagnoser {
         int percent = whole.sim().hasMachines() ? FAULTS_PERCENT : WITHOUT_MACHINES_PERCENT;
         Shrunk shrunk = FaultShrinking.shrink(forShrinking(variants, percent), whole, threads);
         shrunk = deadline.hasPassed() ? shrunk : FaultShrinking.resolveSteps(runner, shrunk);
+        if (replayed == null && lastRun.hasPassed()) {
+            Diagnosis untraced = Diagnosis.of(whole, stem, command)
+                    .withRemark(
+                            Section.remark(lateness("trace this run. The replay command writes the whole report.")));
+            return TracedRun.saveLogs(whole, runner.folder, stem)
+                    .map(logs -> untraced.withField("Logs", logs))
+                    .orElse(untraced);
+        }
         ReplayLine replay = commandOf(shrunk, whole, stem, command);
-        // This run ignores the deadline, because its files are often all that remains of a CI job.
         TracedRun traced = replayed == null || !shrunk.run().equals(whole) ? trace(shrunk, stem) : replayed;
         return finish(whole, Examined.of(shrunk, replay, traced, Optional.empty(), variants), stem, variants);
     }
 
     private Diagnosis finish(RunResult whole, Examined ofFaults, String stem, Variants variants) {
         Diagnosis diagnosis = describe(whole, withFewerSwitches(ofFaults, stem, variants), stem);
-        return deadline.hasPassed() ? diagnosis.withRemark(lateness()) : diagnosis;
+        String advice = "complete this report. Add " + options.name(SimOption.SHRINK)
+                + "=true to the replay command for the rest.";
+        return deadline.hasPassed() && options.shrinkBudget(true) > 0
+                ? diagnosis.withRemark(Section.remark(lateness(advice)))
+                : diagnosis;
     }
 
-    private Section lateness() {
+    private String lateness(String work) {
         boolean limitsCpu = options.get(SimOption.CPU).isPresent();
         String limits = options.name(SimOption.TIME) + (limitsCpu ? " or " + options.name(SimOption.CPU) : "");
-        return Section.remark("The deadline of " + limits + " left no time to complete this report. Add "
-                + options.name(SimOption.SHRINK) + "=true to the replay command for the rest.");
+        return "The deadline of " + limits + " left no time to " + work;
     }
 
     private ReplayLine commandOf(Shrunk shrunk, RunResult whole, String stem, ReplayLine ofWhole) {
@@ -353,7 +383,7 @@ public final class Diagnoser {
         if (failsAgain) {
             examined.lastEvents().ifPresent(evidence::add);
             adviceOnOutages(shown.asEnded().sim()).ifPresent(remarks::add);
-            DenseRuns.describe(shown.asEnded()).ifPresent(remarks::add);
+            PlanSections.ofDenseRun(shown.asEnded()).ifPresent(remarks::add);
             if (inevitabilityRuns > 0 && !isFirstReport && !deadline.hasPassed()) {
                 remarks.add(Section.remark(plotInevitability(traced).lines()));
             }
@@ -400,7 +430,8 @@ public final class Diagnoser {
         Inevitability inevitability =
                 Inevitability.of(failed.plan(), failed.violation().at(), inevitabilityRuns, branches -> {
                     List<Boolean> alike = new ArrayList<>();
-                    Search.of(runner, Strategy.of(branches), threads, run -> alike.add(run.failsLike(failed)));
+                    Search.of(runner, branches, run -> alike.add(run.failsLike(failed)))
+                            .run(threads, Trace::new);
                     return Collections.frequency(alike, true);
                 });
         InevitabilityPlot plot = new InevitabilityPlot(

@@ -1,10 +1,10 @@
 package dev.ariadne.sim.batch;
 
 import com.google.common.collect.ImmutableMap;
-import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.cause.Cause;
 import dev.ariadne.sim.cause.ListedFault;
 import dev.ariadne.sim.cause.Section;
+import dev.ariadne.sim.finding.Finding;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.PageFiles;
@@ -22,22 +22,23 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Describes one kind of failure for a {@link ResultsFile}. It keeps only texts and numbers, so the traced run can be garbage-collected. */
+/** Describes a finding that fails its test, for a {@link ResultsFile}. It keeps only texts and numbers, so the traced run can be garbage-collected. */
 final class FailureJson {
     private static final int SEEDS_MAX = 1_000;
 
     private final Map<String, @Nullable Object> json = new LinkedHashMap<>();
 
-    /** @param replay the command that replays the group's first run */
-    FailureJson(Group<RunResult> group, String replay, List<String> origins) {
-        RunResult first = group.first();
+    /** @param replay the command that replays the finding's first run */
+    FailureJson(Finding finding, String replay) {
+        RunResult first = finding.failedRun();
+        json.put("id", finding.id.toString());
         json.put("title", first.headline());
         json.put("check", first.violation().check());
         json.put("message", String.join("\n", Abbreviation.of(first.violation().detail())));
         json.put("seed", first.seed());
-        json.put("foundBy", origins);
-        json.put("runs", group.size());
-        json.put("seeds", group.seeds().stream().limit(SEEDS_MAX).toList());
+        json.put("foundBy", finding.origins);
+        json.put("runs", finding.runs());
+        json.put("seeds", finding.seeds().stream().limit(SEEDS_MAX).toList());
         json.put("replay", replay);
         json.put("diagnosis", null);
     }

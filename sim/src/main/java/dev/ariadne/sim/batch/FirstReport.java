@@ -6,6 +6,7 @@ import dev.ariadne.sim.report.TracedRun;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.shrink.PlanShrinker;
 import dev.ariadne.sim.shrink.RunBudget;
 import dev.ariadne.sim.shrink.Shrunk;
@@ -25,6 +26,8 @@ final class FirstReport {
     private final Runner runner;
     private final Diagnoser diagnoser;
     private final Ended whole;
+    private final Variants variants;
+    private final Deadline deadline;
     private final Set<Plan> tried = new LinkedHashSet<>();
 
     /** The smallest failing run so far. */
@@ -33,10 +36,13 @@ final class FirstReport {
     /** The run that the files show, or null if no repetition has shown the failure. */
     private @Nullable TracedRun traced;
 
-    private String text = "";
+    private boolean hasBegun;
 
-    FirstReport(Runner runner, Diagnoser diagnoser, Ended whole) {
-        this.runner = runner;
+    /** @param variants has the budget for finding the minimal faults, which may be empty */
+    FirstReport(Variants variants, Diagnoser diagnoser, Ended whole, Deadline deadline) {
+        runner = variants.runner;
+        this.variants = variants;
+        this.deadline = deadline;
         this.diagnoser = diagnoser;
         this.whole = whole;
         shrunk = Shrunk.not(whole);
@@ -47,17 +53,28 @@ final class FirstReport {
     }
 
     /** Returns the traced repetition of the smallest run, or nothing if that run is not deterministic. */
-    Optional<TracedRun> traced() {
+    private Optional<TracedRun> traced() {
         return Optional.ofNullable(traced).filter(run -> run.result().isSameRun(shrunk.run()));
     }
 
-    /** Returns the latest version of the report, or an empty string if there is none. */
-    String text() {
-        return text;
+    /** Writes the report. Only the first call has an effect. */
+    synchronized void begin() {
+        if (!hasBegun) {
+            hasBegun = true;
+            runner.withPurpose(Diagnoser.PURPOSE, this::writeAndShrink)
+                    .ifPresent(any -> System.out.println(
+                            "  First report: " + runner.folder.pathOf(Diagnoser.stemOf(whole) + ".txt")));
+        }
     }
 
-    /** Writes the files of the smallest run, even after the deadline. */
-    void write() {
+    /** Returns the traced run from which the complete report can continue. */
+    synchronized Optional<TracedRun> finish() {
+        begin();
+        return traced();
+    }
+
+    /** Writes the files of the smallest run. If no time is left for that run, the report keeps the larger one. */
+    private void write() {
         Ended run = shrunk.run();
         Plan resolved = run.sim().nemesis().history().resolve(run.plan());
         if (traced().isEmpty() && !resolved.equals(run.plan())) {
@@ -66,35 +83,43 @@ final class FirstReport {
         if (traced().isEmpty()) {
             traceAgain(run.given());
         }
-        traced().ifPresent(shown ->
-                text = String.valueOf(FailureReport.publish(diagnoser.describe(whole, shrunk, shown), runner)
-                        .getMessage()));
+        if (traced != null && traced().isEmpty()) {
+            shrunk = Shrunk.not(traced.result().asEnded());
+        }
+        traced().ifPresent(shown -> {
+            var unused = FailureReport.publish(diagnoser.describe(whole, shrunk, shown), runner);
+        });
     }
 
     private void traceAgain(@Nullable Plan plan) {
+        if (deadline.hasPassed()) {
+            return;
+        }
         Ended run = shrunk.run();
         TracedRun again = TracedRun.savedIf(run::isSameRun, runner, run.seed(), plan, Diagnoser.stemOf(whole));
         traced = run.isSameRun(again.result()) ? again : traced;
     }
 
     /** Writes the files and finds the minimal faults. The likeliest faults precede the whole run, because their runs are much shorter. */
-    void writeAndShrink(RunBudget budget) {
+    private Optional<TracedRun> writeAndShrink() {
+        RunBudget budget = variants.budget;
         Suspects suspects = new Suspects(whole, plan -> !budget.isOver() && tried.add(plan) && fails(plan, budget));
         suspects.tryLikeliest();
         if (traced == null) {
             write();
         }
-        if (traced != null) {
+        if (traced != null && !budget.isOver()) {
             suspects.bisect();
-            shrunk = PlanShrinker.shrink(new Variants(runner, budget), shrunk.run(), 1);
+            shrunk = PlanShrinker.shrink(variants, shrunk.run(), 1);
             write();
         }
+        return traced();
     }
 
     /** A trace makes a run slower, so only the runs that can supply the first files have one. */
     private boolean fails(Plan plan, RunBudget budget) {
         Predicate<RunResult> showsFailure = run -> run instanceof Ended
-                && run.failsLike(whole)
+                && variants.failsLike(run, whole)
                 && plan.faults().containsAll(run.plan().faults());
         TracedRun shown = traced == null
                 ? TracedRun.savedIf(showsFailure, runner, plan.seed(), plan, Diagnoser.stemOf(whole))

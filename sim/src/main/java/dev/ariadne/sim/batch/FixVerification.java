@@ -2,6 +2,11 @@ package dev.ariadne.sim.batch;
 
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
+import dev.ariadne.sim.check.Severity;
+import dev.ariadne.sim.finding.Acceptance;
+import dev.ariadne.sim.finding.Finding;
+import dev.ariadne.sim.finding.Occurrence;
+import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.FaultHistory;
@@ -13,12 +18,12 @@ import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.SimFailure;
+import dev.ariadne.sim.run.FindingId;
 import dev.ariadne.sim.run.ProgressLine;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.SavedPlans;
 import dev.ariadne.sim.run.Search;
-import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.settings.Deadline;
 import dev.ariadne.sim.settings.Options;
@@ -28,8 +33,10 @@ import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -50,15 +57,19 @@ final class FixVerification {
 
     private static final long SEEDS_MAX = 100_000;
 
-    /** The failure may also be another bug, so the message does not claim that the fix is wrong. */
     private static final String NOT_VERIFIED = "The fix is not verified: ";
 
-    private static final String OUT_OF_TIME =
-            "the time ran out. Raise or remove " + SimOption.TIME + " and " + SimOption.CPU;
+    private static final String OUT_OF_TIME = "the time ran out before the bug could be ruled out. Raise or remove "
+            + SimOption.TIME + " and " + SimOption.CPU;
 
     private final Runner runner;
     private final Options options;
+    private final Plan named;
+
+    /** The smallest known plan for the finding of the plan that the user has named. */
     private final Plan given;
+
+    private final Acceptance acceptance;
     private final KeptPlans kept;
     private final Deadline deadline;
     private final SeedBatch batch;
@@ -67,14 +78,15 @@ final class FixVerification {
     /** The given plan, in which each missed line is replaced as soon as one of its neighbours has happened. */
     private Plan plan;
 
-    FixVerification(Runner runner, Options options, Plan given, SeedBatch.Settings declared) {
+    FixVerification(Runner runner, Options options, Plan named, SeedBatch.Settings declared) {
         this.runner = runner;
         this.options = options;
-        this.given = given;
-        plan = given;
+        this.named = named;
         kept = new KeptPlans(runner);
-        deadline = Deadline.after(options.time())
-                .or(Deadline.afterCpuTime(options.duration(SimOption.CPU, Options.UNLIMITED)));
+        given = kept.smallestLike(named, options);
+        plan = given;
+        acceptance = Acceptance.ofReplay(runner, options, given);
+        deadline = SearchTime.deadlineOf(options);
         batch = new SeedBatch(
                 runner,
                 options,
@@ -85,11 +97,13 @@ final class FixVerification {
                         declared.sweep(),
                         declared.guided(),
                         declared.crashAtEveryDiskCall(),
-                        declared.reachAll()));
+                        declared.reachAll()),
+                acceptance);
     }
 
     private long number(String knob) {
-        Long value = Longs.tryParse(given.knobs().getOrDefault(knob, ""));
+        Long value =
+                Longs.tryParse(named.knobs().getOrDefault(knob, given.knobs().getOrDefault(knob, "")));
         return value == null ? 0 : Longs.constrainToRange(value, 0, SEEDS_MAX);
     }
 
@@ -97,10 +111,15 @@ final class FixVerification {
     void check() {
         RunResult replay = runner.isolating(() -> {
             runner.warmUp(given.seed(), given);
-            return runner.run(given.seed(), given);
+            return run(given);
         });
         replay.abortIfSkipped();
         Sim sim = requirePass(replay, "the plan still fails");
+        if (replay.failure() != null) {
+            throw unverified("an accepted bug ends the plan's run, and may hide this one: " + replay.headline());
+        } else if (!named.equals(given)) {
+            requirePass(run(named), "the smallest plan passes, but the whole plan fails");
+        }
         List<TimedFault> missed = SavedPlans.missedLines(given, sim);
         plan = SavedPlans.withAbsoluteTimes(given, sim);
         passed.add(
@@ -108,7 +127,7 @@ final class FixVerification {
                         ? "the plan"
                         : "the plan, of which " + Quantities.count(missed.size(), "line") + " did not happen");
         tryNeighbours(sim, missed);
-        RunResult renewed = missed.isEmpty() ? replay : runner.run(plan.seed(), plan);
+        RunResult renewed = missed.isEmpty() ? replay : run(plan);
         Sim ofRenewed = requirePass(renewed, "the renewed plan fails");
         List<TimedFault> lost = SavedPlans.missedLines(plan, ofRenewed);
         List<TimedFault> faults = Switches.otherFaults(plan);
@@ -119,11 +138,7 @@ final class FixVerification {
         tryOtherChoices();
         tryRepetitions(ofRenewed);
         tryNewSeeds();
-        try {
-            batch.check();
-        } catch (SimFailure failure) {
-            throw failure.withLine(0, NOT_VERIFIED + "the plan passes, but the test's usual search fails.");
-        }
+        trySearch();
         if (!batch.outcome().omissions.isEmpty()) {
             throw unverified(OUT_OF_TIME);
         }
@@ -138,6 +153,67 @@ final class FixVerification {
                     "Replace your copy of the plan with this one, which uses the nearest steps of the changed code: "
                             + kept.write(plan.seed() + "-renewed", SavedPlans.of(renewed)));
         }
+    }
+
+    private RunResult run(Plan replayed) {
+        return acceptance.run(runner, Branch.replaying(replayed), () -> Trace.withCheckpoints(Fingerprint.EVERY));
+    }
+
+    private void trySearch() {
+        requireTime();
+        String ifFailed = "the plan passes, but the test's usual search fails";
+        List<Finding> all = batch.outcome().findings.all();
+        Finding found = Stream.concat(
+                        all.stream().filter(each -> each.severity != Severity.ACCEPTED && mayBeSameBug(each.first)),
+                        batch.failures().stream())
+                .findFirst()
+                .orElse(null);
+        if (found != null) {
+            SimFailure report = found.severity == Severity.FAILURE
+                    ? batch.diagnose(found)
+                    : new SimFailure(
+                            List.of(
+                                    found.first.summary(),
+                                    "Replay: " + found.run.command(runner).text()),
+                            null);
+            if (batch.failures().isEmpty()) {
+                batch.reject(verdict(ifFailed, found.first));
+            }
+            throw report.withLine(0, verdict(ifFailed, found.first))
+                    .followedBy(batch.summary().ending());
+        }
+        try {
+            batch.check();
+        } catch (SimFailure failure) {
+            throw failure.withLine(0, NOT_VERIFIED + ifFailed + ".");
+        }
+    }
+
+    /** A partial fix can change the evidence. If the plan names no finding, any failed run may show its bug. */
+    private boolean mayBeSameBug(Occurrence occurrence) {
+        return FindingId.of(given)
+                .map(id -> id.place().equals(occurrence.id().place()))
+                .orElse(occurrence.warning().isEmpty());
+    }
+
+    private String verdict(String ifFailed, Occurrence occurrence) {
+        FindingId id = FindingId.of(given).orElse(null);
+        String start = NOT_VERIFIED + ifFailed + ".";
+        if (id == null) {
+            return start;
+        } else if (id.equals(occurrence.id()) || id.equals(occurrence.id().withAnyEvidence())) {
+            return start + "\nThis is the same finding, " + id + ".";
+        }
+        return start + "\nThis is another finding, " + occurrence.id() + " instead of " + id
+                + (mayBeSameBug(occurrence) ? ", which fails the same check with other evidence" : "")
+                + ". Fix or accept it, and then verify again.";
+    }
+
+    /** Returns the occurrence in a run that prevents the verification. */
+    private Optional<Occurrence> obstacleIn(RunResult run) {
+        return Occurrence.allOf(run).stream()
+                .filter(each -> !acceptance.accepts(each) && (each.warning().isEmpty() || mayBeSameBug(each)))
+                .min(Comparator.comparing(each -> !mayBeSameBug(each)));
     }
 
     private void printSuccess() {
@@ -180,7 +256,7 @@ final class FixVerification {
         // A switch stays in the plan, because some sites exist only in a run whose plan names such a site.
         Plan others = Switches.isSwitch(line) ? plan : replacing(line, List.of());
         Sim survey = requirePass(
-                runner.run(plan.seed(), others, new Trace().withSteps(), runner.hang),
+                acceptance.run(runner, Branch.replaying(others), () -> new Trace().withSteps()),
                 "the test fails with fewer faults than the plan has");
         List<TimedFault> neighbours =
                 Neighbours.of(line, time, survey).stream().limit(NEIGHBOURS_MAX).toList();
@@ -269,31 +345,40 @@ final class FixVerification {
         List<RunResult> failed = new ArrayList<>();
         ProgressLine progress = runner.progress(runs.size());
         progress.namePart("verification, part " + part);
-        Search.of(runner, Strategy.of(runs), options.threads(), run -> {
-            if (run.failure() == null) {
-                onPass.accept(run.asEnded().sim());
-                progress.done(0);
-            } else {
-                failed.add(run);
-            }
-            return failed.isEmpty() && !deadline.hasPassed();
-        });
+        Search.of(runner, runs, run -> {
+                    if (obstacleIn(run).isEmpty()) {
+                        onPass.accept(run.asEnded().sim());
+                        progress.done(0);
+                    } else {
+                        failed.add(run);
+                    }
+                    return failed.isEmpty();
+                })
+                .revising(acceptance::revise)
+                .startingWhile(() -> !deadline.hasPassed())
+                .run(options.threads(), Trace::new);
         progress.clear();
         failed.forEach(run -> requirePass(run, ifFailed));
         requireTime();
     }
 
     private Sim requirePass(RunResult run, String ifFailed) {
-        if (run.failure() == null) {
+        Occurrence obstacle = obstacleIn(run).orElse(null);
+        if (obstacle == null) {
             return run.asEnded().sim();
+        } else if (obstacle.passed() != null) {
+            throw new SimFailure(
+                    List.of(verdict(ifFailed, obstacle), obstacle.summary(), "Replay: " + runner.command(run, null)),
+                    null);
         }
         System.out.println(FailureReport.notice(run, runner.folder.test()));
         Diagnosis diagnosis = new Diagnoser(runner, options.shrinkBudget(true), options)
+                .inBatch(acceptance.entries(), deadline)
                 .until(deadline)
                 .ofBatch(run);
         throw FailureReport.publish(
                         kept.addTo(diagnosis, number(KeptPlans.SEEDS_KNOB), number(KeptPlans.RUNS_KNOB)), runner)
-                .withLine(0, NOT_VERIFIED + ifFailed + ".");
+                .withLine(0, verdict(ifFailed, obstacle));
     }
 
     private void requireTime() {

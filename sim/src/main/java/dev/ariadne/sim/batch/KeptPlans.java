@@ -2,13 +2,19 @@ package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.report.Diagnosis;
+import dev.ariadne.sim.run.FindingId;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.SavedPlans;
+import dev.ariadne.sim.settings.Options;
 import java.nio.file.Files;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /** Keeps the plans for {@link FixVerification} beside the folders of the tests, because each batch empties its own folder. */
 public final class KeptPlans {
@@ -51,6 +57,22 @@ public final class KeptPlans {
         return Optional.of(nameOf(stem))
                 .filter(name -> Files.exists(folder.folder().resolve(name)))
                 .map(folder::pathOf);
+    }
+
+    /** Returns the plan with the fewest faults among the given one, and the kept ones for the same finding and seed. */
+    Plan smallestLike(Plan given, Options options) {
+        List<String> paths = Files.isDirectory(folder.folder())
+                ? folder.pathsOf(folder.test() + "." + given.seed(), ".plan")
+                : List.of();
+        return paths.stream()
+                .map(path -> options.plan(SimOption.VERIFY, path))
+                .filter(kept -> kept.seed() == given.seed()
+                        && FindingId.of(kept).isPresent()
+                        && FindingId.of(kept).equals(FindingId.of(given)))
+                .reduce(
+                        given,
+                        BinaryOperator.minBy(Comparator.comparingInt(
+                                plan -> Switches.otherFaults(plan).size())));
     }
 
     String command(String path) {

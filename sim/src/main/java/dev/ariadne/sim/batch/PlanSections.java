@@ -3,12 +3,16 @@ package dev.ariadne.sim.batch;
 import dev.ariadne.sim.cause.ListedFault;
 import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.SeedFailure;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
+import dev.ariadne.sim.schedule.DenseSchedule;
 import dev.ariadne.sim.shrink.Shrunk;
 import dev.ariadne.sim.shrink.Variants;
 import dev.ariadne.sim.story.Explanation;
@@ -17,6 +21,7 @@ import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,5 +85,25 @@ record PlanSections(
         return shrunk.isMinimal()
                 ? "Minimal " + noun + "s (" + left + " of " + all + "):"
                 : title + " (" + left + " of " + all + "; " + limit + "):";
+    }
+
+    /** Returns the remark for the report of a dense run. */
+    static Optional<Section> ofDenseRun(Ended failed) {
+        Sim sim = failed.sim();
+        return Simulator.of(sim).schedule().dense().map(dense -> {
+            List<String> lines = new ArrayList<>(
+                    List.of(
+                            "This is a dense run: its operations run in rounds without pauses, and a round ends only when all of them have."));
+            if (failed.stalls() > 0) {
+                lines.add("It has " + Quantities.count(failed.stalls(), "stall")
+                        + ". A stall is a fault that holds one thread until a timer has fired.");
+            }
+            int earlier = Integer.parseInt(sim.plan().knobs().getOrDefault(DenseSchedule.RANDOM_ROUNDS_KNOB, "0"));
+            if (earlier > 0) {
+                lines.add("The report shows the thread switches of round " + (earlier + 1)
+                        + ". The seed generates those of the earlier rounds.");
+            }
+            return Section.remark(lines);
+        });
     }
 }

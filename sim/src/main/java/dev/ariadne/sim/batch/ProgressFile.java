@@ -31,17 +31,21 @@ record ProgressFile(Path path) {
                 test + (shard.equals(Shard.ALL) ? "" : "-" + shard.index() + "-of-" + shard.count()) + SUFFIX));
     }
 
-    static SweepProgress readOrNone(@Nullable ProgressFile file) {
-        return file == null ? SweepProgress.none() : file.read();
-    }
-
-    SweepProgress read() {
+    List<String> read() {
+        if (!Files.exists(path)) {
+            return List.of();
+        }
         try {
-            return new SweepProgress(
-                    Files.exists(path) ? Files.readAllLines(path, StandardCharsets.ISO_8859_1) : List.of());
+            List<String> lines = Files.readAllLines(path, StandardCharsets.ISO_8859_1);
+            if (!SweepProgress.isIntact(lines)) {
+                System.err.println(
+                        "warning: the progress file " + path
+                                + " is incomplete or corrupted, so this job does not repeat the failures of earlier jobs. Check their results.");
+            }
+            return lines;
         } catch (IOException e) {
             System.err.println("warning: cannot read " + path + ", so the sweep starts from its beginning: " + e);
-            return SweepProgress.none();
+            return List.of();
         }
     }
 

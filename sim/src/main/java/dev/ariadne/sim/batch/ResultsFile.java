@@ -1,12 +1,12 @@
 package dev.ariadne.sim.batch;
 
-import dev.ariadne.sim.batch.FailureGroups.Group;
+import dev.ariadne.sim.check.Severity;
+import dev.ariadne.sim.finding.Finding;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.SimFailure;
-import dev.ariadne.sim.run.FailureKind;
+import dev.ariadne.sim.run.FindingId;
 import dev.ariadne.sim.run.OutputFolder;
-import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Statistics;
 import dev.ariadne.sim.story.JsonText;
@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ final class ResultsFile {
     private final BatchResults results;
     private final List<Path> files;
     private final Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    private final Map<FailureKind, FailureJson> failures = new LinkedHashMap<>();
+    private final Map<FindingId, FailureJson> failures = new LinkedHashMap<>();
 
     /** The seeds of a batch: the first seed and the number of seeds of all shards, the shard that ran, and the number of its seeds. */
     record Selection(long from, long count, Shard shard, long inShard) {}
@@ -60,15 +61,26 @@ final class ResultsFile {
         json.put("notRun", results.omissions);
         json.put("tolerated", results.tolerated.lines());
         json.put("warnings", results.warnings());
-        for (Group<RunResult> group : results.groups.inOrder()) {
-            Path plans = copy == null ? null : copy.toAbsolutePath().getParent();
-            failures.put(
-                    group.kind(),
-                    new FailureJson(
-                            group,
-                            runner.command(group.first(), plans),
-                            results.origins.getOrDefault(group.kind(), List.of())));
+        json.put(
+                "findings",
+                results.findings.all().stream().map(ResultsFile::finding).toList());
+        json.put(
+                "stale",
+                results.findings.stale().stream().map(FindingId::toString).toList());
+        Path plans = copy == null ? null : copy.toAbsolutePath().getParent();
+        for (Finding finding : results.findings.inOrderOfRuns(Severity.FAILURE)) {
+            failures.put(finding.id, new FailureJson(finding, runner.command(finding.failedRun(), plans)));
         }
+    }
+
+    private static Map<String, Object> finding(Finding finding) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("id", finding.id.toString());
+        json.put("severity", finding.severity.name().toLowerCase(Locale.ROOT));
+        json.put("summary", finding.first.summary());
+        json.put("runs", finding.runs());
+        json.put("foundBy", finding.origins);
+        return json;
     }
 
     private static Map<String, Long> seeds(Selection selection) {
@@ -97,8 +109,8 @@ final class ResultsFile {
         write();
     }
 
-    synchronized void add(Group<RunResult> group, Diagnosis diagnosis, SimFailure report) {
-        Objects.requireNonNull(failures.get(group.kind()))
+    synchronized void add(Finding finding, Diagnosis diagnosis, SimFailure report) {
+        Objects.requireNonNull(failures.get(finding.id))
                 .add(diagnosis, String.valueOf(report.getMessage()), runner.folder);
         write();
     }

@@ -12,13 +12,12 @@ import java.util.Optional;
 /**
  * The seeds of a batch.
  *
- * @param seeds the seeds of this shard, beginning with the required ones
- * @param required the regression seeds, and the seeds that have failed in the previous job
+ * @param seeds the seeds of this shard, beginning with the regression seeds
  * @param from the first seed that the test or the options request
  * @param count the number of requested seeds in all shards
  * @param mustReachAll whether the test declares {@code reachAll} and runs all of its own seeds. Other seeds could miss a situation by chance.
  */
-record SeedSelection(List<Long> seeds, List<Long> required, long from, long count, boolean mustReachAll) {
+record SeedSelection(List<Long> seeds, List<Long> regressions, long from, long count, boolean mustReachAll) {
     /** Unless the options name particular seeds or the test depends on its own, each resumed job takes the seeds that follow those of the previous job. */
     static SeedSelection of(SeedBatch.Settings settings, Options options, String test, SweepProgress progress) {
         Shard shard = options.shard();
@@ -29,12 +28,8 @@ record SeedSelection(List<Long> seeds, List<Long> required, long from, long coun
         long first = settings.from() + (advances ? progress.usedSeeds() : 0);
         // Every shard runs the regression seeds, so that no single job can pass although a known bug is back.
         LinkedHashSet<Long> own = new LinkedHashSet<>(settings.regressions());
-        int regressions = own.size();
-        if (advances) {
-            own.addAll(progress.failedSeeds());
-        }
         List<Long> required = List.copyOf(own);
-        if (requested.isEmpty() && own.isEmpty() && !options.isGuided(settings.guided()) && settings.seeds() > 0) {
+        if (requested.isEmpty() && own.isEmpty() && settings.seeds() > 0) {
             // These seeds take no memory, so a batch with a time limit may have any number of them.
             long count = settings.seeds();
             return new SeedSelection(
@@ -52,6 +47,7 @@ record SeedSelection(List<Long> seeds, List<Long> required, long from, long coun
         settings.regressions().forEach(random::remove);
         int begin = (int) shard.before(random.size());
         own.addAll(List.copyOf(random).subList(begin, begin + (int) shard.share(random.size())));
-        return new SeedSelection(List.copyOf(own), required, from, (long) regressions + random.size(), mustReachAll);
+        return new SeedSelection(
+                List.copyOf(own), required, from, (long) required.size() + random.size(), mustReachAll);
     }
 }

@@ -1,17 +1,22 @@
 package dev.ariadne.sim.batch;
 
+import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.check.Tolerated;
 import dev.ariadne.sim.check.Tolerated.Kind;
+import dev.ariadne.sim.finding.RunId;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.schedule.Thresholds;
 import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -108,6 +113,15 @@ final class ToleratedList {
             lines.add("Further errors and gaps that are not listed: " + (all.size() - ENTRIES_MAX));
         }
         return lines;
+    }
+
+    /** Returns the numbers of errors and of gaps, as phrases. */
+    List<String> counts() {
+        Multiset<String> nouns = LinkedHashMultiset.create(Lists.transform(
+                allEntries(), entry -> GAPS.contains(entry.kind) ? "untested situation" : "tolerated error"));
+        return nouns.entrySet().stream()
+                .map(each -> Quantities.count(each.getCount(), each.getElement()))
+                .toList();
     }
 
     private String describe(Entry entry) {

@@ -8,9 +8,9 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.run.RunSource;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Search;
-import dev.ariadne.sim.run.Strategy;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
@@ -121,7 +121,7 @@ public final class Batch {
         }
 
         BatchReport perform(List<Branch> branches, Supplier<Trace> traces, int threads) {
-            new Search(this, Strategy.of(branches), hang, (branch, run) -> {
+            new Search(this, RunSource.of(branches), hang, (branch, run) -> {
                         if (!(run instanceof Ended ended)) {
                             tally.add(null, run.failure());
                             return false;
@@ -133,7 +133,7 @@ public final class Batch {
                                 : firstHash;
                         return !listener.hasEnough();
                     })
-                    .run(threads, traces, planned -> {});
+                    .run(threads, traces);
             return tally.report();
         }
 

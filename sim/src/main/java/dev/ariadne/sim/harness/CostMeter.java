@@ -64,6 +64,14 @@ final class CostMeter {
         operations += operationsSoFar() - operationsBefore;
     }
 
+    /** Returns the cost of the whole run so far. */
+    long total() {
+        return workSoFar()
+                + sim.simulator.added.stream()
+                        .mapToLong(machine -> INITIALIZER_COST * sim.simulator.schedule.initializersOf(machine.id()))
+                        .sum();
+    }
+
     private long workSoFar() {
         return sim.simulator.schedule.passes() + EVENT_COST * sim.world().steps();
     }

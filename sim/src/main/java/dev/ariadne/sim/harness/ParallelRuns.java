@@ -58,6 +58,8 @@ public final class ParallelRuns<R> {
     /** The number of runs to deliver. It falls if the listener wants no more runs. */
     private final AtomicLong due;
 
+    private int threads;
+    private long admitted;
     private long delivered;
     private boolean isOver;
 
@@ -67,8 +69,8 @@ public final class ParallelRuns<R> {
         /** Receives the result of a run. Returns false to discard all later runs. */
         boolean finished(long index, R result);
 
-        /** Returns how many runs may have started whose results {@link #finished} has not yet processed. */
-        default int lookahead() {
+        /** Returns the number of known runs that {@link #finished} has not yet processed. Only those runs start, and the runs end if there are none. */
+        default int pendingRuns() {
             return Integer.MAX_VALUE;
         }
 
@@ -139,13 +141,10 @@ public final class ParallelRuns<R> {
         }
     }
 
-    private void perform(int threads) {
+    private void perform(int threadsMax) {
+        threads = threadsMax;
         checkArgument(threads > 0, "threads must be positive, but is %s", threads);
-        while (workers.size() < Math.min(threads, count)) {
-            workers.add(new Worker());
-        }
-        ahead.release(workers.size() == 1 ? 1 : Math.min(listener.lookahead(), AHEAD_MAX * workers.size()));
-        workers.forEach(Worker::start);
+        admitRuns();
         try {
             while (!isOver) {
                 Delivery result = finished.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -166,6 +165,21 @@ public final class ParallelRuns<R> {
             throw new IllegalStateException("the batch was interrupted", e);
         } finally {
             startNoMore();
+        }
+    }
+
+    /** Lets further runs start, and adds the threads for them. */
+    private void admitRuns() {
+        long pending = Math.min(listener.pendingRuns(), count - delivered);
+        isOver |= pending <= 0;
+        while (workers.size() < Math.min(threads, pending)) {
+            Worker worker = new Worker();
+            workers.add(worker);
+            worker.start();
+        }
+        long end = delivered + Math.min(pending, threads == 1 ? 1 : (long) AHEAD_MAX * threads);
+        for (; admitted < end; admitted++) {
+            ahead.release();
         }
     }
 
@@ -191,7 +205,7 @@ public final class ParallelRuns<R> {
             result.action().run();
             isOver |= delivered == count;
             if (!isOver) {
-                ahead.release();
+                admitRuns();
             }
         }
     }

@@ -39,6 +39,9 @@ public sealed interface Branch {
     /** A plan with this knob reduces the default load of its workloads. */
     String LIGHT_LOAD_KNOB = "light-load";
 
+    /** The value of {@link #LIGHT_LOAD_KNOB} that leaves the decision to the run. Its plan then has the result. */
+    String IF_COSTLY = "if-costly";
+
     /** The knobs with which the sweep adapts its runs to a costly test. */
     ImmutableSet<String> SWEEP_KNOBS = ImmutableSet.of(LIGHT_LOAD_KNOB, FaultWindow.EXTENDED_KNOB);
 
@@ -143,9 +146,9 @@ public sealed interface Branch {
         return new Fresh(emptyPlan(plan.seed()).withReseeds(plan.reseeds()));
     }
 
-    /** Returns the run of a seed that also searches for data races. */
-    static Branch ofDataRaces(long seed) {
-        return new Fresh(emptyPlan(seed).withKnob(Schedule.DATA_RACES_KNOB, "true"));
+    /** Returns this run with switch points at the plain fields of the user's code. */
+    default Branch searchingDataRaces() {
+        return withKnobs(Map.of(Schedule.DATA_RACES_KNOB, "true"));
     }
 
     /** Returns the run of a seed without its faults. */

@@ -24,10 +24,7 @@ public record Costs(
     /** A test is costly if the boot of its own servers costs this much, which is about one CPU-second. */
     private static final long COSTLY_BOOT = 1_500_000;
 
-    /**
-     * In a limited window, a series has fewer faults than a random seed, so it comes first only if restarts cost this much. {@code
-     * .ci/measure/search-speed} measures the effect on the orders example, whose windows are limited.
-     */
+    /** A limited window is usually short, so a lighter load saves little there, and leaves it few operations. */
     private static final long VERY_COSTLY_BOOT = 5_000_000;
 
     /** The default load runs this many operations in the default window. */
@@ -47,12 +44,13 @@ public record Costs(
         return ownBoot() >= COSTLY_BOOT;
     }
 
-    /** Returns whether the search should begin with the sweep's series, given one of the test's fault windows. */
-    public boolean favoursSeries(FaultSpace.Timing window) {
+    /** Returns whether the boot costs so much that a run may lighten the default load of a window, and lengthen the default window. */
+    public boolean outweighs(FaultSpace.Timing window) {
         return ownBoot() >= (window.isUnlimited() ? COSTLY_BOOT : VERY_COSTLY_BOOT);
     }
 
-    private long ownBoot() {
+    /** Returns the cost of starting the machines that are not infrastructure. */
+    public long ownBoot() {
         return boots.entrySet().stream()
                 .filter(each -> !infrastructure.contains(each.getKey()))
                 .mapToLong(Map.Entry::getValue)

@@ -1,6 +1,8 @@
 package dev.ariadne.sim.report;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.Throwables;
+import com.google.common.collect.Maps;
 import dev.ariadne.sim.cause.Conclusion;
 import dev.ariadne.sim.cause.Section;
 import dev.ariadne.sim.harness.SeedFailure;
@@ -14,18 +16,21 @@ import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.text.Abbreviation;
+import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Renders the text report of a failure: the failure, the evidence, the cause, and the commands and files. Build tools print it twice, so it must be short. */
 public final class FailureReport {
 
     private static final int NOTES_SHOWN = 5;
     private static final int WIDTH = 200;
+    private static final int UNWRAPPED_MAX = 300;
 
     private final SeedFailure failure;
 
@@ -74,13 +79,24 @@ public final class FailureReport {
         return report.with(diagnosis.fields()).save(runner.folder, diagnosis);
     }
 
+    /** Returns the beginning of a published report, for a finding that follows a more serious one. */
+    public static SimFailure excerpt(Diagnosis diagnosis, OutputFolder folder) {
+        FailureReport report = new FailureReport(diagnosis.failure());
+        Optional.ofNullable(diagnosis.replay()).ifPresent(replay -> report.with("Replay", replay.text()));
+        return new SimFailure(
+                report.with(Maps.filterKeys(diagnosis.fields(), "Seeds"::equals))
+                        .with("Report", folder.pathOf(diagnosis.stem() + ".txt"))
+                        .lines(),
+                null);
+    }
+
     /** Returns the line that announces a failure before its report is ready. */
     public static String notice(RunResult failed, String test) {
         String message = String.join(" ", Abbreviation.of(failed.violation().detail()))
                 .strip()
                 .replaceAll("\\s+", " ");
         return test + ": seed " + failed.seed() + " failed, and its report follows. " + failed.headline() + ": "
-                + Abbreviation.middle(message, WIDTH);
+                + Ascii.truncate(message, WIDTH, "...");
     }
 
     /** Formats one of the lines at the end of a report. */
@@ -156,7 +172,10 @@ public final class FailureReport {
         lines.add(headline());
         String detail = failure.violation().detail();
         if (!detail.equals("null")) {
-            Abbreviation.of(detail).forEach(line -> lines.add("  " + line));
+            for (String line : Abbreviation.of(detail)) {
+                (line.length() > UNWRAPPED_MAX ? Lines.wrap(line, WIDTH) : List.of(line))
+                        .forEach(part -> lines.add("  " + part));
+            }
         }
         for (Section section : sections) {
             lines.add("");

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.report;
 
+import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.harness.Divergence;
 import dev.ariadne.sim.harness.DivergenceFinder;
 import dev.ariadne.sim.harness.Excerpt;
 import dev.ariadne.sim.harness.Excerpt.Line;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.option.SimOption;
-import dev.ariadne.sim.run.Frames;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.text.Abbreviation;

@@ -1,7 +1,7 @@
 package dev.ariadne.sim.report;
 
+import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.run.FailureKind;
-import dev.ariadne.sim.run.Frames;
 import dev.ariadne.sim.text.Abbreviation;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +32,13 @@ public final class SimFailure extends AssertionError {
                 new ArrayList<>(String.valueOf(getMessage()).lines().toList());
         lines.add(index, line);
         return new SimFailure(lines, this);
+    }
+
+    public SimFailure followedBy(List<String> lines) {
+        return new SimFailure(
+                Stream.concat(Stream.of(String.valueOf(getMessage())), lines.stream())
+                        .toList(),
+                this);
     }
 
     /** Returns whether this failure's message already contains all the information in the exception. */

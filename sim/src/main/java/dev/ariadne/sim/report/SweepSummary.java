@@ -5,6 +5,7 @@ import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.schedule.Step;
 import dev.ariadne.sim.search.OmittedSteps.Omitted;
 import dev.ariadne.sim.search.OmittedSteps.Reason;
+import dev.ariadne.sim.search.Stage;
 import dev.ariadne.sim.search.StageCounts.StageReport;
 import dev.ariadne.sim.search.SweepCoverage.Report;
 import dev.ariadne.sim.search.SweepCoverage.StepReport;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -81,6 +83,50 @@ public final class SweepSummary {
         return lines;
     }
 
+    /** Returns the first of those lines, with the state of the first stage if the sweep is incomplete. */
+    public Optional<String> progressLine() {
+        String first = report.stages().stream()
+                .filter(stage -> stage.stage() == Stage.EFFECTS && !report.isComplete())
+                .map(stage -> ". Stage 1 " + stateOf(stage))
+                .collect(Collectors.joining());
+        return faultLines().stream().findFirst().map(line -> line + first);
+    }
+
+    /** Returns the line with the unused error handlers, unless they are too many for the reader to act on. */
+    public Optional<String> fewHandlers() {
+        List<String> lines = new ArrayList<>();
+        addHandlers(lines);
+        return lines.stream()
+                .filter(any -> report.unusedHandlers().size() <= LISTED_MAX)
+                .findFirst();
+    }
+
+    private void addHandlers(List<String> lines) {
+        addList(lines, "Error handlers that never ran", report.unusedHandlers(), Step::line);
+    }
+
+    /** Summarizes the {@link #gapLines} in a few phrases. */
+    public List<String> gapCounts(boolean includesHandlers) {
+        long omitted = report.hasBegun() ? report.omittedSteps().size() : 0;
+        long outside = report.omittedSteps().stream()
+                .filter(step -> step.reason() == Reason.AFTER_WINDOW || step.reason() == Reason.BEFORE_WINDOW)
+                .count();
+        List<String> counts = new ArrayList<>();
+        addCount(counts, omitted, "omitted step", outside == 0 ? "" : " (" + outside + " outside the fault window)");
+        addCount(counts, report.sparedServers().size(), "server", " without faults");
+        addCount(counts, report.serversWithoutSteps().size(), "server", " without visible steps");
+        addCount(counts, report.unexpiredTimeouts().size(), "timeout", " that never expired");
+        addCount(counts, includesHandlers ? report.unusedHandlers().size() : 0, "error handler", " that never ran");
+        addCount(counts, randomKinds.size(), "kind", " of fault only at random times");
+        return counts;
+    }
+
+    private static void addCount(List<String> counts, long number, String noun, String rest) {
+        if (number > 0) {
+            counts.add(Quantities.count(number, noun) + rest);
+        }
+    }
+
     private String state() {
         String subject = shard.equals(Shard.ALL) ? "the sweep" : "this shard";
         if (!report.isComplete()) {
@@ -135,15 +181,19 @@ public final class SweepSummary {
                 "Timeouts that never expired",
                 report.unexpiredTimeouts(),
                 timeout -> Quantities.duration(timeout.nanos()) + " at " + Step.line(timeout.line()));
-        addList(lines, "Error handlers that never ran", report.unusedHandlers(), Step::line);
+        addHandlers(lines);
         addList(lines, "Injected only at random times", randomKinds, kind -> kind);
         return lines;
     }
 
-    private static String line(StageReport stage) {
+    private static String stateOf(StageReport stage) {
         String ended = stage.tried() < stage.trials() ? "has ended" : "is complete";
-        String state = stage.isComplete() ? ended : stage.tried() == 0 ? "has not begun" : "is incomplete";
-        return "Stage " + stage.stage().number() + " " + state + ": " + stage.stage().description + " (" + stage.tried()
+        return stage.isComplete() ? ended : stage.tried() == 0 ? "has not begun" : "is incomplete";
+    }
+
+    private static String line(StageReport stage) {
+        return "Stage " + stage.stage().number() + " " + stateOf(stage) + ": " + stage.stage().description + " ("
+                + stage.tried()
                 + " of " + stage.trials()
                 + (stage.resumed() == 0 ? "" : ", including " + stage.resumed() + " in earlier jobs")
                 + (stage.onEarlierCode() == 0 ? "" : "; " + stage.onEarlierCode() + " more tried on earlier code")

@@ -3,6 +3,7 @@ package dev.ariadne.sim.report;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.FaultWindow;
@@ -120,19 +121,26 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
             folder.write(stem + ".html", page.html());
             saved.put("Page", folder.pathOf(stem + ".html"));
         }
-        List<String> logs = new ArrayList<>();
-        MachineLogs.of(chronicle).forEach((machine, text) -> {
-            String name = stem + "." + machine.replaceAll("[^\\w.-]", "_") + ".log";
-            folder.write(name, text);
-            logs.add(name);
-        });
-        if (!logs.isEmpty()) {
-            saved.put(LOGS, folder.pathOf(logs.size() == 1 ? logs.get(0) : stem + ".*.log"));
-        }
+        saveLogs(MachineLogs.of(chronicle), folder, stem).ifPresent(logs -> saved.put(LOGS, logs));
         saved.put(
                 "Trace",
                 folder.pathOf(stem + ".trace") + ", hash " + result.trace().hashText());
         return saved;
+    }
+
+    /** Writes the output of a run without a trace, and returns the path of the files if there are any. These logs have no times. */
+    public static Optional<String> saveLogs(Ended run, OutputFolder folder, String stem) {
+        return saveLogs(Simulator.of(run.sim()).logs(), folder, stem);
+    }
+
+    private static Optional<String> saveLogs(Map<String, String> byMachine, OutputFolder folder, String stem) {
+        List<String> logs = new ArrayList<>();
+        byMachine.forEach((machine, text) -> {
+            String name = stem + "." + machine.replaceAll("[^\\w.-]", "_") + ".log";
+            folder.write(name, text);
+            logs.add(name);
+        });
+        return logs.stream().findFirst().map(first -> folder.pathOf(logs.size() == 1 ? first : stem + ".*.log"));
     }
 
     /** Describes the values that the run picked, and its file system. */

@@ -1,16 +1,11 @@
 package dev.ariadne.sim.run;
 
-import com.google.common.util.concurrent.Uninterruptibles;
-import dev.ariadne.sim.harness.ParallelRuns;
-import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,33 +22,17 @@ final class EarlyReference {
     private final int threads;
     private final Predicate<Simulator> isLarge;
     private final AtomicReference<@Nullable Simulator> warmUp = new AtomicReference<>();
-    private final Semaphore freeThreads;
     private @Nullable Thread thread;
 
     EarlyReference(int threads, Predicate<Simulator> isLarge) {
         this.threads = threads;
         this.isLarge = isLarge;
-        freeThreads = new Semaphore(threads, true);
-    }
-
-    /** Performs a run once a search thread is free. The reference run occupies one, because it uses that thread's classes. */
-    Sim onFreeThread(Supplier<Sim> run) {
-        while (!Uninterruptibles.tryAcquireUninterruptibly(freeThreads, POLL)) {
-            ParallelRuns.timeLimitRenewal().run();
-        }
-        try {
-            return run.get();
-        } finally {
-            freeThreads.release();
-        }
     }
 
     /** Returns a simulation whose first run is the warm-up run. */
     Simulation watching(Simulation simulation) {
         return sim -> {
-            if (warmUp.compareAndSet(null, Simulator.of(sim))) {
-                Simulator.of(sim).stopAfterCostlyBoot();
-            }
+            warmUp.compareAndSet(null, Simulator.of(sim));
             simulation.run(sim);
         };
     }
@@ -67,28 +46,17 @@ final class EarlyReference {
 
     private synchronized void startIf(Predicate<Simulator> condition) {
         Simulator run = warmUp.get();
-        if (thread == null && run != null && condition.test(run) && freeThreads.tryAcquire()) {
+        if (thread == null && run != null && condition.test(run)) {
             // The task discards an exception, because a run that needs the measurements tries again and reports it.
-            Runnable task = new FutureTask<>(run::prepareReference, true);
-            thread = new Thread(
-                    () -> {
-                        task.run();
-                        freeThreads.release();
-                    },
-                    "sim-reference");
+            thread = new Thread(new FutureTask<>(run::prepareReference, true), "sim-reference");
             thread.setDaemon(true);
             thread.start();
         }
     }
 
-    /** Starts the reference run after the warm-up run has ended, unless it has started or is not needed. */
-    void start() {
-        startIf(isLarge.and(Simulator::hasWorkloads));
-    }
-
     /** Completes the reference run after the warm-up run has ended. */
     void finish(Runnable whileWaiting) {
-        start();
+        startIf(isLarge.and(Simulator::hasWorkloads));
         try {
             while (thread != null && thread.isAlive()) {
                 thread.join(POLL.toMillis());

@@ -1,8 +1,11 @@
 package dev.ariadne.sim.run;
 
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Checks;
+import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.machine.DeadlockError;
 import dev.ariadne.sim.world.Origin;
@@ -15,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the failures that probably have the same cause. A named check is identified by its name, and an assertion or exception by its source
- * line. Two failures belong to one group if their kinds are equal.
+ * Says which check has failed. A named check is identified by its name, and an assertion or exception by its source
+ * line. A {@link FindingId} also separates the bugs that fail one check.
  *
  * @param title what failed, such as "Assertion failed"
  * @param place the frame of the user's code, or the opening words of an oracle's message; an empty string if the title alone identifies the kind
@@ -89,6 +92,29 @@ public record FailureKind(String title, String place) {
                         : "Check \"" + check + "\" failed";
             }
         };
+    }
+
+    /** Returns the text that separates a failure from the other bugs of its kind. */
+    static String evidence(SeedFailure failure) {
+        Throwable where = failure.where();
+        String detail = failure.violation().detail();
+        if (isDeadlock(failure)) {
+            return Stream.concat(Stream.of(where), Stream.of(where.getSuppressed()))
+                    .map(Evidence::methodOf)
+                    .distinct()
+                    .sorted()
+                    .collect(Collectors.joining(" "));
+        } else if (where instanceof NoStack || hasArbitraryStack(failure)) {
+            return "";
+        } else if (isNamed(failure)) {
+            return isOfSimulator(failure) ? Evidence.ofFirstSentence(detail) : Evidence.ofMessage(detail);
+        }
+        return Evidence.of((Throwable) Iterables.<Object>getFirst(groupedFailures(where), where));
+    }
+
+    /** Returns whether an assertion or a named check of the test has failed. */
+    public static boolean isAssertion(SeedFailure failure) {
+        return title(failure).equals(ASSERTION) || (isNamed(failure) && !isOfSimulator(failure));
     }
 
     /** Returns whether a method of Ariadne rejected the user's call. The exception then describes the mistake. */

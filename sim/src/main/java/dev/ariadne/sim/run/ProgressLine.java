@@ -1,8 +1,10 @@
 package dev.ariadne.sim.run;
 
+import dev.ariadne.sim.settings.Options;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /** Shows the progress of long work: as one updating line on a terminal, and as an occasional line elsewhere. */
 public final class ProgressLine {
@@ -26,7 +28,7 @@ public final class ProgressLine {
     private String label;
     private final long begun = System.nanoTime();
     private long done;
-    private double limitSeconds = Double.POSITIVE_INFINITY;
+    private Supplier<Duration> timeLeft = () -> Options.UNLIMITED;
     private volatile long shown = begun;
 
     public ProgressLine(long total, PrintWriter out) {
@@ -51,8 +53,8 @@ public final class ProgressLine {
     }
 
     /** Declares that the work ends after the given time, even if runs are left. */
-    public void endsAfter(Duration limit) {
-        limitSeconds = limit.toSeconds();
+    public void endsAfter(Supplier<Duration> left) {
+        timeLeft = left;
     }
 
     public double seconds() {
@@ -69,7 +71,8 @@ public final class ProgressLine {
                     done,
                     total,
                     speed(rate),
-                    Math.max(0, Math.min((total - done) / rate, limitSeconds - seconds())),
+                    Math.max(0, Math.min((total - done) / rate, (double)
+                            timeLeft.get().toSeconds())),
                     failures));
         }
     }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.run;
 
 import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.Frames;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.SeedFailure;
@@ -9,9 +10,11 @@ import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Costs;
 import dev.ariadne.sim.nemesis.DiskCallLog;
+import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.search.Survey;
 import dev.ariadne.sim.thread.SpinningError;
 import dev.ariadne.sim.world.Trace;
@@ -55,7 +58,15 @@ public sealed interface RunResult {
                     sim().nemesis().diskCalls(),
                     sim().world().now(),
                     simulator.inventory(),
-                    simulator.costs());
+                    // Episodes already share one boot among many fault windows.
+                    plan().knobs().containsKey(EpisodePlan.KNOB) ? Costs.UNKNOWN : simulator.costs());
+        }
+
+        default long stalls() {
+            Schedule schedule = Simulator.of(sim()).schedule();
+            return schedule.switches().stream()
+                    .filter(hold -> schedule.isStall(hold.nanos()))
+                    .count();
         }
 
         default List<DiskCallLog.Call> diskCalls() {
@@ -165,11 +176,6 @@ public sealed interface RunResult {
     /** See {@link Costs#isCostly}. */
     default boolean isCostly() {
         return this instanceof Ended run && Simulator.of(run.sim()).costs().isCostly();
-    }
-
-    /** Returns whether this is a warm-up run that has ended without a result. */
-    default boolean hasStoppedAfterBoot() {
-        return this instanceof Ended run && Simulator.of(run.sim()).hasStoppedAfterBoot();
     }
 
     default @Nullable FailureKind kind() {

@@ -2,7 +2,6 @@ package dev.ariadne.sim.run;
 
 import com.google.common.base.Strings;
 import dev.ariadne.sim.harness.Fingerprint;
-import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
@@ -19,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -69,10 +70,9 @@ public abstract class Runner {
         return run.withInputs(seed, plan, trace.get());
     }
 
-    private RunResult run(Branch only, Supplier<Trace> trace, Duration limit) {
+    RunResult run(Branch only, Supplier<Trace> trace, Duration limit) {
         List<RunResult> runs = new ArrayList<>();
-        new Search(this, Strategy.of(List.of(only)), limit, (branch, run) -> runs.add(run))
-                .run(1, trace, planned -> {});
+        new Search(this, RunSource.of(List.of(only)), limit, (branch, run) -> runs.add(run)).run(1, trace);
         return runs.get(0);
     }
 
@@ -176,13 +176,14 @@ public abstract class Runner {
     }
 
     /**
-     * Like {@link #warmUp}, and also prepares a sweep on the given number of threads. The run may {@linkplain Simulator#stopAfterCostlyBoot stop after a
-     * costly boot}.
+     * Performs the first run of a search as its warm-up, if the test needs one, and passes the result to the listener.
+     *
+     * @param needsReference returns whether an {@link EarlyReference} is worth its time
      */
-    public @Nullable RunResult warmUpForSweep(long seed, int threads) {
-        return warmUp(seed, null);
-    }
+    public void warmUp(
+            Branch first, Trace trace, int threads, BooleanSupplier needsReference, Consumer<RunResult> listener) {}
 
-    /** Waits for the work that {@link #warmUpForSweep} has left running. */
-    public void completeWarmUp() {}
+    public boolean isStrict() {
+        return false;
+    }
 }

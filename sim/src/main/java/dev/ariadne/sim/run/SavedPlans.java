@@ -12,16 +12,22 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.run.RunResult.Failed;
 import dev.ariadne.sim.schedule.Switch;
+import dev.ariadne.sim.workload.Reference;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Adds to a plan the facts that a replay on changed code needs, and finds the lines that such a replay has missed. */
 public final class SavedPlans {
     /** Lists the hashes of the lines that did not happen in the run that saved the plan, for example because that run failed first. */
     private static final String UNUSED_KNOB = PlanText.SAVED_KNOBS + "unused";
+
+    /** Lists a hash of the permitted faults for each fault window of the run. */
+    private static final String WINDOWS_KNOB = PlanText.SAVED_KNOBS + "windows";
 
     private SavedPlans() {}
 
@@ -42,7 +48,49 @@ public final class SavedPlans {
         if (!sim.plan().faults().isEmpty()) {
             knobs.put(UNUSED_KNOB, unused.isEmpty() ? "none" : String.join(",", unused));
         }
+        if (run instanceof Failed failed) {
+            knobs.put(FindingId.KNOB, FindingId.of(failed.failure()).toString());
+        }
         return sim.plan().withKnobs(knobs);
+    }
+
+    /**
+     * Returns the plan with which a later job repeats a run. That job may have other code, so a random seed generates its faults again, and the
+     * reference run is measured again.
+     */
+    public static Plan forNextJob(RunResult run) {
+        if (run.given() == null) {
+            return Branch.ofSeed(run.seed()).asPlan();
+        }
+        Plan plan = of(run);
+        return run instanceof Ended ended
+                ? plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !name.startsWith(Reference.KNOB)))
+                        .withKnob(WINDOWS_KNOB, windowsOf(ended.sim()))
+                : plan;
+    }
+
+    /** Returns whether the test still permits the run of a plan from {@link #forNextJob}. Otherwise its failure would be a false alarm. */
+    public static boolean stillSuitsTest(Plan plan, RunResult replay) {
+        String saved = plan.knobs().get(WINDOWS_KNOB);
+        if (saved == null || !(replay instanceof Ended ended)) {
+            return true;
+        }
+        String now = windowsOf(ended.sim());
+        boolean isUnusable =
+                replay instanceof Failed && replay.violation().check().equals(Simulator.UNUSABLE_PLAN);
+        return !isUnusable
+                && (saved.startsWith(now)
+                        || now.startsWith(saved)
+                        || Switches.otherFaults(plan).isEmpty())
+                && (!Branch.replaying(plan).isDense()
+                        || Simulator.of(ended.sim()).allowsDenseRuns());
+    }
+
+    private static String windowsOf(Sim sim) {
+        return sim.nemesis().history().windows().stream()
+                .map(window ->
+                        HexFormat.of().toHexDigits(window.space().toString().hashCode()))
+                .collect(Collectors.joining(",", "@", ""));
     }
 
     public static Plan withoutSavedKnobs(Plan plan) {

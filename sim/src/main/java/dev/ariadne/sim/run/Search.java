@@ -1,5 +1,6 @@
 package dev.ariadne.sim.run;
 
+import com.google.common.collect.Lists;
 import dev.ariadne.sim.agent.Jdwp;
 import dev.ariadne.sim.harness.ParallelRuns;
 import dev.ariadne.sim.nemesis.Branch;
@@ -7,35 +8,59 @@ import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs the runs that a {@link Strategy} chooses. The runs are parallel, but their results are processed in order on the calling thread, so they
+ * Performs the runs that a {@link RunSource} proposes. The runs are parallel, but their results are processed in order on the calling thread, so they
  * do not depend on the number of threads.
  */
 public final class Search implements ParallelRuns.Listener<Ended> {
+    /** Bounds the memory for a source with any number of runs. */
+    private static final int CHOSEN_MAX = 1_024;
+
+    /** Bounds the repetitions of a run that meets ever more accepted findings. */
+    private static final int REVISIONS_MAX = 12;
+
     private final Runner runner;
-    private final Strategy strategy;
+    private final RunSource source;
     private final Duration hang;
     private final BiPredicate<Branch, RunResult> listener;
-    private BooleanSupplier hasTime = () -> true;
-    private volatile boolean isOutOfTime;
-    private List<Branch> generation = List.of();
-    private boolean isOver;
-    private Function<RunResult, @Nullable Runnable> followUps = run -> null;
 
-    /** @param listener receives each run, and returns false to end the search */
-    public Search(Runner runner, Strategy strategy, Duration hang, BiPredicate<Branch, RunResult> listener) {
+    /** The chosen runs that have not been delivered, by their positions in the search. */
+    private final Map<Long, Branch> chosen = new ConcurrentHashMap<>();
+
+    private long delivered;
+    private boolean isOver;
+    private BooleanSupplier hasTime = () -> true;
+    private Function<RunResult, @Nullable Runnable> followUps = run -> null;
+    private BiFunction<Branch, RunResult, Optional<Branch>> revision = (branch, run) -> Optional.empty();
+
+    /** @param listener receives each run before the source does, and returns false to end the search */
+    public Search(Runner runner, RunSource source, Duration hang, BiPredicate<Branch, RunResult> listener) {
         this.runner = runner;
-        this.strategy = strategy;
+        this.source = source;
         this.hang = hang;
         this.listener = listener;
+    }
+
+    public static void ofSeeds(Runner runner, List<Long> seeds, int threads, Predicate<RunResult> listener) {
+        of(runner, Lists.transform(seeds, Branch::ofSeed), listener).run(threads, Trace::new);
+    }
+
+    /** Returns a search that ends when the listener returns false, or when a run hangs. */
+    public static Search of(Runner runner, List<Branch> runs, Predicate<RunResult> listener) {
+        return new Search(
+                runner, RunSource.of(runs), runner.hang, (branch, run) -> listener.test(run) && run instanceof Ended);
     }
 
     /**
@@ -47,20 +72,10 @@ public final class Search implements ParallelRuns.Listener<Ended> {
         return this;
     }
 
-    @Override
-    public @Nullable Runnable followUpOf(Ended run) {
-        return followUps.apply(run);
-    }
-
-    /** Runs seeds until the listener returns false. */
-    public static void ofSeeds(Runner runner, List<Long> seeds, int threads, Predicate<RunResult> listener) {
-        of(runner, Strategy.ofSeeds(seeds), threads, listener);
-    }
-
-    /** Performs the runs of a strategy until the listener returns false. */
-    public static void of(Runner runner, Strategy strategy, int threads, Predicate<RunResult> listener) {
-        new Search(runner, strategy, runner.hang, (branch, run) -> listener.test(run))
-                .run(threads, Trace::new, planned -> {});
+    /** Replaces a run with the one that a function returns for its result, if any. Any thread may call the function. */
+    public Search revising(BiFunction<Branch, RunResult, Optional<Branch>> function) {
+        revision = function;
+        return this;
     }
 
     /** Starts runs only while a condition holds. Any thread may evaluate it. */
@@ -69,33 +84,36 @@ public final class Search implements ParallelRuns.Listener<Ended> {
         return this;
     }
 
-    @Override
-    public int lookahead() {
-        return strategy.lookahead();
+    /** Returns the next run, for a caller that performs it and passes its result to {@link #deliver}. */
+    public Optional<Branch> peek() {
+        return pendingRuns() == 0 ? Optional.empty() : Optional.ofNullable(chosen.get(delivered));
     }
 
-    @Override
-    public boolean wantsMoreRuns() {
-        if (!hasTime.getAsBoolean()) {
-            isOutOfTime = true;
-        }
-        return !isOutOfTime;
-    }
-
-    /** @param onPlanned receives the number of runs that the strategy has chosen so far */
-    public void run(int threads, Supplier<Trace> traces, LongConsumer onPlanned) {
+    /** Performs runs until the search is over or out of time. A further call continues with the runs that have not started. */
+    public void run(int threads, Supplier<Trace> traces) {
         String purpose = runner.purpose();
-        for (long finished = 0; !isOver && wantsMoreRuns(); finished += generation.size()) {
-            List<Branch> next = strategy.nextGeneration(finished);
-            generation = next;
-            isOver = next.isEmpty();
-            onPlanned.accept(finished + next.size());
+        while (!isOver && pendingRuns() > 0 && wantsMoreRuns()) {
+            long first = delivered;
             ParallelRuns.run(
-                    next.size(),
-                    index -> runner.withPurpose(purpose, () -> play(next.get((int) index), traces.get())),
+                    Long.MAX_VALUE,
+                    index -> runner.withPurpose(
+                            purpose, () -> playAndRevise(Objects.requireNonNull(chosen.get(first + index)), traces)),
                     threads,
                     hang,
                     this);
+        }
+    }
+
+    private Ended playAndRevise(Branch original, Supplier<Trace> traces) {
+        Branch branch = original;
+        for (int revisions = 0; ; revisions++) {
+            Ended run = play(branch, traces.get());
+            Optional<Branch> revised = revision.apply(branch, run);
+            if (revised.isEmpty() || (!run.hasPassed() && (revisions >= REVISIONS_MAX || !wantsMoreRuns()))) {
+                return run;
+            }
+            branch = revised.get();
+            ParallelRuns.timeLimitRenewal().run();
         }
     }
 
@@ -106,18 +124,44 @@ public final class Search implements ParallelRuns.Listener<Ended> {
         return runner.play(branch, branch instanceof Branch.Swept ? trace.withSteps() : trace);
     }
 
-    @Override
-    public boolean finished(long index, Ended run) {
-        strategy.ended(generation.get((int) index), run);
-        isOver = !listener.test(generation.get((int) index), run);
+    /** Processes the result of the oldest run, and returns whether the search continues. */
+    public boolean deliver(RunResult run) {
+        Branch branch = Objects.requireNonNull(chosen.remove(delivered++));
+        isOver = !listener.test(branch, run);
+        source.ended(branch, run);
         return !isOver;
     }
 
     @Override
+    public int pendingRuns() {
+        while (chosen.size() < CHOSEN_MAX) {
+            Optional<Branch> next = source.next();
+            if (next.isEmpty()) {
+                break;
+            }
+            chosen.put(delivered + chosen.size(), next.get());
+        }
+        return chosen.size();
+    }
+
+    @Override
+    public boolean wantsMoreRuns() {
+        return hasTime.getAsBoolean();
+    }
+
+    @Override
+    public boolean finished(long index, Ended run) {
+        return deliver(run);
+    }
+
+    @Override
     public void hung(long index, Throwable where, @Nullable Ended late) {
-        Branch branch = generation.get((int) index);
-        var unused = listener.test(branch, RunResult.hung(branch, hang, where, late));
-        isOver = true;
+        deliver(RunResult.hung(Objects.requireNonNull(chosen.get(delivered)), hang, where, late));
+    }
+
+    @Override
+    public @Nullable Runnable followUpOf(Ended run) {
+        return followUps.apply(run);
     }
 
     @Override

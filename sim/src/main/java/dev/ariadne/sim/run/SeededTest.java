@@ -14,6 +14,10 @@ public interface SeededTest extends Simulation {
         return false;
     }
 
+    default boolean isStrict() {
+        return false;
+    }
+
     /** Isolates all later runs. */
     default void isolate() {}
 

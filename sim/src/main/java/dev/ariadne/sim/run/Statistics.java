@@ -60,7 +60,11 @@ public final class Statistics {
     }
 
     public void add(RunResult run) {
-        add(RUNS, 1, run.failure() == null ? 0 : 1);
+        add(run, run.failure() != null);
+    }
+
+    public void add(RunResult run, boolean failsTest) {
+        add(RUNS, 1, failsTest ? 1 : 0);
         run.counts().totals.forEach(this::add);
         if (run instanceof Ended ended) {
             ended.sim()

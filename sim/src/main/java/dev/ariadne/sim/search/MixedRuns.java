@@ -42,7 +42,6 @@ final class MixedRuns {
     private static final int LEADING_RUNS = 6;
 
     private static final int ONE_IN = 3;
-    private static final int RARE_ONE_IN = 12;
 
     /** A run has time for many brief faults but for few outages, so only one in this many mixed runs has brief faults. */
     private static final int BRIEF_ONE_IN = 4;
@@ -59,11 +58,10 @@ final class MixedRuns {
     private final ListMultimap<Phase, Candidate> candidates = LinkedListMultimap.create();
     private final Set<Trial.Group> groups = new LinkedHashSet<>();
 
-    /** The numbers of all runs with faults that the sweep has chosen, and of the mixed ones. */
+    /** The numbers of the runs that could have been mixed ones, and of the mixed ones. */
     private int turns;
 
     private int runs;
-    private int oneIn = ONE_IN;
 
     /** A fault at a frequent step. */
     private record Candidate(Trial.Goal goal, String kind, Fault.AtSite aimed) {
@@ -81,12 +79,6 @@ final class MixedRuns {
     /** @param isResumed whether an earlier job has had the leading runs. This job must then begin with the changed code. */
     MixedRuns(boolean isResumed) {
         turns = isResumed ? LEADING_RUNS : 0;
-    }
-
-    /** Omits the leading runs and most later ones, because a {@link Series} already mixes the kinds of faults, although they do not overlap there. */
-    void beRare() {
-        turns = LEADING_RUNS;
-        oneIn = RARE_ONE_IN;
     }
 
     /** Receives each trial of the first round. A custom fault is omitted, because it may be limited to one machine. */
@@ -107,7 +99,7 @@ final class MixedRuns {
 
     /** Returns the faults of the sweep's next run, or nothing if that run should be an ordinary one. */
     Optional<Script> next(long seed) {
-        boolean isDue = ++turns <= LEADING_RUNS || turns % oneIn == 0;
+        boolean isDue = ++turns <= LEADING_RUNS || turns % ONE_IN == 0;
         if (!isDue || candidates.size() < TRIALS_MIN || groups.size() < GROUPS_MIN) {
             return Optional.empty();
         }

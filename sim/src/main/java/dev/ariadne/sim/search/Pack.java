@@ -1,12 +1,17 @@
 package dev.ariadne.sim.search;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dev.ariadne.sim.nemesis.Fault;
+import dev.ariadne.sim.nemesis.FaultHistory.Begun;
+import dev.ariadne.sim.nemesis.FaultHistory.Window;
 import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.nemesis.Rule;
 import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.nemesis.Script.Line;
 import dev.ariadne.sim.nemesis.StepFaults;
+import dev.ariadne.sim.search.TrialFinder.Applied;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -18,7 +23,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The trials of one run. They follow each other, with time for the system to recover between them. */
-final class Pack {
+final class Pack implements TrialRun {
     /** More trials in a run save runs, but a later fault can repair the damage of an earlier one. */
     private static final int TRIALS_MAX = 24;
 
@@ -66,7 +71,7 @@ final class Pack {
 
     /** Adds a trial if all trials can then still begin within the window. Returns whether it was added. */
     boolean add(Trial trial) {
-        List<Trial> trials = new ArrayList<>(placed.stream().map(Placed::trial).toList());
+        List<Trial> trials = new ArrayList<>(trials());
         trials.add(trial);
         List<Placed> layout = trials.size() > TRIALS_MAX ? null : layOut(trials);
         if (layout != null) {
@@ -146,7 +151,47 @@ final class Pack {
         return placed;
     }
 
-    Script script() {
+    @Override
+    public List<Trial> trials() {
+        return Lists.transform(placed, Placed::trial);
+    }
+
+    @Override
+    public List<Applied> applied(Survey run) {
+        Window window = Iterables.get(run.faults().windows(), group.phase().window(), null);
+        List<Applied> applied = new ArrayList<>();
+        for (Placed each : placed) {
+            Trial.Exact exact = each.trial.repeatedRun();
+            List<Line> lines = exact == null ? each.lines() : List.of(Iterables.getLast(exact.lines()));
+            List<Long> effects = window == null ? List.of() : effects(lines, window, run);
+            if (!effects.isEmpty()) {
+                applied.add(new Applied(each.trial, effects.get(0), Iterables.getLast(effects)));
+            }
+        }
+        return applied;
+    }
+
+    /** Returns the offsets at which the lines have taken effect, or none if the last line has not. */
+    private static List<Long> effects(List<Line> lines, Window window, Survey run) {
+        List<Long> offsets = new ArrayList<>();
+        boolean hasBegun = false;
+        for (Line line : lines) {
+            Optional<Begun> begun = run.faults().begun().stream()
+                    .filter(each -> each.line().equals(line.in(window)))
+                    .findFirst();
+            begun.ifPresent(each -> offsets.add(each.time() - window.from()));
+            hasBegun = begun.isPresent();
+        }
+        return hasBegun ? offsets : List.of();
+    }
+
+    @Override
+    public boolean excuses(Trial missed, boolean isFirstMiss, Survey run) {
+        return !missed.equals(placed.get(0).trial) && (isFirstMiss || missed.exact() == null);
+    }
+
+    @Override
+    public Script script() {
         Trial.Exact exact = placed.get(0).trial().repeatedRun();
         List<Line> lines = exact == null ? lines() : exact.lines();
         long end = lines.stream()

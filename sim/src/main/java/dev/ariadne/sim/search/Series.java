@@ -21,12 +21,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The trials of one run of a costly test. Unlike a {@link Pack}, a series mixes kinds of faults, uses all fault windows, and leaves the order and the
+ * The trials of one run, as many as the cost of its boot justifies. Unlike a {@link Pack}, a series mixes kinds of faults, uses all fault windows, and leaves the order and the
  * times to the run. Times are nanoseconds.
  */
-final class Series {
+final class Series implements TrialRun {
     /** The trials may cost this many boots. A longer run spreads its own boot over more faults, but delays its result and is slower to shrink. */
-    private static final int BOOTS_MAX = 10;
+    private static final int BOOTS_MAX = 12;
+
+    /** A series hides more damage than a pack, so this part of a boot is not worth sharing. {@code .ci/measure/search-speed} measures the effect. */
+    private static final long NEGLIGIBLE_BOOT = 1_000_000;
 
     private static final int TRIALS_MAX = 200;
 
@@ -52,6 +55,10 @@ final class Series {
                 && !(FaultVariants.immediate(trial.lines().get(0).fault()) instanceof Fault.BlackHole);
     }
 
+    long budget() {
+        return costs.ownBoot() <= NEGLIGIBLE_BOOT ? 0 : BOOTS_MAX * (costs.boot() - NEGLIGIBLE_BOOT);
+    }
+
     /** Adds a trial if the budget and its window have space for it. Returns whether it was added. */
     boolean add(Trial trial) {
         Phase phase = trial.group().phase();
@@ -60,7 +67,7 @@ final class Series {
         boolean hasTime = isExtensible(phase)
                 ? start < timing.outageLimit()
                 : start + (timing.mayOverrun() ? 0 : trial.span()) < timing.window();
-        boolean isAffordable = cost + trial.cost(costs) <= BOOTS_MAX * costs.boot() && trials.size() < TRIALS_MAX;
+        boolean isAffordable = cost + trial.cost(costs) <= budget() && trials.size() < TRIALS_MAX;
         if (!trials.isEmpty() && !(hasTime && isAffordable)) {
             return false;
         }
@@ -72,7 +79,9 @@ final class Series {
 
     /** A window may grow if the test has limited neither it nor its outages. An earlier window must not, because a plan has absolute times. */
     private boolean isExtensible(Phase phase) {
-        return phase.window() == lastWindow && phase.space().timing().isUnlimited();
+        return phase.window() == lastWindow
+                && phase.space().timing().isUnlimited()
+                && costs.outweighs(phase.space().timing());
     }
 
     boolean isInUsersCode(Trial trial) {
@@ -88,17 +97,19 @@ final class Series {
         return used.keySet();
     }
 
-    List<Trial> trials() {
+    @Override
+    public List<Trial> trials() {
         return trials;
     }
 
-    List<Trial> trialsIn(Phase phase) {
+    private List<Trial> trialsIn(Phase phase) {
         return trials.stream()
                 .filter(trial -> trial.group().phase().equals(phase))
                 .toList();
     }
 
-    Script script() {
+    @Override
+    public Script script() {
         return Script.ofSeries(phases().stream()
                 .map(phase -> new Script(
                         phase.window(),
@@ -127,8 +138,14 @@ final class Series {
         return phase.space().isStartup() || trial.effectAfter(phase.warmUp()) < 0;
     }
 
-    /** Returns those trials of a window whose faults have begun in a run. */
-    static List<Applied> applied(Phase phase, List<Trial> trials, Survey run) {
+    @Override
+    public List<Applied> applied(Survey run) {
+        return phases().stream()
+                .flatMap(phase -> applied(phase, trialsIn(phase), run).stream())
+                .toList();
+    }
+
+    private static List<Applied> applied(Phase phase, List<Trial> trials, Survey run) {
         List<Window> windows = run.faults().windows();
         if (phase.window() >= windows.size()) {
             return List.of();
@@ -148,7 +165,13 @@ final class Series {
         return applied;
     }
 
-    static boolean hasPassedStepOf(Trial trial, Survey run) {
+    /** The other faults may have used up the window, or a failure may have ended the run. */
+    @Override
+    public boolean excuses(Trial missed, boolean isFirstMiss, Survey run) {
+        return isFirstMiss || (!run.faults().begun().isEmpty() && (!run.hasPassed() || hasPassedStepOf(missed, run)));
+    }
+
+    private static boolean hasPassedStepOf(Trial trial, Survey run) {
         String step = Objects.requireNonNull(trial.goal()).step().id();
         return run.schedule().steps().visits().stream()
                 .anyMatch(visits -> visits.window() == trial.group().phase().window()

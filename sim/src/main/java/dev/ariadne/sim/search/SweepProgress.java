@@ -3,10 +3,14 @@ package dev.ariadne.sim.search;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.PlanFormatException;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Rule;
 import dev.ariadne.sim.nemesis.Script;
 import dev.ariadne.sim.schedule.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,9 +24,7 @@ import java.util.stream.Collectors;
  */
 public final class SweepProgress {
     /** The results of {@link #orderOf} for the trials that have not passed yet. */
-    static final int FAILED = Integer.MIN_VALUE;
-
-    static final int CHANGED = FAILED + 1;
+    static final int CHANGED = Integer.MIN_VALUE;
 
     static final int UNTRIED = 0;
 
@@ -58,7 +60,7 @@ public final class SweepProgress {
     private long program;
 
     private final long usedSeeds;
-    private final List<Long> failedSeeds;
+    private final List<Plan> findings = new ArrayList<>();
 
     /** Reads the lines of {@link #text}. It ignores the lines that are corrupted, and all lines of another format. */
     public SweepProgress(List<String> lines) {
@@ -73,9 +75,23 @@ public final class SweepProgress {
         inherited = SavedTables.parse(earlier.isEmpty() ? List.of() : lines);
         firstJobOfCode = inherited.number("since") == 0 ? job : inherited.number("since");
         usedSeeds = inherited.number("used-seeds");
-        failedSeeds = inherited.rows("failed-seed").stream()
-                .map(row -> Long.valueOf(row.get(0)))
-                .toList();
+        // Version 0.5.0 saved seeds instead of plans.
+        inherited
+                .rows("failed-seed")
+                .forEach(row ->
+                        findings.add(Branch.ofSeed(Long.parseLong(row.get(0))).asPlan()));
+        for (List<String> row : inherited.rows("finding")) {
+            try {
+                findings.add(PlanText.read(row.get(0)));
+            } catch (PlanFormatException e) {
+                throw new IllegalArgumentException("a newer version has saved the progress; delete its folder", e);
+            }
+        }
+    }
+
+    /** Returns whether lines are the whole text of a saved progress. */
+    public static boolean isIntact(List<String> lines) {
+        return lines.indexOf(HEADER) == 0 && SavedTables.parse(lines).number("since") > 0;
     }
 
     public static SweepProgress none() {
@@ -127,20 +143,22 @@ public final class SweepProgress {
         return usedSeeds;
     }
 
-    /** Returns the random seeds that have failed in an earlier job, and have not passed since. New seeds must not hide their failures. */
-    public List<Long> failedSeeds() {
-        return failedSeeds;
+    /** Returns the plans that have shown a finding in an earlier job, and have not passed since. */
+    public List<Plan> findings() {
+        return findings;
     }
 
-    public void jobEnded(long seeds, List<Long> failed) {
+    public void jobEnded(long seeds, List<Plan> failed) {
         updated.put(hash("job ended"), job);
         tables.add("used-seeds", List.of(usedSeeds + seeds));
-        failed.forEach(seed -> tables.add("failed-seed", List.of(seed)));
+        failed.forEach(plan -> tables.add("finding", List.of(PlanText.write(plan))));
     }
 
     /** Passes the coverage of the earlier jobs on, because this job has no sweep. */
     public void keepCoverage() {
-        tables.addAll(inherited, table -> !table.equals("failed-seed") && !table.equals("used-seeds"));
+        tables.addAll(
+                inherited,
+                table -> !List.of("failed-seed", "finding", "used-seeds").contains(table));
     }
 
     /** Receives the steps of the run without faults. */
@@ -149,18 +167,17 @@ public final class SweepProgress {
         program = steps.stream().mapToLong(Step::code).distinct().sum();
     }
 
-    /** Orders the trials: those that have failed, changed steps, the open trials of the first stage, untried trials, and then the oldest ones. Lower values run first. */
+    /** Orders the trials: changed steps and those with a failure, the open trials of the first stage, untried trials, and then the oldest ones. Lower values run first. */
     int orderOf(Trial trial) {
         if (!isResumed()) {
             return UNTRIED;
-        } else if (earlier.containsKey(failureKeyOf(trial))) {
-            return FAILED;
         }
         Trial.Goal goal = trial.goal();
         boolean isChanged =
                 goal != null && trial.stage() != Stage.COMBINATIONS && !earlier.containsKey(keyOf(goal.step()));
         int latest = latestTurnOf(keyOf(trial));
-        if (latest == UNTRIED && isChanged) {
+        // Version 0.5.0 saved a mark instead of the plan of a failed trial.
+        if (latest == UNTRIED && (isChanged || earlier.containsKey(hash("failed " + keyOf(trial))))) {
             return CHANGED;
         }
         return trial.stage() == Stage.EFFECTS && latest < firstJobOfCode ? FIRST_STAGE + latest : latest;
@@ -193,17 +210,14 @@ public final class SweepProgress {
     /** Records a trial whose step no run has reached. Every later job would otherwise begin with it. */
     void missed(Trial trial) {
         updated.put(missKeyOf(keyOf(trial)), job);
-        updated.remove(failureKeyOf(trial));
     }
 
-    /** Records a trial whose fault has begun. If its run has failed, the next job begins with this trial, and treats its step as changed. */
+    /** Records a trial whose fault has begun. If its run has failed, the next job treats its step as changed. */
     void tried(Trial trial, boolean hasPassed) {
         Trial.Goal goal = trial.goal();
         if (hasPassed) {
             updated.put(keyOf(trial), job);
-            updated.remove(failureKeyOf(trial));
         } else {
-            updated.put(failureKeyOf(trial), job);
             updated.remove(keyOf(trial));
             updated.remove(missKeyOf(keyOf(trial)));
             if (goal != null) {
@@ -244,10 +258,6 @@ public final class SweepProgress {
         return hash(trial.group().phase().window() + " "
                 + (goal == null ? program : goal.step().code())
                 + Lists.transform(lines, line -> PlanText.write(line.fault())));
-    }
-
-    private String failureKeyOf(Trial trial) {
-        return hash("failed " + keyOf(trial));
     }
 
     private static String missKeyOf(String key) {

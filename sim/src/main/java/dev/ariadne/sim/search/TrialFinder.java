@@ -2,7 +2,6 @@ package dev.ariadne.sim.search;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
-import dev.ariadne.sim.nemesis.Costs;
 import dev.ariadne.sim.nemesis.DiskCallLog;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultHistory.Window;
@@ -104,15 +103,15 @@ final class TrialFinder {
         recoveries = new RecoveryTrials(sink);
     }
 
-    /** In a {@link Series}, a fault at a further query is cheap, whereas each kill in the first stage delays the random seeds by seconds. */
-    void adaptTo(Costs costs) {
-        triesAllQueries = true;
-        infrastructure = costs.infrastructure();
-    }
-
     /** Finds the trials of a run without faults. */
     void learnFromCalmRun(long seed, Survey run) {
         List<Window> windows = run.faults().windows();
+        if (windows.stream()
+                .anyMatch(window -> run.costs().outweighs(window.space().timing()))) {
+            // A fault at a further query adds little to such a run, whereas each kill in the first stage takes seconds.
+            triesAllQueries = true;
+            infrastructure = run.costs().infrastructure();
+        }
         List<Phase> phases = new ArrayList<>();
         for (Window window : windows) {
             FaultSpace.Timing timing = window.space().timing();

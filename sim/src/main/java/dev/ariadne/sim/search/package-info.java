@@ -94,7 +94,7 @@
  * </ul>
  *
  * <p>FATE (Gunawi et al., NSDI 2011) also identifies the places for faults by their stacks. The alternatives to the sweep are in
- * {@code search.strategy}: the guided search continues runs that have reached rare events, and the crash test crashes at every disk call.
+ * {@code search.source}: the guided search continues runs that have reached rare events, and the crash test crashes at every disk call.
  */
 @Internal
 @NullMarked

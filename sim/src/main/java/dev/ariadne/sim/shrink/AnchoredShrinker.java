@@ -38,12 +38,12 @@ public final class AnchoredShrinker {
                 failed.faultsBeforeFailure().stream().limit(left.size()).toList());
         Variants.Run run =
                 hasShifted || left.size() > 1 ? variants.run(shrunk.run().plan()) : null;
-        if (run == null || !run.result().failsLike(failed)) {
+        if (run == null || !variants.failsLike(run.result(), failed)) {
             return shrunk;
         }
         Variants.Run original = hasShifted ? variants.run(failed.plan()) : null;
         if (original == null
-                || !original.result().failsLike(failed)
+                || !variants.failsLike(original.result(), failed)
                 || left.stream().allMatch(fault -> hitsSameCode(fault, run, original))) {
             Variants.Run smaller = shrink(run);
             return smaller.equals(run) ? shrunk : replace(shrunk, smaller);
@@ -116,7 +116,7 @@ public final class AnchoredShrinker {
             faults.add(moved);
             Variants.Run run = variants.run(with(original, faults));
             if (run != null
-                    && run.result().failsLike(failed)
+                    && variants.failsLike(run.result(), failed)
                     && run.result().plan().faults().containsAll(faults)
                     && run.result().faultsBeforeFailure().size() <= faults.size()) {
                 return run;

@@ -27,7 +27,7 @@ final class DecisiveRound {
             Ended run = variants.perform(withRandomRounds(failed.plan(), middle), new Trace());
             if (run == null) {
                 return List.of();
-            } else if (run.failsLike(failed)) {
+            } else if (variants.failsLike(run, failed)) {
                 failing = run;
                 high = middle;
             } else {

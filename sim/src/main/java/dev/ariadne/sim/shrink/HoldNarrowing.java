@@ -132,7 +132,7 @@ final class HoldNarrowing {
         if (without == null) {
             return false; // a run that hung may still be filling its probe
         }
-        if (without.failsLike(failed)) {
+        if (variants.failsLike(without, failed)) {
             fails(without.plan()); // changing the other holds has made this hold unnecessary
             return false;
         }

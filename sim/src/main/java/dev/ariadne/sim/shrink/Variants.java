@@ -1,11 +1,13 @@
 package dev.ariadne.sim.shrink;
 
+import com.google.common.collect.ImmutableSet;
 import dev.ariadne.sim.agent.probe.Probes;
 import dev.ariadne.sim.cause.Reruns;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
+import dev.ariadne.sim.run.FindingId;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.Runner;
@@ -14,6 +16,8 @@ import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -27,16 +31,18 @@ public final class Variants {
     /** A traced run without a page or an analysis. */
     record Run(Ended result, Chronicle chronicle) {}
 
-    final Runner runner;
-    final RunBudget budget;
+    public final Runner runner;
+    public final RunBudget budget;
 
     private final boolean allowsProbes;
+    private final Set<FindingId> others;
 
     public Variants(Runner runner, RunBudget budget) {
-        this(runner, budget, true);
+        this(runner, budget, true, ImmutableSet.of());
     }
 
-    private Variants(Runner runner, RunBudget budget, boolean allowsProbes) {
+    private Variants(Runner runner, RunBudget budget, boolean allowsProbes, Set<FindingId> others) {
+        this.others = others;
         this.allowsProbes = allowsProbes;
         this.runner = runner;
         this.budget = budget;
@@ -44,12 +50,23 @@ public final class Variants {
 
     /** See {@link RunBudget#share}. */
     public Variants share(int percent) {
-        return new Variants(runner, budget.share(percent), allowsProbes);
+        return new Variants(runner, budget.share(percent), allowsProbes, others);
     }
 
     /** Omits the runs with probes, because each of them loads all classes again. */
     public Variants withoutProbes() {
-        return new Variants(runner, budget, false);
+        return new Variants(runner, budget, false, others);
+    }
+
+    /** Names other findings, so that a plan does not shrink to another bug that fails the same check. */
+    public Variants avoiding(Set<FindingId> findings) {
+        return new Variants(runner, budget, allowsProbes, findings);
+    }
+
+    /** Returns whether a variant still shows a failure. Its message may differ, because a smaller plan often does less damage. */
+    public boolean failsLike(RunResult variant, RunResult failed) {
+        return variant.failsLike(failed)
+                && (others.isEmpty() || !others.contains(FindingId.of(Objects.requireNonNull(variant.failure()))));
     }
 
     boolean isOver() {
@@ -71,7 +88,7 @@ public final class Variants {
     @Nullable
     Ended failingLike(Ended failed, Plan plan) {
         Ended run = perform(plan, Trace.withCheckpoints(Fingerprint.EVERY));
-        return run != null && run.failsLike(failed) ? run : null;
+        return run != null && failsLike(run, failed) ? run : null;
     }
 
     @Nullable
@@ -126,7 +143,7 @@ public final class Variants {
             private Rerun classify(@Nullable Run run, List<TimedFault> added) {
                 if (run == null || !run.result.plan().faults().containsAll(added)) {
                     return Rerun.unknown();
-                } else if (run.result.failsLike(failed)) {
+                } else if (failsLike(run.result, failed)) {
                     return new Rerun(Reruns.Result.FAILS, run.chronicle);
                 }
                 return passes(run.result, failed) ? new Rerun(Reruns.Result.PASSES, run.chronicle) : Rerun.unknown();

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Abbreviates warnings for reports. Warnings whose first lines differ only in numbers, such as those of threads, count as duplicates. */
@@ -28,28 +27,21 @@ public final class Warnings {
 
     /** Returns the first few distinct warnings of a batch, each with the first seed that shows it. */
     public static List<String> ofSeeds(Map<Long, List<String>> warningsBySeed) {
-        return ofRuns(warningsBySeed, seed -> "seed " + seed, seed -> "");
-    }
-
-    /**
-     * Returns the first few distinct warnings of several runs, each with the first run that shows it.
-     *
-     * @param suffix returns the text that follows a warning of a run. It is called only for the warnings that are shown.
-     */
-    public static <R> List<String> ofRuns(
-            Map<R, List<String>> warningsByRun, Function<R, String> name, Function<R, String> suffix) {
         Map<String, String> examples = new LinkedHashMap<>();
-        Map<String, List<R>> runs = new LinkedHashMap<>();
-        warningsByRun.forEach((run, warnings) -> kinds(warnings).forEach((kind, same) -> {
+        Map<String, List<Long>> seeds = new LinkedHashMap<>();
+        warningsBySeed.forEach((seed, warnings) -> kinds(warnings).forEach((kind, same) -> {
             examples.putIfAbsent(kind, same.get(0));
-            runs.computeIfAbsent(kind, any -> new ArrayList<>()).add(run);
+            seeds.computeIfAbsent(kind, any -> new ArrayList<>()).add(seed);
         }));
         List<String> lines = new ArrayList<>();
-        runs.forEach((kind, all) -> lines.add(
-                "warning (" + name.apply(all.get(0)) + (all.size() == 1 ? "" : " and " + (all.size() - 1) + " more")
-                        + "): " + abbreviate(examples.getOrDefault(kind, kind))
-                        + (lines.size() < SHOWN_MAX ? suffix.apply(all.get(0)) : "")));
+        seeds.forEach(
+                (kind, all) -> lines.add(ofRuns("seed " + all.get(0), all.size(), examples.getOrDefault(kind, kind))));
         return limit(lines);
+    }
+
+    /** Returns a warning that the given number of runs have had, with the name of the first one. */
+    public static String ofRuns(String first, int runs, String warning) {
+        return "warning (" + first + (runs == 1 ? "" : " and " + (runs - 1) + " more") + "): " + abbreviate(warning);
     }
 
     private static Map<String, List<String>> kinds(List<String> warnings) {

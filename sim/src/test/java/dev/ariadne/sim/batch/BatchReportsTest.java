@@ -2,6 +2,9 @@ package dev.ariadne.sim.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.finding.Acceptance;
+import dev.ariadne.sim.finding.Finding;
+import dev.ariadne.sim.finding.Findings;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.ParallelRuns;
 import dev.ariadne.sim.harness.Sim;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -99,13 +103,16 @@ class BatchReportsTest {
     private Diagnosis report(Runner runner, Deadline deadline) {
         RunResult failed = runner.run(1, new Plan("sim", 1, new TreeMap<>(), HUNDRED, List.of()));
         runs.clear();
-        BatchReports reports = new BatchReports(runner, new Options(name -> Optional.empty()));
+        Options options = new Options(name -> Optional.empty());
+        Finding finding = new Findings(Acceptance.ofSearch(runner, options), false)
+                .add(Branch.ofSeed(1), failed)
+                .orElseThrow();
+        BatchReports reports = new BatchReports(runner, options, deadline);
         Runnable followUp = reports.followUpOf(failed);
-        reports.add(failed, true, deadline);
+        reports.add(failed, finding, Set.of(), true);
         followUp.run();
-        assertThat(List.of(".html", ".trace", ".txt")).allMatch(this::hasFile);
-        assertThat(reports.isNew(failed)).isFalse();
-        return reports.complete(failed, new SimilarFailures(), Deadline.after(Duration.ZERO));
+        assertThat(List.of(".html", ".trace", ".txt")).allMatch(suffix -> hasFile(suffix) != deadline.hasPassed());
+        return reports.complete(finding, Set.of(), Deadline.after(Duration.ZERO));
     }
 
     @ParameterizedTest
@@ -127,10 +134,10 @@ class BatchReportsTest {
     }
 
     @Test
-    void failure_after_the_deadline_gets_its_files_from_one_run() {
-        assertThat(report(needing(37), Deadline.after(Duration.ZERO)).reproduced())
-                .isPresent();
-        assertThat(runs).hasSize(1);
+    void failure_after_the_deadline_gets_its_logs_without_a_further_run() {
+        assertThat(report(needing(37), Deadline.after(Duration.ZERO)).fields()).containsKey("Logs");
+        assertThat(hasFile(".shop.log")).isTrue();
+        assertThat(runs).isEmpty();
     }
 
     @Test

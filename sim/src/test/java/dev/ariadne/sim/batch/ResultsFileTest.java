@@ -112,7 +112,7 @@ class ResultsFileTest {
         assertThat(early.at("/failures/0/diagnosis/replay").asText()).isEqualTo("replay {sim.seed=2, sim.faults=none}");
         assertThat(early.at("/failures/1/diagnosis").isNull()).isTrue();
 
-        SimFailure report = batch.diagnose(batch.groups().get(1));
+        SimFailure report = batch.diagnose(batch.failures().get(1));
         JsonNode failure = read("out/results.json").at("/failures/1");
         assertThat(failure.get("seeds").toString()).isEqualTo("[3,4]");
         assertThat(failure.get("replay").asText()).isEqualTo("replay {sim.seed=3}");
@@ -200,7 +200,7 @@ class ResultsFileTest {
 
     @Test
     void batch_whose_runs_are_all_skipped_is_skipped() throws IOException {
-        batch(Map.of(), sim -> assumeTrue(false)).groups();
+        batch(Map.of(), sim -> assumeTrue(false)).failures();
         assertThat(read("out/results.json").get("status").asText()).isEqualTo("skipped");
     }
 
@@ -208,7 +208,7 @@ class ResultsFileTest {
     void shard_writes_a_copy_even_if_its_own_folder_cannot_be_written() throws IOException {
         Files.writeString(top.resolve("out"), "not a folder");
         batch(Map.of("sim.shard", "2/2", "sim.results", top.resolve("all").toString()), ResultsFileTest::tick)
-                .groups();
+                .failures();
         assertThat(read("all/Sample.test-1+4-2-of-2.json").get("seeds").toString())
                 .isEqualTo("{\"from\":1,\"count\":4,\"shard\":2,\"shards\":2,\"inShard\":2}");
     }

@@ -31,7 +31,7 @@ class FailureReportTest {
     private static final AtomicInteger RUNS = new AtomicInteger();
 
     @Test
-    void assertions_are_grouped_by_source_line_and_not_by_message() {
+    void assertions_are_grouped_by_statement_and_not_by_values() {
         assertThat(messages("has_two_bugs"))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("(seed 7,", "failed: 7, 14, 21, 28;", "1 other failure"),
@@ -116,7 +116,8 @@ class FailureReportTest {
         assertThat(messages("fails_elsewhere_with_fewer_crashes", options))
                 .containsExactly(shown.replace("Minimal faults (2 of 5):", "Faults:")
                         .replaceAll("\n +without it: .*", "")
-                        .replaceFirst("\nSeeds: .*", ""));
+                        .replaceFirst("\nSeeds: .*", "")
+                        .replaceFirst("(?s)\n\nFindings:.*", ""));
     }
 
     @Test
@@ -124,8 +125,9 @@ class FailureReportTest {
         String shown = messages("ends_unless_it_is_paused").get(0);
         assertThat(shown).contains("Minimal faults (1 of 2):\n   0.100 s  crash", "-Dsim.faults=2@1");
         assertThat(messages("ends_unless_it_is_paused", "seed=1", "faults=2@1"))
-                .containsExactly(
-                        shown.replace("Minimal faults (1 of 2):", "Faults:").replaceFirst("\nSeeds: .*", ""));
+                .containsExactly(shown.replace("Minimal faults (1 of 2):", "Faults:")
+                        .replaceFirst("\nSeeds: .*", "")
+                        .replaceFirst("(?s)\n\nFindings:.*", ""));
     }
 
     @Test

@@ -90,7 +90,9 @@ class SimTestTest {
                 run(Samples.class, "fails_on_multiples_of_ten", "seed=10").get(0);
         assertThat(batch).matches("(?s).*hash [0-9a-f]{16}\n.*");
         assertThat(replay.substring(replay.indexOf("Check")))
-                .isEqualTo(batch.substring(batch.indexOf("Check")).replaceFirst("Seeds: .*\n", ""));
+                .isEqualTo(batch.substring(batch.indexOf("Check"))
+                        .replaceFirst("Seeds: .*\n", "")
+                        .replaceFirst("(?s)\n\nFindings:.*", ""));
     }
 
     @Test

@@ -6,7 +6,9 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.TestClasses;
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.settings.ReplayLine;
+import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -51,7 +53,7 @@ class EarlyReferenceTest {
     @Test
     void reference_run_of_a_small_program_is_on_demand() {
         SeedRunner runner = runner(1);
-        runner.warmUpForSweep(2, 2);
+        runner.warmUp(Branch.ofSeed(2), new Trace(), 2, () -> true, run -> {});
         runner.run(INSPECTED_SEED, null);
 
         assertThat(events).containsExactly("begin 2", "end 2", "begin 5", "begin 1", "end 1", "end 5");
@@ -60,7 +62,7 @@ class EarlyReferenceTest {
     @Test
     void reference_run_follows_the_warm_up_on_a_single_thread() {
         SeedRunner runner = runner(1);
-        runner.warmUpWith(new EarlyReference(1, run -> true), 2);
+        runner.warmUpWith(new EarlyReference(1, run -> true), Branch.ofSeed(2), new Trace(), run -> {});
         runner.run(INSPECTED_SEED, null);
 
         assertThat(events).containsExactly("begin 2", "end 2", "begin 1", "end 1", "begin 5", "end 5");
@@ -69,7 +71,7 @@ class EarlyReferenceTest {
     @Test
     void reference_run_accompanies_the_warm_up_and_changes_no_run() {
         SeedRunner runner = runner(2);
-        runner.warmUpWith(new EarlyReference(2, run -> true), 2);
+        runner.warmUpWith(new EarlyReference(2, run -> true), Branch.ofSeed(2), new Trace(), run -> {});
         RunResult later = runner.run(INSPECTED_SEED, null);
         assertThat(events).hasSize(6).endsWith("begin 5", "end 5");
 

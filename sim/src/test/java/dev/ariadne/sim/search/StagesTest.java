@@ -4,6 +4,7 @@ import static dev.ariadne.sim.nemesis.FaultKind.CUT_LINK;
 import static dev.ariadne.sim.nemesis.FaultKind.RESET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ariadne.sim.nemesis.Costs;
 import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.world.Draws;
 import java.io.IOException;
@@ -59,9 +60,9 @@ class StagesTest {
         trials(run, Round.FIRST).forEach(trial -> queue.add(trial, progress.orderOf(trial)));
         List<String> order = new ArrayList<>();
         while (queue.size() > 0) {
-            queue.take(Round.FIRST, Draws.of(1, "test"))
-                    .placed()
-                    .forEach(placed -> order.add(describe(placed.trial())));
+            TrialRun next = queue.propose(Round.FIRST, Draws.of(1, "test"), new Series(Costs.UNKNOWN, 0), false);
+            queue.take(next);
+            next.trials().forEach(trial -> order.add(describe(trial)));
         }
         return order;
     }

@@ -49,7 +49,9 @@ class SweepOrderTest {
     void round_waits_for_its_run_without_faults() {
         Sweep sweep = new Sweep(FIRST_SEED, 0, 1);
 
-        assertThat(sweep.next(1)).contains(new Branch.Swept(FIRST_SEED, Script.EMPTY));
+        Branch.Swept calm = sweep.next(1).orElseThrow();
+        assertThat(calm.given().seed()).isEqualTo(FIRST_SEED);
+        assertThat(calm.script()).isEqualTo(Script.EMPTY);
         assertThat(sweep.next(2)).isEmpty();
     }
 

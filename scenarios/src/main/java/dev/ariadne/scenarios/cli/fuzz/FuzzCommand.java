@@ -10,18 +10,18 @@ import dev.ariadne.scenarios.cli.support.SeedRange;
 import dev.ariadne.scenarios.run.Reproduction;
 import dev.ariadne.scenarios.run.ScenarioStatistics;
 import dev.ariadne.sim.batch.BatchResults;
-import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.check.Violation;
+import dev.ariadne.sim.finding.Finding;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
-import dev.ariadne.sim.search.strategy.Corpus;
+import dev.ariadne.sim.search.source.Corpus;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.text.Abbreviation;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -175,8 +175,8 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
             out.println("shard " + shard + ": " + shard.share(seeds) + " of " + seeds + " seeds, from "
                     + (range.from + shard.before(seeds)));
         }
-        BatchResults summary = batch.run((run, group) -> {
-            if (group.size() <= SHOWN_OF_A_KIND || failuresMax != null) {
+        BatchResults summary = batch.run((run, finding) -> {
+            if (finding.runs() <= SHOWN_OF_A_KIND || failuresMax != null) {
                 out.println(runner.describe(run, results));
                 out.println(Reproduction.draw(run));
             }
@@ -189,25 +189,29 @@ public final class FuzzCommand extends BaseCommand implements Callable<Integer> 
         Stream.concat(summary.strategy().stream(), summary.sweepLines().stream())
                 .forEach(line -> out.println(Character.toLowerCase(line.charAt(0)) + line.substring(1)));
         batch.coveragePage().ifPresent(page -> out.println("coverage: " + page));
-        if (batch.groups().isEmpty() && !totals.missing(chosen).isEmpty()) {
+        if (batch.failures().isEmpty() && !totals.missing(chosen).isEmpty()) {
             batch.reject(String.join(", ", totals.missing(chosen)));
         }
         printFailures(runner, batch, summary, out);
-        return batch.groups().isEmpty() && totals.missing(chosen).isEmpty() ? 0 : 1;
+        return batch.failures().isEmpty() && totals.missing(chosen).isEmpty() ? 0 : 1;
     }
 
     /** Lists each kind of failure, and explains the most frequent ones. */
     private void printFailures(Runner runner, SeedBatch batch, BatchResults summary, PrintWriter out) {
-        List<Group<RunResult>> groups = summary.largestFirst();
-        for (Group<RunResult> group : groups) {
-            Violation violation = group.first().violation();
+        List<Finding> findings = summary.failures().stream()
+                .sorted(Comparator.comparingInt(finding -> -finding.runs()))
+                .toList();
+        for (Finding finding : findings) {
+            Violation violation = finding.failedRun().violation();
             out.printf("%n  %s  %s%n", violation.check(), Abbreviation.middle(violation.detail(), TEXT_SHOWN));
-            out.printf("    %s%n    again: %s%n", summary.frequency(group, ""), runner.command(group.first(), results));
+            out.printf(
+                    "    %s%n    again: %s%n",
+                    summary.frequency(finding, ""), runner.command(finding.failedRun(), results));
         }
-        for (Group<RunResult> group : groups.subList(0, Math.min(KINDS_MAX, groups.size()))) {
-            out.printf("%n%s%n", batch.diagnose(group).getMessage());
+        for (Finding finding : findings.subList(0, Math.min(KINDS_MAX, findings.size()))) {
+            out.printf("%n%s%n", batch.diagnose(finding).getMessage());
         }
-        if (groups.size() > KINDS_MAX) {
+        if (findings.size() > KINDS_MAX) {
             out.printf("%nOnly %s kinds are explained; use 'replay --shrink' for the others.%n", KINDS_MAX);
         }
     }

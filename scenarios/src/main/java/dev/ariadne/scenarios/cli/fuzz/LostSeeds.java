@@ -2,13 +2,16 @@ package dev.ariadne.scenarios.cli.fuzz;
 
 import dev.ariadne.kvstore.cli.CommandLines;
 import dev.ariadne.scenarios.embedded.PowerLoss;
-import dev.ariadne.sim.batch.FailureGroups;
-import dev.ariadne.sim.batch.FailureGroups.Group;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.ProgressLine;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,9 @@ final class LostSeeds {
     private final String store;
     private final LongFunction<@Nullable Violation> runs;
     private final ProgressLine progress;
+
+    /** The seeds that lose data in the same way. */
+    private record Group(Violation first, List<Long> seeds) {}
 
     /** @param runs returns the loss for a seed, or null */
     LostSeeds(String store, LongFunction<@Nullable Violation> runs, ProgressLine progress) {
@@ -34,13 +40,16 @@ final class LostSeeds {
      * @param keepsGoing whether to run all seeds, and print each kind of loss once, the most frequent first
      */
     boolean run(long first, long last, boolean keepsGoing, PrintWriter out) {
-        FailureGroups<Violation> groups = new FailureGroups<>();
+        Map<FailureKind, Group> groups = new LinkedHashMap<>();
         int failed = 0;
         for (long seed = first; seed <= last && (keepsGoing || failed == 0); seed++) {
             Violation lost = runs.apply(seed);
             if (lost != null) {
                 failed++;
-                groups.add(new FailureKind(lost.check(), summary(lost)), lost, seed, true);
+                groups.computeIfAbsent(
+                                new FailureKind(lost.check(), summary(lost)), any -> new Group(lost, new ArrayList<>()))
+                        .seeds()
+                        .add(seed);
             }
             progress.done(failed);
         }
@@ -50,11 +59,18 @@ final class LostSeeds {
         } else if (keepsGoing) {
             out.printf(Locale.ROOT, "  %,d of %,d seeds lost data%n", failed, last - first + 1);
         }
-        for (Group<Violation> group : groups.largestFirst()) {
+        for (Group group : groups.values().stream()
+                .sorted(Comparator.comparingInt(each -> -each.seeds().size()))
+                .toList()) {
             String again = "again: " + CommandLines.launcher() + " power-loss " + store + " --seed "
                     + group.seeds().get(0);
             if (keepsGoing) {
-                out.printf(Locale.ROOT, "%n  %,6d  %s%n          %s%n", group.size(), group.first(), again);
+                out.printf(
+                        Locale.ROOT,
+                        "%n  %,6d  %s%n          %s%n",
+                        group.seeds().size(),
+                        group.first(),
+                        again);
             } else {
                 out.printf("  %s%n  %s%n", group.first(), again);
             }

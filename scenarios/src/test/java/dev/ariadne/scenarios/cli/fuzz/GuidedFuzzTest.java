@@ -141,7 +141,7 @@ class GuidedFuzzTest {
                 return runs.get(runs.size() - 1);
             }
         };
-        assertThatThrownBy(new SeedBatch(firstThree, batches.options(), new SeedBatch.Settings(1, 1))::groups)
+        assertThatThrownBy(new SeedBatch(firstThree, batches.options(), new SeedBatch.Settings(1, 1))::failures)
                 .isInstanceOf(CancellationException.class);
         assertThat(runs).allMatch(run -> run.failure() == null);
         assertThat(runs)

@@ -98,7 +98,7 @@ class MergeCommandTest {
         Map<String, String> options = Map.of("sim.shard", index + "/2", "sim.results", results.toString());
         SeedBatch batch = new SeedBatch(
                 runner, new Options(name -> Optional.ofNullable(options.get(name))), new SeedBatch.Settings(1, 4));
-        assertThat(batch.groups()).hasSize(index - 1);
+        assertThat(batch.failures()).hasSize(index - 1);
     }
 
     @Test

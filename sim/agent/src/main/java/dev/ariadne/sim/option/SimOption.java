@@ -32,6 +32,12 @@ public enum SimOption {
             BATCH,
             "120s 30m",
             "Limits the CPU time that the JVM spends on each `@SimTest` and its reports. It is also the budget of `hunt`, `reproduce` and `faults`, whose default is five minutes."),
+    ACCEPT(
+            "sim.accept",
+            FLAG,
+            BATCH,
+            "",
+            "Accepts the [findings](findings.md#accept-known-findings) of each `@SimTest`, and the [flaky and unsimulated tests](existing-tests.md#accept-known-problems) of `-Dsim.all`."),
     THREADS(
             "sim.threads",
             NUMBER,
@@ -204,12 +210,6 @@ public enum SimOption {
             "true fast hunt reproduce faults",
             "Runs the existing tests on machines, in the given [mode](existing-tests.md#choose-a-mode)."),
 
-    ACCEPT(
-            "sim.accept",
-            FLAG,
-            EXISTING_TESTS,
-            "",
-            "Writes the flaky and unsimulated tests to the file of [accepted tests](existing-tests.md#accept-known-problems)."),
     PLAIN_JVM(
             "sim.plainJvm",
             FLAG,

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.search.strategy;
+package dev.ariadne.sim.search.source;
 
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanFormatException;

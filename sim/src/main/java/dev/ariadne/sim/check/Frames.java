@@ -1,4 +1,4 @@
-package dev.ariadne.sim.run;
+package dev.ariadne.sim.check;
 
 import dev.ariadne.sim.library.TestLibraries;
 import java.util.ArrayList;
@@ -7,8 +7,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Separates the user's stack frames from those of Ariadne, JUnit, assertion libraries and the JDK. */
+@Internal
 public final class Frames {
     private static final int SHOWN_MAX = 16;
 
@@ -23,12 +25,12 @@ public final class Frames {
     private Frames() {}
 
     /** Returns whether an exception has the named class or a subclass, which need not be on the class path. */
-    static boolean isA(Throwable thrown, String className) {
+    public static boolean isA(Throwable thrown, String className) {
         return Stream.<Class<?>>iterate(thrown.getClass(), Objects::nonNull, Class::getSuperclass)
                 .anyMatch(type -> type.getName().equals(className));
     }
 
-    static boolean isOfAriadne(StackTraceElement frame) {
+    public static boolean isOfAriadne(StackTraceElement frame) {
         return ARIADNE.matcher(frame.getClassName()).matches()
                 || frame.getMethodName().startsWith("$ariadne$");
     }
@@ -49,7 +51,7 @@ public final class Frames {
     }
 
     /** Returns whether Ariadne threw an exception in a method of its API that the user's code had called. */
-    static boolean isThrownByApi(Throwable thrown) {
+    public static boolean isThrownByApi(Throwable thrown) {
         List<StackTraceElement> called = Stream.of(thrown.getStackTrace())
                 .takeWhile(frame -> !isOfUser(frame))
                 .toList();

@@ -1,15 +1,13 @@
-package dev.ariadne.sim.search.strategy;
+package dev.ariadne.sim.search.source;
 
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Plan;
-import dev.ariadne.sim.run.RunResult.Ended;
-import dev.ariadne.sim.run.Strategy;
+import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.schedule.Scheduling;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.Reseed;
 import dev.ariadne.sim.world.Signals;
-import dev.ariadne.sim.world.Trace;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,16 +24,10 @@ import org.jspecify.annotations.Nullable;
  * Chooses the runs of a batch based on what earlier runs have reached. The search keeps the plans that reached each {@linkplain Signals signal}. It
  * picks the signal with the fewest visits, and continues one of its plans from that point with different random choices. The cost of finding a bug
  * that needs several rare events is then about the sum of the costs of those events, instead of their product.
- *
- * <p>The runs of one generation depend only on the results of earlier generations. The search is
- * therefore the same for any number of threads.
  */
-public final class GuidedSearch implements Strategy {
-    private static final int GENERATION_MIN = 8;
-    private static final int GENERATION_MAX = 256;
-
-    /** The size of a generation is the number of earlier runs divided by this number, within fixed bounds, so that new discoveries are used soon. */
-    private static final int GROWTH = 8;
+public final class GuidedSearch implements Scheduler.Source {
+    /** Exceeds the sum of the other weights, so that the continuations get the half of the runs that they may have. */
+    private static final int WEIGHT = 10;
 
     /** Several plans are kept for a signal, because the settings or the earlier faults of any single plan may make the bug impossible. */
     private static final int STARTS_MAX = 4;
@@ -65,65 +58,60 @@ public final class GuidedSearch implements Strategy {
         }
     }
 
-    private final List<Long> seeds;
-    private final int required;
+    private final SeedSupply seeds;
     private final @Nullable Corpus corpus;
     private final ArrayDeque<Plan> saved;
     private final List<Plan> passedAgain = new ArrayList<>();
     private final Draws draws;
     private final Map<String, Target> targets = new LinkedHashMap<>();
 
-    private int planned;
+    private int continuations;
     private int learned;
-    private int fresh;
     private int replayed;
 
     /**
-     * @param seeds the seeds for the runs that do not continue a plan, in order. The size of the list is the total number of runs.
-     * @param required the number of seeds that must run first
      * @param corpus the plans of earlier batches, or null if none are kept. They run again, because the code may have changed, but use at most half of the runs.
      */
-    public GuidedSearch(List<Long> seeds, int required, @Nullable Corpus corpus) {
+    public GuidedSearch(SeedSupply seeds, @Nullable Corpus corpus) {
         this.corpus = corpus;
-        this.seeds = List.copyOf(seeds);
-        this.required = Math.max(1, required);
-        draws = Draws.of(seeds.isEmpty() ? 0 : seeds.get(0), "search");
+        this.seeds = seeds;
+        draws = Draws.of(seeds.hasNext() ? seeds.peek() : 0, "search");
         List<Plan> shuffled = new ArrayList<>(corpus == null ? List.of() : corpus.read());
         for (int i = shuffled.size() - 1; i > 0; i--) {
             Collections.swap(shuffled, i, draws.nextInt(i + 1));
         }
-        this.saved = new ArrayDeque<>(shuffled.subList(0, Math.min(shuffled.size(), seeds.size() / 2)));
+        this.saved = new ArrayDeque<>(shuffled.subList(0, Math.min(shuffled.size(), seeds.all.size() / 2)));
     }
 
     @Override
-    public Trace newTrace() {
-        return Strategy.super.newTrace().withSignals();
+    public double weight() {
+        return WEIGHT;
     }
 
     @Override
-    public List<Branch> nextGeneration(long finished) {
-        int size = Math.min(GENERATION_MAX, Math.max(GENERATION_MIN, planned / GROWTH));
-        List<Branch> generation = new ArrayList<>();
-        while (generation.size() < size && planned < seeds.size()) {
-            generation.add(next());
-            planned++;
-        }
-        return generation;
+    public boolean learns() {
+        return true;
     }
 
-    private Branch next() {
-        if (fresh >= required && !saved.isEmpty()) {
+    @Override
+    public Optional<Branch> next() {
+        if (fresh() == 0 || !seeds.hasNext()) {
+            return Optional.empty();
+        } else if (!saved.isEmpty()) {
             replayed++;
-            return Branch.replaying(saved.remove());
+            seeds.forfeit();
+            return Optional.of(Branch.replaying(saved.remove()));
         }
         // At least half of the other runs are new seeds, which limits the loss if the signals are unrelated to the bug.
-        Target target = fresh < required || continuations() >= fresh ? null : leastVisited();
+        Target target = continuations >= fresh() ? null : leastVisited();
         if (target == null) {
-            return Branch.ofSeed(seeds.get(fresh++));
+            return Optional.empty();
         }
+        continuations++;
+        seeds.forfeit();
         Start start = target.starts.get(draws.nextInt(target.starts.size()));
         start.path().forEach(onPath -> onPath.visits++);
-        return Branch.of(start.plan(), new Reseed(start.time() + 1, draws.nextLong(1_000_000_000)));
+        return Optional.of(Branch.of(start.plan(), new Reseed(start.time() + 1, draws.nextLong(1_000_000_000))));
     }
 
     /** Returns null if every signal is so common that a new seed is about as likely to reach it. */
@@ -132,7 +120,7 @@ public final class GuidedSearch implements Strategy {
                 .mapToLong(target -> target.visits)
                 .min()
                 .orElse(Long.MAX_VALUE);
-        if (least >= (fresh + replayed) / 2) {
+        if (least >= (fresh() + replayed) / 2) {
             return null;
         }
         List<Target> rarest = targets.values().stream()
@@ -143,11 +131,14 @@ public final class GuidedSearch implements Strategy {
 
     /** A run that has failed is not continued, since its continuations would mostly repeat the failure. */
     @Override
-    public void ended(Branch branch, Ended result) {
+    public void ended(Branch branch, RunResult result) {
+        if (!result.hasPassed() || branch.isDense() || branch.searchesDataRaces()) {
+            return;
+        }
         Plan played = result.plan();
         Signals signals = Objects.requireNonNull(result.trace().signals());
         // A continuation of a planned schedule would be partly planned and partly random, which no plan can replay.
-        if (!result.hasPassed() || Scheduling.of(played.knobs()) == Scheduling.PLANNED) {
+        if (Scheduling.of(played.knobs()) == Scheduling.PLANNED) {
             return;
         }
         if (branch instanceof Branch.Replay) {
@@ -184,16 +175,16 @@ public final class GuidedSearch implements Strategy {
         }
     }
 
-    private int continuations() {
-        return planned - fresh - replayed;
+    private int fresh() {
+        return seeds.used() - continuations - replayed;
     }
 
-    @Override
+    /** Saves the corpus, and returns a line for the summary. */
     public String finish() {
         if (corpus != null) {
             saveTo(corpus);
         }
-        return "Guided search: " + fresh + " seeds, " + continuations() + " continuations"
+        return "Guided search: " + fresh() + " seeds, " + continuations + " continuations"
                 + (replayed == 0 ? "" : ", " + replayed + " saved plans") + "; " + targets.size() + " signals reached";
     }
 }

@@ -1,4 +1,4 @@
-package dev.ariadne.sim.batch;
+package dev.ariadne.sim.finding;
 
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.option.SimOption;
@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param plan null if the seed alone replays the run
  */
-record RunId(long seed, @Nullable Plan plan) {
+public record RunId(long seed, @Nullable Plan plan) {
     /** A seed is easier to replay than a plan. */
-    static final Comparator<RunId> SIMPLEST_FIRST = Comparator.comparing((RunId run) -> run.plan != null)
+    public static final Comparator<RunId> SIMPLEST_FIRST = Comparator.comparing((RunId run) -> run.plan != null)
             .thenComparing(RunId::isDense)
             .thenComparingLong(RunId::seed);
 
-    static RunId of(RunResult run) {
+    public static RunId of(RunResult run) {
         return new RunId(run.seed(), run.given());
     }
 
@@ -28,7 +28,7 @@ record RunId(long seed, @Nullable Plan plan) {
         return plan != null && plan.knobs().containsKey(DenseStyle.KNOB);
     }
 
-    String name() {
+    public String name() {
         return (isDense() ? "dense run " : "seed ") + seed;
     }
 
@@ -42,11 +42,11 @@ record RunId(long seed, @Nullable Plan plan) {
     }
 
     /** Returns the option that replays the run. */
-    String argument(Runner runner) {
+    public String argument(Runner runner) {
         return option() + "=" + value(runner);
     }
 
-    ReplayLine command(Runner runner) {
+    public ReplayLine command(Runner runner) {
         return runner.replay.with(option(), value(runner));
     }
 }

@@ -1,0 +1,126 @@
+package dev.ariadne.sim.batch;
+
+import dev.ariadne.sim.finding.Findings;
+import dev.ariadne.sim.harness.Fingerprint;
+import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.run.Plans;
+import dev.ariadne.sim.search.Sweep;
+import dev.ariadne.sim.search.SweepProgress;
+import dev.ariadne.sim.search.source.Corpus;
+import dev.ariadne.sim.search.source.DiskCallCrashes;
+import dev.ariadne.sim.search.source.GuidedSearch;
+import dev.ariadne.sim.search.source.RandomFaults;
+import dev.ariadne.sim.search.source.SavedFindings;
+import dev.ariadne.sim.search.source.Scheduler;
+import dev.ariadne.sim.search.source.SeedSupply;
+import dev.ariadne.sim.search.source.SweepRuns;
+import dev.ariadne.sim.search.source.ThreadSchedules;
+import dev.ariadne.sim.settings.BadSettingException;
+import dev.ariadne.sim.settings.Options;
+import dev.ariadne.sim.world.Trace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Selects the sources of a batch's runs from the test's settings and the options. */
+final class Sources {
+    /** A smaller batch has only random seeds. */
+    private static final int SWEEP_SEEDS_MIN = 8;
+
+    final Scheduler scheduler;
+    final SavedFindings saved;
+    final SweepRuns sweep;
+    final ThreadSchedules threads;
+
+    /** The reason why the batch has neither a sweep nor dense runs, or null if it has them. */
+    final @Nullable String sweepObstacle;
+
+    private final @Nullable GuidedSearch guided;
+    private final @Nullable DiskCallCrashes crashes;
+
+    Sources(SeedBatch batch, SweepProgress resumed, Findings findings) {
+        Options options = batch.options;
+        SeedSelection selection = batch.selection;
+        SeedSupply seeds = new SeedSupply(selection.seeds());
+        crashes =
+                batch.isCrashTest ? new DiskCallCrashes(options.name(SimOption.CRASH_AT_EVERY_DISK_CALL), seeds) : null;
+        guided = crashes == null && options.isGuided(batch.settings.guided())
+                ? new GuidedSearch(seeds, Corpus.of(options, batch.runner.folder.test()))
+                : null;
+        sweepObstacle = crashes == null ? sweepObstacle(batch) : "the crash test replaces it";
+        boolean sweeps = sweepObstacle == null;
+
+        Plans plans = batch.runner.plans();
+        boolean isDense = sweeps && plans.support(SimOption.DENSE) && options.isOn(SimOption.DENSE, true);
+        boolean addsDataRaces = plans.support(SimOption.DATA_RACES)
+                && options.get(SimOption.DATA_RACES).isEmpty();
+        threads = new ThreadSchedules(seeds, selection.count(), isDense, addsDataRaces);
+        saved = new SavedFindings(
+                resumed.findings(),
+                run -> (isDense || !run.isDense())
+                        && (!run.searchesDataRaces() || options.isOn(SimOption.DATA_RACES, true)));
+        Shard shard = options.shard();
+        sweep = new SweepRuns(
+                seeds,
+                new Sweep(selection.from(), shard.index() - 1, shard.count(), resumed),
+                batch.acceptance::acceptsFailureOf);
+
+        List<Scheduler.Source> all = new ArrayList<>(List.of(saved));
+        if (crashes != null) {
+            all.add(crashes);
+        } else {
+            // A series of short jobs would otherwise run the leading seeds and nothing else.
+            int leading = batch.time.isLimited && resumed.isResumed() ? 1 : RandomFaults.LEADING;
+            all.add(new RandomFaults(seeds, selection.regressions().size(), sweeps ? leading : 0));
+            all.addAll(sweeps ? List.of(sweep, threads) : List.of(threads));
+            Optional.ofNullable(guided).ifPresent(all::add);
+        }
+        scheduler = new Scheduler(all, (run, isFirst) -> findings.continuePastKnown(run, isFirst || !sweeps));
+    }
+
+    static boolean isCrashTest(SeedBatch.Settings settings, Options options, String test) {
+        boolean crashes = options.isOn(SimOption.CRASH_AT_EVERY_DISK_CALL, settings.crashAtEveryDiskCall());
+        // A build may turn guidance on for all tests, including those that declare a crash test.
+        if (crashes && options.isGuided(settings.guided()) && (settings.guided() || !settings.crashAtEveryDiskCall())) {
+            throw new BadSettingException(test + ": " + options.name(SimOption.CRASH_AT_EVERY_DISK_CALL) + " excludes "
+                    + options.name(SimOption.GUIDED) + " and " + options.name(SimOption.CORPUS) + "; remove one");
+        }
+        return crashes;
+    }
+
+    private static @Nullable String sweepObstacle(SeedBatch batch) {
+        Options options = batch.options;
+        boolean byDefault = batch.settings.sweep() || (options.isCommandLine() && options.isGuided(false));
+        if (options.get(SimOption.SEEDS).orElse("").contains(",")) {
+            return "the seeds are a list";
+        } else if (!options.isOn(SimOption.SWEEP, byDefault)) {
+            return "it is turned off";
+        } else if (batch.selection.seeds().size()
+                        - batch.selection.regressions().size()
+                < SWEEP_SEEDS_MIN) {
+            return "it needs at least " + SWEEP_SEEDS_MIN + " seeds"
+                    + (options.shard().equals(Shard.ALL) ? "" : " in each shard");
+        }
+        return null;
+    }
+
+    Trace newTrace() {
+        Trace trace = Trace.withCheckpoints(Fingerprint.EVERY);
+        if (guided != null) {
+            trace.withSignals();
+        }
+        return sweepObstacle == null ? trace.withTimeouts() : trace;
+    }
+
+    long plannedCrashes() {
+        return crashes == null ? 0 : crashes.runs();
+    }
+
+    /** Ends the search, and returns the summary line of a guided search or of a crash test. */
+    @Nullable
+    String finish() {
+        return crashes != null ? crashes.summary() : guided != null ? guided.finish() : null;
+    }
+}

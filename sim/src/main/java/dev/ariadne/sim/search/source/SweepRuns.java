@@ -1,0 +1,89 @@
+package dev.ariadne.sim.search.source;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.RunResult.Ended;
+import dev.ariadne.sim.run.RunResult.Skipped;
+import dev.ariadne.sim.search.Survey;
+import dev.ariadne.sim.search.Sweep;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Proposes the runs of a {@link Sweep}, once a run has shown that the test has machines and requests faults. */
+public final class SweepRuns implements Scheduler.Source {
+    /** The weights during the first stage, and during the rest of the first round. {@code .ci/measure/search-speed} measures their effect. */
+    private static final int FIRST_STAGE_WEIGHT = 6;
+
+    private static final int FIRST_ROUND_WEIGHT = 3;
+
+    private final SeedSupply seeds;
+    private final Sweep sweep;
+    private final Predicate<RunResult> isAccepted;
+    private boolean hasResult;
+    private boolean hasWindows;
+    private boolean hasMachines;
+
+    public SweepRuns(SeedSupply seeds, Sweep sweep, Predicate<RunResult> isAccepted) {
+        this.seeds = seeds;
+        this.sweep = sweep;
+        this.isAccepted = isAccepted;
+    }
+
+    /** Returns whether a sweep could aim faults in a run. It cannot see the steps of {@code Host} programs. */
+    public static boolean suits(Sim sim) {
+        return sim.hasMachines()
+                && sim.nemesis().history().windows().stream()
+                        .anyMatch(window -> !window.space().kinds().isEmpty());
+    }
+
+    @Override
+    public double weight() {
+        if (sweep.hasTriedAll()) {
+            return 1;
+        }
+        return sweep.isInFirstStage() ? FIRST_STAGE_WEIGHT : FIRST_ROUND_WEIGHT;
+    }
+
+    @Override
+    public boolean learns() {
+        return !hasResult || hasMachines;
+    }
+
+    @Override
+    public boolean keepsTurn() {
+        return sweep.awaitsFirstSteps();
+    }
+
+    @Override
+    public Optional<Branch> next() {
+        Optional<Branch> run =
+                hasWindows && seeds.hasNext() ? sweep.next(seeds.peek()).map(Branch.class::cast) : Optional.empty();
+        run.ifPresent(any -> seeds.take());
+        return run;
+    }
+
+    @Override
+    public void ended(Branch branch, RunResult run) {
+        hasResult |= !(run instanceof Skipped);
+        if (run instanceof Ended ended && (hasMachines || ended.sim().hasMachines())) {
+            hasMachines = true;
+            hasWindows |= suits(ended.sim());
+            Survey survey = ended.survey(run.hasPassed()
+                    || Simulator.of(ended.sim()).alarms().hasOnlyKnownFindings()
+                    || isAccepted.test(run));
+            sweep.ended(branch, run instanceof Skipped ? survey.skipped() : survey);
+        }
+    }
+
+    /** Returns whether the sweep has faults left that it has never tried. */
+    public boolean isExploring() {
+        return hasWindows && !sweep.hasTriedAll();
+    }
+
+    /** Returns the sweep with its coverage, or nothing if no run had machines. */
+    public Optional<Sweep> sweep() {
+        return hasMachines ? Optional.of(sweep) : Optional.empty();
+    }
+}

@@ -1,0 +1,150 @@
+package searching;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import com.google.common.collect.ObjectArrays;
+import dev.ariadne.sim.finding.AcceptedFile;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Uses a test as a gate: known findings leave it green, and any other finding turns it red. */
+@Tag("live")
+class AcceptedFindingsTest {
+    private static final String BUGS = "gate.bugs";
+    private static final Launches SAMPLES = new Launches(Samples.class);
+
+    @TempDir
+    Path top;
+
+    @EnabledIf(Launches.IS_LAUNCHED)
+    static class Samples {
+        private final String bugs = System.getProperty(BUGS, "");
+
+        private String problemOf(String id) {
+            if (bugs.contains("lose") && id.equals("app-1")) {
+                return "lost " + id;
+            } else if (bugs.contains("repeat") && id.equals("app-3")) {
+                return "repeated " + id;
+            }
+            return bugs.contains("vary") ? "bad " + "xy".repeat(Integer.parseInt(id.substring(4))) : "";
+        }
+
+        @SimTest(seeds = 3, strict = true)
+        void operations(Sim sim) {
+            sim.workload("app", id -> assertThat(problemOf(id)).isEmpty()).threads(1);
+            sim.run();
+            Stream.of("leak", "spin").filter(bugs::contains).forEach(Simulator.of(sim)::warn);
+            assertAll(
+                    () -> assertThat(bugs.contains("stock")).as("stock").isFalse(),
+                    () -> assertThat(bugs.contains("price")).as("price").isFalse());
+        }
+
+        @SimTest(seeds = 8)
+        void crashes(Sim sim) {
+            AtomicInteger starts = new AtomicInteger(bugs.contains("always") ? 1 : 0);
+            sim.server("server", () -> {
+                starts.incrementAndGet();
+                while (true) {
+                    Thread.sleep(100);
+                }
+            });
+            sim.client("app", () -> Thread.sleep(2_000));
+            sim.run(Faults.of(bugs.contains("kill") ? FaultKind.KILL : FaultKind.PAUSE)
+                    .during(Duration.ofSeconds(2)));
+            assertThat(sim.seed() < 5 && !bugs.contains("always") ? 1 : starts.get())
+                    .isEqualTo(1);
+        }
+    }
+
+    @AfterEach
+    void removeBugs() {
+        System.clearProperty(BUGS);
+    }
+
+    private List<String> job(String test, String bugs, String... options) {
+        System.setProperty(BUGS, bugs);
+        return SAMPLES.failures(
+                test, ObjectArrays.concat(new String[] {"shrink=0", "top=" + top}, options, String.class));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lose, repeat", "leak, spin", "stock, price", "lose, leak", "vary, stock"})
+    void accepted_finding_in_every_run_does_not_hide_a_later_one(String known, String added) {
+        assertThat(job("operations", known)).hasSize(1);
+        assertThat(job("operations", known, "accept=true")).isEmpty();
+        assertThat(job("operations", known, "seeds=11..13")).isEmpty();
+
+        assertThat(job("operations", known + added))
+                .singleElement()
+                .asString()
+                .containsPattern("Findings:\n  failure .*" + added + ".*\n  accepted ");
+    }
+
+    @Test
+    void entry_that_no_longer_occurs_is_reported() throws IOException {
+        assertThat(job("operations", "lose repeat", "accept=true")).isEmpty();
+        String id = Launches.find("(\\S+)  # .*lost", Files.readString(top.resolve(AcceptedFile.NAME)));
+
+        assertThat(job("operations", "repeat")).isEmpty();
+        assertThat(SAMPLES.summary("operations"))
+                .containsPattern("stale +" + id)
+                .containsPattern("accepted .*repeated");
+    }
+
+    @Test
+    void finding_that_needed_a_fault_does_not_cover_the_same_symptom_without_one() {
+        assertThat(job("crashes", "kill", "accept=true")).isEmpty();
+        assertThat(job("crashes", "kill", "seeds=21..28")).isEmpty();
+        assertThat(job("crashes", "kill always")).singleElement().asString().contains("now occurs without any");
+    }
+
+    @Test
+    void next_job_does_not_inject_a_fault_that_the_test_no_longer_permits() throws IOException {
+        assertThat(job("crashes", "kill", "progress=" + top))
+                .singleElement()
+                .asString()
+                .contains("-Dsim.plan=");
+        assertThat(job("crashes", "", "progress=" + top)).isEmpty();
+        assertThat(SAMPLES.summary("crashes")).contains("from an earlier job was dropped");
+    }
+
+    @Test
+    void verification_separates_the_same_bug_from_another_one_and_ignores_accepted_ones() {
+        String verify = "verify="
+                + Launches.find(
+                        "-Dsim.verify=([^\\s']+)", job("operations", "repeat").get(0));
+        assertThat(job("operations", "lose repeat", "accept=true")).isEmpty();
+
+        assertThat(job("operations", "lose repeat", verify))
+                .singleElement()
+                .asString()
+                .contains("This is the same finding");
+        assertThat(job("operations", "lose stock", verify))
+                .singleElement()
+                .asString()
+                .contains("This is another finding");
+        assertThat(job("operations", "lose", verify, "seeds=1000000", "time=1s"))
+                .singleElement()
+                .asString()
+                .contains("the time ran out");
+        assertThat(job("operations", "lose", verify)).isEmpty();
+    }
+}
