@@ -15,19 +15,19 @@
  *   <li>A {@code Point} stands for the steps that differ only in their machines and in the frames of libraries. A {@code Stage} is a set of trials of
  *       equal importance.
  *   <li>A <em>run</em> is one execution of the test. A {@link dev.ariadne.sim.nemesis.Branch} says where its faults come from.
- *   <li>A <em>generation</em> is a set of runs that may execute in parallel, because they depend only on earlier generations.
+ *   <li>A <em>source</em> proposes runs. The usual sources are the random faults, the sweep and the thread schedules.
  * </ul>
  *
  * <h2>From the annotation to a run</h2>
  *
- * {@code AnnotationFilter} replaces a {@code @SimTest} in JUnit's tree, and {@code SeedBatch} turns its options into a {@code Strategy}. {@code Search}
- * requests one generation after another, and reports the results in order, so the search is the same for any number of threads. Each run executes the
- * test method with a new {@code Sim}, and records the faults that began in a {@code Plan}, which replays it.
+ * {@code AnnotationFilter} replaces a {@code @SimTest} in JUnit's tree, and {@code SeedBatch} selects the sources from its options. The
+ * {@code Scheduler} shares the budget among them by their weights and their counted work. It chooses each run a fixed number of runs ahead, and
+ * {@code Search} reports the results in order, so the search is the same for any number of threads. Each run executes the test method with a new
+ * {@code Sim}, and records the faults that began in a {@code Plan}, which replays it. Every result goes to {@code Findings}.
  *
- * <p>The default strategy, {@code SweepingStrategy}, leaves the first seeds and a share of the later ones their random faults. These find shallow
- * bugs cheaply, combine faults freely, and include the kinds that {@link dev.ariadne.sim.nemesis.KindInfo} places at no step. The
- * {@link dev.ariadne.sim.search.Sweep} gets the other seeds. Between two generations, {@code DenseRuns} searches the thread schedules of a
- * workload; see {@link dev.ariadne.sim.schedule.DenseSchedule}.
+ * <p>Random faults find shallow bugs cheaply, combine faults freely, and include the kinds that {@link dev.ariadne.sim.nemesis.KindInfo} places at no
+ * step. {@link dev.ariadne.sim.schedule.DenseSchedule} explains the thread schedules. The rest of this note explains the
+ * {@link dev.ariadne.sim.search.Sweep}.
  *
  * <h2>A round of the sweep</h2>
  *
@@ -61,11 +61,11 @@
  * <p>A large sweep needs many runs before it has tried each kind of fault once. It therefore begins with a few {@code MixedRuns}, and later gives them
  * about a third of its runs.
  *
- * <h2>Costly tests</h2>
+ * <h2>The size of a run</h2>
  *
- * The warm-up run measures the {@link dev.ariadne.sim.nemesis.Costs} of the boot. If the boot is costly, that run ends at its first fault window, and the
- * sweep's run without faults completes the warm-up. Most trials then go into a {@code Series} instead of a pack. The run itself starts each fault of a
- * series once the system has recovered, and the trials whose steps it has not reached return to the queue.
+ * The run without faults measures the {@link dev.ariadne.sim.nemesis.Costs} of the boot, and a {@code Series} may spend a multiple of them. The next
+ * run is a series if that holds more trials than a pack. The run itself starts each fault of a series once the system has recovered, and the trials
+ * whose steps it has not reached return to the queue.
  *
  * <p>The first series has the faults that need no restart, such as pauses and resets, because they are cheap. Such series then alternate with the kills
  * of the first stage. A later fault can hide the effect of an earlier one, so the next round gives each fault a run of its own.
@@ -93,7 +93,7 @@
  *       order the trials.
  * </ul>
  *
- * <p>FATE (Gunawi et al., NSDI 2011) also identifies the places for faults by their stacks. The alternatives to the sweep are in
+ * <p>FATE (Gunawi et al., NSDI 2011) also identifies the places for faults by their stacks. The optional sources are in
  * {@code search.source}: the guided search continues runs that have reached rare events, and the crash test crashes at every disk call.
  */
 @Internal
