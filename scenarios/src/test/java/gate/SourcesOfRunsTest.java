@@ -58,14 +58,16 @@ class SourcesOfRunsTest {
 
         @SimTest(seeds = 10)
         void test(Sim sim) {
+            AtomicInteger count = new AtomicInteger();
             sim.server("server", () -> {
-                Thread.sleep(300);
-                Files.createDirectories(Path.of("data"));
+                while (count.get() == 0) {
+                    Thread.sleep(300);
+                }
+                Files.write(Path.of("data"), new byte[0]);
                 Thread.sleep(Long.MAX_VALUE);
             });
-            AtomicInteger count = new AtomicInteger();
             sim.workload("app", id -> count.incrementAndGet()).threads(2);
-            sim.sometimes("the second seed", sim.seed() == 2);
+            sim.sometimes("the second seed", sim.seed() % 10 == 2);
             sim.run(Faults.of(FaultKind.KILL).during(Duration.ofSeconds(1)));
 
             // The name has no digits, because they would count as a value.

@@ -47,9 +47,29 @@ class AcceptedFindingsTest {
             return bugs.contains("vary") ? "bad " + "xy".repeat(Integer.parseInt(id.substring(4))) : "";
         }
 
+        private void operate(String id) throws IOException {
+            if (bugs.contains("closed") && !id.matches("app-[1-5]")) {
+                throw new IOException("closed");
+            }
+            assertThat(problemOf(id)).isEmpty();
+            assertAll(
+                    () -> assertThat(bugs.contains("left") && id.equals("app-1"))
+                            .as("left")
+                            .isFalse(),
+                    () -> assertThat(bugs.contains("right") && id.equals("app-3"))
+                            .as("right")
+                            .isFalse());
+            forbid(bugs.contains("first") && id.equals("app-1"));
+            forbid(bugs.contains("false"));
+        }
+
+        private static void forbid(boolean condition) {
+            assertThat(condition).isFalse();
+        }
+
         @SimTest(seeds = 3, strict = true)
         void operations(Sim sim) {
-            sim.workload("app", id -> assertThat(problemOf(id)).isEmpty()).threads(1);
+            sim.workload("app", this::operate).threads(1);
             sim.run();
             Stream.of("leak", "spin").filter(bugs::contains).forEach(Simulator.of(sim)::warn);
             assertAll(
@@ -68,7 +88,7 @@ class AcceptedFindingsTest {
             });
             sim.client("app", () -> Thread.sleep(2_000));
             sim.run(Faults.of(bugs.contains("kill") ? FaultKind.KILL : FaultKind.PAUSE)
-                    .during(Duration.ofSeconds(2)));
+                    .during(Duration.ofSeconds(bugs.contains("more") ? 3 : 2)));
             assertThat(sim.seed() < 5 && !bugs.contains("always") ? 1 : starts.get())
                     .isEqualTo(1);
         }
@@ -86,7 +106,16 @@ class AcceptedFindingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"lose, repeat", "leak, spin", "stock, price", "lose, leak", "vary, stock"})
+    @CsvSource({
+        "lose, repeat",
+        "leak, spin",
+        "stock, price",
+        "lose, leak",
+        "vary, stock",
+        "lose, closed",
+        "left, right",
+        "first, false"
+    })
     void accepted_finding_in_every_run_does_not_hide_a_later_one(String known, String added) {
         assertThat(job("operations", known)).hasSize(1);
         assertThat(job("operations", known, "accept=true")).isEmpty();
@@ -122,6 +151,7 @@ class AcceptedFindingsTest {
                 .singleElement()
                 .asString()
                 .contains("-Dsim.plan=");
+        assertThat(job("crashes", "kill more", "progress=" + top, "seeds=1..2")).hasSize(1);
         assertThat(job("crashes", "", "progress=" + top)).isEmpty();
         assertThat(SAMPLES.summary("crashes")).contains("from an earlier job was dropped");
     }

@@ -88,6 +88,9 @@ public final class BatchResults {
     /** The number of runs that were not additional ones. */
     long seedsRun;
 
+    /** The number of those runs that have reached the end of the test. */
+    long completeRuns;
+
     /** The number of seeds that are a random sample: ordinary ones that are neither regression seeds nor skipped. */
     private long sampled;
 
@@ -119,6 +122,7 @@ public final class BatchResults {
             return failure;
         }
         first = first == null ? run : first;
+        completeRuns += run.hasPassed() ? 1 : 0;
         seedsRun += isAdditional ? 0 : 1;
         onlySweepNeedsPlans &= failure.isEmpty() || run.given() == null || branch instanceof Branch.Swept;
         statistics.add(run, failure.isPresent());

@@ -123,8 +123,9 @@ final class BatchSearch {
     private boolean ended(Branch branch, RunResult run) {
         Scheduler.Source source = sources.scheduler.sourceOfOldestRun();
         if (source instanceof SavedFindings && !SavedPlans.stillSuitsTest(branch.given(), run)) {
-            results.remarks.add("The failing plan of seed " + run.seed()
-                    + " from an earlier job was dropped, because the test has changed its faults");
+            results.remarks.add("warning: The failing plan of seed " + run.seed()
+                    + " from an earlier job was dropped, because the test now permits fewer faults. To replay it: "
+                    + runner.command(run, null));
         } else {
             add(branch, run, source.isAdditional());
         }
@@ -206,7 +207,8 @@ final class BatchSearch {
             sweep.ifPresentOrElse(begun -> begun.save(results.seedsRun), resumed::keepCoverage);
             Stream<Plan> found = results.findings.all().stream()
                     .filter(finding -> finding.severity != Severity.ACCEPTED)
-                    .limit(SAVED_FINDINGS_MAX).map(finding -> finding.planForNextJob);
+                    .limit(SAVED_FINDINGS_MAX)
+                    .map(finding -> finding.planForNextJob);
             resumed.jobEnded(
                     selection.count(),
                     Stream.concat(found, sources.saved.unrepeated().stream()).toList());

@@ -104,6 +104,9 @@ final class BatchSummary {
             lines.add("Never reached: " + String.join(", ", never));
         }
         lines.addAll(results.remarks);
+        if (results.completeRuns == 0 && results.failures().isEmpty()) {
+            lines.add("warning: Every seed ended at an accepted finding, so nothing after it was tested.");
+        }
         return lines;
     }
 
@@ -155,11 +158,14 @@ final class BatchSummary {
 
     private String remarksOn(Finding finding) {
         String runs = Quantities.count(finding.runs(), "run");
+        if (finding.id.equals(finding.id.withAnyEvidence())) {
+            runs += " with any message, so this finding also covers a new bug at that check";
+        }
         if (finding.severity == Severity.ACCEPTED) {
             return runs
                     + (finding.endedRuns() == 0
                             ? ""
-                            : ", of which " + finding.endedRuns() + " ended there and omitted any later checks");
+                            : "; " + finding.endedRuns() + " ended there and omitted any later checks");
         } else if (results.findings.acceptance.entryFor(finding.id).isPresent() && !finding.first.followsFault()) {
             runs += "; accepted only after faults, but now occurs without any";
         }

@@ -117,6 +117,9 @@ final class FixVerification {
         Sim sim = requirePass(replay, "the plan still fails");
         if (replay.failure() != null) {
             throw unverified("an accepted bug ends the plan's run, and may hide this one: " + replay.headline());
+        } else if (FindingId.of(given).isEmpty()
+                && Occurrence.allOf(replay).stream().anyMatch(this::mayBeSameBug)) {
+            throw unverified("the plan shows an accepted bug, and does not say whether that is its own");
         } else if (!named.equals(given)) {
             requirePass(run(named), "the smallest plan passes, but the whole plan fails");
         }
@@ -140,7 +143,9 @@ final class FixVerification {
         tryNewSeeds();
         trySearch();
         if (!batch.outcome().omissions.isEmpty()) {
-            throw unverified(OUT_OF_TIME);
+            requireTime();
+            throw unverified(
+                    "the search has not run " + batch.outcome().omissions.get(0));
         }
         passed.add("the test's usual search, whose summary is above");
         printSuccess();

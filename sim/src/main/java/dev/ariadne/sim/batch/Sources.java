@@ -44,8 +44,10 @@ final class Sources {
         Options options = batch.options;
         SeedSelection selection = batch.selection;
         SeedSupply seeds = new SeedSupply(selection.seeds());
-        crashes =
-                batch.isCrashTest ? new DiskCallCrashes(options.name(SimOption.CRASH_AT_EVERY_DISK_CALL), seeds) : null;
+        crashes = batch.isCrashTest
+                ? new DiskCallCrashes(
+                        options.name(SimOption.CRASH_AT_EVERY_DISK_CALL), seeds, batch.acceptance::acceptsFailureOf)
+                : null;
         guided = crashes == null && options.isGuided(batch.settings.guided())
                 ? new GuidedSearch(seeds, Corpus.of(options, batch.runner.folder.test()))
                 : null;

@@ -21,7 +21,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
 @Internal
 public final class Evidence {
     /** One outage appears as a reset, a timeout or the end of a stream, depending on its timing. */
-    static final String IO_ERROR = "I/O error";
+    private static final String IO_ERROR = "I/O error";
 
     private static final int CAUSES_MAX = 20;
     private static final int LINE_LENGTH_MAX = 2_000;
@@ -64,6 +64,19 @@ public final class Evidence {
                 ? IO_ERROR
                 : root.getClass().getSimpleName() + " in " + methodOf(root) + ": " + wordingOf(root);
         return failure instanceof AssertionError ? wordingOf(failure) + "; " + ofRoot : ofRoot;
+    }
+
+    /** Also has the line numbers, and the failures that JUnit has grouped. It separates the findings within one version of the code. */
+    static String withLines(Throwable failure) {
+        return Stream.concat(
+                        Stream.of(failure), Stream.of(failure.getSuppressed()).filter(AssertionError.class::isInstance))
+                .map(each -> of(each)
+                        + Stream.of(each.getStackTrace())
+                                .filter(Frames::isOfUser)
+                                .limit(each instanceof Alarm ? 1 : 2)
+                                .map(StackTraceElement::getLineNumber)
+                                .toList())
+                .collect(Collectors.joining());
     }
 
     private static boolean isOutage(Throwable root) {

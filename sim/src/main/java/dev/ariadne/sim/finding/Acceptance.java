@@ -96,7 +96,9 @@ public final class Acceptance {
         for (Occurrence occurrence : Occurrence.allOf(run)) {
             if (!accepts(occurrence)) {
                 occurrence.knob().ifPresent(knob -> knobs.replace(knob, Alarms.ACCEPTED, Alarms.REJECTED));
-            } else if (occurrence.passed() == null) {
+            } else if (occurrence.passed() != null) {
+                occurrence.knob().ifPresent(knob -> knobs.replace(knob, "true", Alarms.ACCEPTED));
+            } else {
                 knobOf(run, entryFor(occurrence.id()).orElse(occurrence.id()))
                         .ifPresent(knob -> knobs.putIfAbsent(knob, Alarms.ACCEPTED));
             }

@@ -1,6 +1,8 @@
 package dev.ariadne.sim.finding;
 
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.harness.Simulator;
@@ -14,6 +16,7 @@ import dev.ariadne.sim.text.Abbreviation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param followsFault whether the run's plan has a fault before this occurrence
  */
 public record Occurrence(FindingId id, SeedFailure failure, Alarms.@Nullable Observation passed, boolean followsFault) {
+    private static final Pattern PACKAGE = Pattern.compile("\\b(?:[a-z]\\w*\\.){2,}(?=[A-Z])");
+
     /** Returns the occurrences of a run, beginning with its failure. */
     public static List<Occurrence> allOf(RunResult run) {
         List<Occurrence> all = new ArrayList<>(failuresOf(run));
@@ -74,7 +79,15 @@ public record Occurrence(FindingId id, SeedFailure failure, Alarms.@Nullable Obs
 
     /** Returns the headline and the message in one line. */
     public String summary() {
-        String message = String.join(" ", Abbreviation.of(failure.violation().detail()));
+        Throwable where =
+                (Throwable) Iterables.<Object>getFirst(FailureKind.groupedFailures(failure.where()), failure.where());
+        boolean isUncaught = FailureType.of(failure.violation()) == FailureType.UNCAUGHT;
+        // The detail of an uncaught exception begins with its thread and its class, which would fill the line.
+        String detail = (isUncaught || where != failure.where()) && where.getMessage() != null
+                ? where.getMessage()
+                : failure.violation().detail();
+        String message =
+                PACKAGE.matcher(String.join(" ", Abbreviation.of(detail))).replaceAll("");
         return warning()
                 .orElse(FailureKind.headline(failure) + ": " + message)
                 .replaceAll("[\\s\\v]+", " ")

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.run;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Checks;
 import dev.ariadne.sim.check.Evidence;
@@ -106,10 +107,37 @@ public record FailureKind(String title, String place) {
                     .collect(Collectors.joining(" "));
         } else if (where instanceof NoStack || hasArbitraryStack(failure)) {
             return "";
+        } else if (isOfSimulator(failure) && where.getSuppressed().length > 0) {
+            return "";
         } else if (isNamed(failure)) {
             return isOfSimulator(failure) ? Evidence.ofFirstSentence(detail) : Evidence.ofMessage(detail);
         }
         return Evidence.of((Throwable) Iterables.<Object>getFirst(groupedFailures(where), where));
+    }
+
+    /** Returns the frames that locate a failure, the innermost first. A helper can make an assertion for many callers, so its caller counts too. */
+    static List<StackTraceElement> location(SeedFailure failure) {
+        Throwable where = failure.where();
+        if (isOfSimulator(failure)) { // a client that did not finish has supplied its stack
+            return Stream.of(where.getSuppressed())
+                    .flatMap(stuck ->
+                            Streams.findLast(Stream.of(stuck.getStackTrace()).filter(Frames::isOfUser)).stream())
+                    .toList();
+        } else if (where instanceof NoStack || of(failure).place.isEmpty()) {
+            return List.of();
+        }
+        return Stream.of(origin(where).getStackTrace())
+                .dropWhile(frame -> !Frames.isOfUser(frame))
+                .takeWhile(Frames::isOfUser)
+                .limit(
+                        isAssertion(failure)
+                                        && !frame(where)
+                                                .orElseThrow()
+                                                .getMethodName()
+                                                .contains("lambda$")
+                                ? 2
+                                : 1)
+                .toList();
     }
 
     /** Returns whether an assertion or a named check of the test has failed. */

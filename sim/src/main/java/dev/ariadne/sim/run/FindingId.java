@@ -38,12 +38,11 @@ public record FindingId(String place, String evidence) {
     public static FindingId of(SeedFailure failure) {
         FailureKind kind = FailureKind.of(failure);
         String evidence = FailureKind.evidence(failure).replaceAll("s\\b", ""); // a plural depends on a value
-        String place = kind.place().isEmpty()
-                ? ""
-                : FailureKind.frame(failure.where())
-                        .filter(frame -> !(failure.where() instanceof FailureKind.NoStack))
+        String place = failure.where() instanceof FailureKind.NoStack
+                ? kind.place()
+                : FailureKind.location(failure).stream()
                         .map(FindingId::statementAt)
-                        .orElse(kind.place());
+                        .collect(Collectors.joining(" from "));
         if (place.isEmpty() && failure.where() instanceof Alarm) {
             place = Splitter.on(' ')
                     .splitToStream(evidence)

@@ -1,11 +1,15 @@
 package dev.ariadne.sim.run;
 
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultHistory;
+import dev.ariadne.sim.nemesis.FaultSpace;
 import dev.ariadne.sim.nemesis.FaultWindow;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
@@ -20,13 +24,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Adds to a plan the facts that a replay on changed code needs, and finds the lines that such a replay has missed. */
 public final class SavedPlans {
     /** Lists the hashes of the lines that did not happen in the run that saved the plan, for example because that run failed first. */
     private static final String UNUSED_KNOB = PlanText.SAVED_KNOBS + "unused";
 
-    /** Lists a hash of the permitted faults for each fault window of the run. */
+    /** Lists the limits and the permitted faults of each fault window of the run. */
     private static final String WINDOWS_KNOB = PlanText.SAVED_KNOBS + "windows";
 
     private SavedPlans() {}
@@ -65,7 +70,11 @@ public final class SavedPlans {
         Plan plan = of(run);
         return run instanceof Ended ended
                 ? plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !name.startsWith(Reference.KNOB)))
-                        .withKnob(WINDOWS_KNOB, windowsOf(ended.sim()))
+                        .withKnob(
+                                WINDOWS_KNOB,
+                                ended.sim().nemesis().history().windows().stream()
+                                        .map(window -> Joiner.on(',').join(permissionsOf(window.space())))
+                                        .collect(Collectors.joining(";", ";", "")))
                 : plan;
     }
 
@@ -75,22 +84,35 @@ public final class SavedPlans {
         if (saved == null || !(replay instanceof Ended ended)) {
             return true;
         }
-        String now = windowsOf(ended.sim());
+        boolean isPermitted = Streams.zip(
+                        Splitter.on(';').omitEmptyStrings().splitToStream(saved),
+                        ended.sim().nemesis().history().windows().stream(),
+                        (earlier, window) ->
+                                permits(window.space(), Splitter.on(',').splitToList(earlier)))
+                .allMatch(Boolean::booleanValue);
         boolean isUnusable =
                 replay instanceof Failed && replay.violation().check().equals(Simulator.UNUSABLE_PLAN);
         return !isUnusable
-                && (saved.startsWith(now)
-                        || now.startsWith(saved)
-                        || Switches.otherFaults(plan).isEmpty())
+                && (isPermitted || Switches.otherFaults(plan).isEmpty())
                 && (!Branch.replaying(plan).isDense()
                         || Simulator.of(ended.sim()).allowsDenseRuns());
     }
 
-    private static String windowsOf(Sim sim) {
-        return sim.nemesis().history().windows().stream()
-                .map(window ->
-                        HexFormat.of().toHexDigits(window.space().toString().hashCode()))
-                .collect(Collectors.joining(",", "@", ""));
+    /** Returns the length of a window and of its longest outage, followed by its kinds of faults and their victims. */
+    private static List<String> permissionsOf(FaultSpace space) {
+        return Streams.concat(
+                        Stream.of(space.timing().window(), space.timing().outageLimit(), space.isStartup()),
+                        space.kinds().stream(),
+                        space.victims().stream(),
+                        Stream.of("all").filter(any -> space.allowsTotalPowerLoss()))
+                .map(each -> each.toString().replaceAll("\\W", "_"))
+                .toList();
+    }
+
+    private static boolean permits(FaultSpace space, List<String> earlier) {
+        return space.timing().window() >= Long.parseLong(earlier.get(0))
+                && space.timing().outageLimit() >= Long.parseLong(earlier.get(1))
+                && permissionsOf(space).containsAll(earlier.subList(2, earlier.size()));
     }
 
     public static Plan withoutSavedKnobs(Plan plan) {

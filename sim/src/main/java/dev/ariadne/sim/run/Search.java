@@ -7,10 +7,12 @@ import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -157,6 +159,12 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     @Override
     public void hung(long index, Throwable where, @Nullable Ended late) {
         deliver(RunResult.hung(Objects.requireNonNull(chosen.get(delivered)), hang, where, late));
+        // A search continues only after a dense run has hung, and each further one could take the whole limit too.
+        List<Branch> left = new ArrayList<>(new TreeMap<>(chosen).values());
+        left.removeIf(Branch::isDense);
+        source.cancel(Branch::isDense);
+        chosen.clear();
+        left.forEach(run -> chosen.put(delivered + chosen.size(), run));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Predicate;
 
 /** Runs each seed without faults, and then again with each of that run's {@link DiskCallTrials}. */
 public final class DiskCallCrashes implements Scheduler.Source {
@@ -17,13 +18,15 @@ public final class DiskCallCrashes implements Scheduler.Source {
 
     private final String option;
     private final SeedSupply seeds;
+    private final Predicate<RunResult> isAccepted;
     private final Queue<Branch> crashes = new ArrayDeque<>();
     private boolean awaitsCalls;
     private long runs;
     private long calls;
 
     /** @param option the option that selected this source, for error messages */
-    public DiskCallCrashes(String option, SeedSupply seeds) {
+    public DiskCallCrashes(String option, SeedSupply seeds, Predicate<RunResult> isAccepted) {
+        this.isAccepted = isAccepted;
         this.option = option;
         this.seeds = seeds;
     }
@@ -48,7 +51,7 @@ public final class DiskCallCrashes implements Scheduler.Source {
             return;
         }
         awaitsCalls = false;
-        if (!run.hasPassed()) {
+        if (!run.hasPassed() && !isAccepted.test(run)) {
             return;
         }
         List<DiskCallLog.Call> all = run.asEnded().diskCalls();

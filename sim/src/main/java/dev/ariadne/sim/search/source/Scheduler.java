@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * Shares a search among its sources. The next run comes from the source that has used the least for its weight. A search can be limited by seeds or by
@@ -118,6 +119,11 @@ public final class Scheduler implements RunSource {
     /** Returns the source of the run whose result is the next one. */
     public Source sourceOfOldestRun() {
         return running.element().account.source;
+    }
+
+    @Override
+    public void cancel(Predicate<Branch> condition) {
+        running.removeIf(each -> condition.test(each.branch));
     }
 
     @Override

@@ -13,15 +13,17 @@ import java.util.function.Predicate;
 
 /** Proposes the runs of a {@link Sweep}, once a run has shown that the test has machines and requests faults. */
 public final class SweepRuns implements Scheduler.Source {
-    /** The weights during the first stage, and during the rest of the first round. {@code .ci/measure/search-speed} measures their effect. */
-    private static final int FIRST_STAGE_WEIGHT = 6;
-
+    /** {@code .ci/measure/search-speed} measures the effect of this weight. */
     private static final int FIRST_ROUND_WEIGHT = 3;
+
+    /** The other sources keep the full load, so they could take most of a job before a sweep with a light load has completed its first stage. */
+    private static final int LIGHT_FIRST_STAGE_WEIGHT = 12;
 
     private final SeedSupply seeds;
     private final Sweep sweep;
     private final Predicate<RunResult> isAccepted;
     private boolean hasResult;
+    private boolean isLight;
     private boolean hasWindows;
     private boolean hasMachines;
 
@@ -43,7 +45,7 @@ public final class SweepRuns implements Scheduler.Source {
         if (sweep.hasTriedAll()) {
             return 1;
         }
-        return sweep.isInFirstStage() ? FIRST_STAGE_WEIGHT : FIRST_ROUND_WEIGHT;
+        return isLight && sweep.isInFirstStage() ? LIGHT_FIRST_STAGE_WEIGHT : FIRST_ROUND_WEIGHT;
     }
 
     @Override
@@ -69,6 +71,7 @@ public final class SweepRuns implements Scheduler.Source {
         hasResult |= !(run instanceof Skipped);
         if (run instanceof Ended ended && (hasMachines || ended.sim().hasMachines())) {
             hasMachines = true;
+            isLight |= run.plan().knobs().containsKey(Branch.LIGHT_LOAD_KNOB);
             hasWindows |= suits(ended.sim());
             Survey survey = ended.survey(run.hasPassed()
                     || Simulator.of(ended.sim()).alarms().hasOnlyKnownFindings()
