@@ -1,11 +1,8 @@
 package dev.ariadne.sim.batch;
 
-import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
-import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.check.Tolerated;
@@ -26,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Ranks the errors and gaps that a batch has tolerated. They often show which assertion or operation a test lacks. */
@@ -117,11 +115,9 @@ final class ToleratedList {
 
     /** Returns the numbers of errors and of gaps, as phrases. */
     List<String> counts() {
-        Multiset<String> nouns = LinkedHashMultiset.create(Lists.transform(
-                allEntries(), entry -> GAPS.contains(entry.kind) ? "untested situation" : "tolerated error"));
-        return nouns.entrySet().stream()
-                .map(each -> Quantities.count(each.getCount(), each.getElement()))
-                .toList();
+        Map<String, Long> nouns = new TreeMap<>();
+        allEntries().forEach(entry -> nouns.merge(GAPS.contains(entry.kind) ? "untested situation" : "tolerated error", 1L, Long::sum));
+        return nouns.entrySet().stream().map(each -> Quantities.count(each.getValue(), each.getKey())).toList();
     }
 
     private String describe(Entry entry) {

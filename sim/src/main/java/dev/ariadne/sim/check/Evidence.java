@@ -2,7 +2,6 @@ package dev.ariadne.sim.check;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;
-import com.google.common.collect.Iterables;
 import dev.ariadne.sim.agent.bytecode.MethodLines;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -56,7 +55,7 @@ public final class Evidence {
         List<Throwable> chain = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
                 .toList();
-        Throwable root = Iterables.getLast(chain);
+        Throwable root = chain.get(chain.size() - 1);
         if (root instanceof AssertionError) {
             return wordingOf(root);
         }

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.finding;
 
-import com.google.common.collect.Iterables;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
@@ -79,8 +78,7 @@ public record Occurrence(FindingId id, SeedFailure failure, Alarms.@Nullable Obs
 
     /** Returns the headline and the message in one line. */
     public String summary() {
-        Throwable where =
-                (Throwable) Iterables.<Object>getFirst(FailureKind.groupedFailures(failure.where()), failure.where());
+        Throwable where = FailureKind.firstOfGroup(failure.where());
         boolean isUncaught = FailureType.of(failure.violation()) == FailureType.UNCAUGHT;
         // The detail of an uncaught exception begins with its thread and its class, which would fill the line.
         String detail = (isUncaught || where != failure.where()) && where.getMessage() != null

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.run;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Checks;
@@ -112,7 +111,7 @@ public record FailureKind(String title, String place) {
         } else if (isNamed(failure)) {
             return isOfSimulator(failure) ? Evidence.ofFirstSentence(detail) : Evidence.ofMessage(detail);
         }
-        return Evidence.of((Throwable) Iterables.<Object>getFirst(groupedFailures(where), where));
+        return Evidence.of(firstOfGroup(where));
     }
 
     /** Returns the frames that locate a failure, the innermost first. A helper can make an assertion for many callers, so its caller counts too. */
@@ -201,6 +200,12 @@ public record FailureKind(String title, String place) {
             next = grouped.isEmpty() ? next.getCause() : (Throwable) grouped.get(0);
         }
         return origin;
+    }
+
+    /** Returns the first of several grouped failures, or else the exception itself. */
+    public static Throwable firstOfGroup(Throwable thrown) {
+        List<?> grouped = groupedFailures(thrown);
+        return grouped.isEmpty() ? thrown : (Throwable) grouped.get(0);
     }
 
     /** Returns the failures within a {@code MultipleFailuresError}. This uses reflection, because only tests have that class. */

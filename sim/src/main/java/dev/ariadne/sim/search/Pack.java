@@ -165,7 +165,7 @@ final class Pack implements TrialRun {
             List<Line> lines = exact == null ? each.lines() : List.of(Iterables.getLast(exact.lines()));
             List<Long> effects = window == null ? List.of() : effects(lines, window, run);
             if (!effects.isEmpty()) {
-                applied.add(new Applied(each.trial, effects.get(0), Iterables.getLast(effects)));
+                applied.add(new Applied(each.trial, effects.get(0), effects.get(effects.size() - 1)));
             }
         }
         return applied;
