@@ -95,7 +95,7 @@ class RacesTest {
 
         assertThat(report)
                 .startsWith("Race on format")
-                .contains("continues inside format.format at " + line("format"), "50 seeds passed, but run ");
+                .contains("continues inside format.format at " + line("format"), "of the search for races");
         assertThat(SAMPLES.report("shared_format", "plan=" + Launches.find("-Dsim.plan=(\\S+)", report)))
                 .contains(Launches.find("(hash \\w+)", report));
     }

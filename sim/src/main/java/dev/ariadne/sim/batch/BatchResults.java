@@ -25,7 +25,9 @@ import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the runs of a batch in order: their findings, their totals and their coverage. */
 public final class BatchResults {
     private static final int SEEDS_NAMED = 10;
+    private static final String WITH_PLAN = " with a plan";
 
     private final Runner runner;
     private final SeedSelection selection;
@@ -96,8 +99,8 @@ public final class BatchResults {
 
     private int skippedRuns;
 
-    /** Whether every failed run that needs a plan is a run of the sweep. */
-    private boolean onlySweepNeedsPlans = true;
+    /** The sources of the failed runs that need a plan, each as the end of the phrase "2 runs". */
+    private final Set<String> failedSources = new TreeSet<>();
 
     BatchResults(Runner runner, SeedSelection selection, Findings findings) {
         this.runner = runner;
@@ -124,7 +127,10 @@ public final class BatchResults {
         first = first == null ? run : first;
         completeRuns += run.hasPassed() ? 1 : 0;
         seedsRun += isAdditional ? 0 : 1;
-        onlySweepNeedsPlans &= failure.isEmpty() || run.given() == null || branch instanceof Branch.Swept;
+        if (failure.isPresent() && run.given() != null) {
+            String ofOthers = branch.isDense() || branch.searchesDataRaces() ? " of the search for races" : WITH_PLAN;
+            failedSources.add(branch instanceof Branch.Swept ? " of the sweep" : ofOthers);
+        }
         statistics.add(run, failure.isPresent());
         tally.add(sim, failure.isPresent() ? run.failure() : null);
         hashes.add(run.seed() + " " + run.trace().hashText());
@@ -273,7 +279,7 @@ public final class BatchResults {
         }
         String names = seeds.stream().limit(SEEDS_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
         String others =
-                Quantities.count(runs - seeds.size(), "run") + (onlySweepNeedsPlans ? " of the sweep" : " with a plan");
+                Quantities.count(runs - seeds.size(), "run") + (failedSources.size() == 1 ? failedSources.iterator().next() : WITH_PLAN);
         return runs + " of " + statistics.runs() + " failed: " + names + (seeds.size() > SEEDS_NAMED ? ", ..." : "")
                 + (runs == seeds.size() ? "" : (seeds.isEmpty() ? "" : " and ") + others);
     }

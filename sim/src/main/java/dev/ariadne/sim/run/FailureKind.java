@@ -12,6 +12,7 @@ import dev.ariadne.sim.world.Origin;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ public record FailureKind(String title, String place) {
     private static final Predicate<String> IS_PLAIN_WORD =
             Pattern.compile("[A-Za-z']+[,:;]?").asMatchPredicate();
 
+    private static final Pattern EXCEPTION = Pattern.compile("\\.\\w+(Exception|Error)\\b");
     private static final String ASSERTION = "Assertion failed";
 
     /** Bounds the search through an exception's causes, which can form a cycle. */
@@ -108,6 +110,9 @@ public record FailureKind(String title, String place) {
             return "";
         } else if (isOfSimulator(failure) && where.getSuppressed().length > 0) {
             return "";
+        } else if (FailureType.of(failure.violation()) == FailureType.SERVER_EXITED) {
+            // The detail ends with the server's log, whose last exception is usually the root cause.
+            return Evidence.ofFirstSentence(detail) + Streams.findLast(EXCEPTION.matcher(detail).results()).map(MatchResult::group).orElse("");
         } else if (isNamed(failure)) {
             return isOfSimulator(failure) ? Evidence.ofFirstSentence(detail) : Evidence.ofMessage(detail);
         }
