@@ -37,7 +37,10 @@ class PlantedBugsTest {
         assertThat(first).contains(told);
         String seed = Launches.find("\\(seed (\\d+), at", first);
         List<String> again = BUGS.failures(wrong, "seed=" + seed, "shrink=true");
-        assertThat(again).singleElement().asString().isEqualTo(first.replaceFirst("\nSeeds: .*", ""));
+        assertThat(again)
+                .singleElement()
+                .asString()
+                .isEqualTo(first.replaceFirst("\nSeeds: .*", "").replaceFirst("(?s)\n\nFindings:.*", ""));
         assertThat(first).containsPattern("hash [0-9a-f]{16}\n").doesNotContain("not deterministic");
         assertThat(BUGS.failures(right)).isEmpty();
     }

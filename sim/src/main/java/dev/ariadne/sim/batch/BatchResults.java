@@ -278,8 +278,8 @@ public final class BatchResults {
                     + " of them with an ordinary seed";
         }
         String names = seeds.stream().limit(SEEDS_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
-        String others =
-                Quantities.count(runs - seeds.size(), "run") + (failedSources.size() == 1 ? failedSources.iterator().next() : WITH_PLAN);
+        String others = Quantities.count(runs - seeds.size(), "run")
+                + (failedSources.size() == 1 ? failedSources.iterator().next() : WITH_PLAN);
         return runs + " of " + statistics.runs() + " failed: " + names + (seeds.size() > SEEDS_NAMED ? ", ..." : "")
                 + (runs == seeds.size() ? "" : (seeds.isEmpty() ? "" : " and ") + others);
     }

@@ -30,7 +30,7 @@ final class BatchSearch {
     /** A batch with a deadline repeats its first run after this share of its time, because it may never reach its last seed. */
     private static final int PERCENT_BEFORE_REPETITION = 50;
 
-    /** A test has at most ten failures, so this limit applies only to its warnings. */
+    /** Only this many of the most serious findings are saved, so that the next job has time for new runs. */
     private static final int SAVED_FINDINGS_MAX = 20;
 
     private static final String OUT_OF_TIME = ", because the time limit was reached";

@@ -6,11 +6,13 @@ import dev.ariadne.sim.option.SimOption;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.settings.Options;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when further runs would add little to the failures that a batch has found. */
 final class StopRule {
-    private static final int FINDINGS_MAX = 10;
+    private static final int CHECKS_MAX = 10;
 
     // After the last new finding, the batch stops as soon as it reaches one of these limits. The limits count
     // simulated work instead of real time, so the same seeds run on every computer.
@@ -22,9 +24,9 @@ final class StopRule {
     private static final int STREAK_MAX = 10;
 
     private final boolean keepsGoing;
-    private final int findingsMax;
+    private final int checksMax;
+    private final Set<String> failedChecks = new TreeSet<>();
     private int failuresLeft;
-    private int findings;
     private int streak;
     private int repeatsSinceNew;
     private int seedsSinceNew;
@@ -34,7 +36,7 @@ final class StopRule {
         failuresLeft = options.number(SimOption.FAILURES, 999_999_999, Integer.MAX_VALUE);
         keepsGoing = options.isOn(SimOption.KEEP_GOING, options.isCommandLine() || failuresLeft < Integer.MAX_VALUE);
         // A test explains every finding, whereas the command line only lists most of them.
-        findingsMax = options.isCommandLine() ? Integer.MAX_VALUE : FINDINGS_MAX;
+        checksMax = options.isCommandLine() ? Integer.MAX_VALUE : CHECKS_MAX;
     }
 
     /** @param failure the finding with which the run fails the test, or null */
@@ -49,7 +51,7 @@ final class StopRule {
         seedsSinceNew++;
         repeatsSinceNew += repeats ? 1 : 0;
         if (failure != null && !repeats) {
-            findings++;
+            failedChecks.add(failure.id.place());
             repeatsSinceNew = 0;
             seedsSinceNew = 0;
             eventsSinceNew = 0;
@@ -59,14 +61,14 @@ final class StopRule {
 
     /** Returns whether a run has failed in a batch that need not run all its seeds. */
     boolean endsWithFailure() {
-        return !keepsGoing && findings > 0;
+        return !keepsGoing && !failedChecks.isEmpty();
     }
 
     /** @param isExploring whether the sweep has faults that it has never tried */
     boolean isMet(boolean isExploring) {
         boolean isClear = repeatsSinceNew >= REPEATS_MAX || seedsSinceNew >= SEEDS_MAX || eventsSinceNew >= EVENTS_MAX;
         return failuresLeft <= 0
-                || findings >= findingsMax
+                || failedChecks.size() >= checksMax
                 || (endsWithFailure() && isClear && (!isExploring || streak >= STREAK_MAX));
     }
 }

@@ -116,8 +116,12 @@ final class ToleratedList {
     /** Returns the numbers of errors and of gaps, as phrases. */
     List<String> counts() {
         Map<String, Long> nouns = new TreeMap<>();
-        allEntries().forEach(entry -> nouns.merge(GAPS.contains(entry.kind) ? "untested situation" : "tolerated error", 1L, Long::sum));
-        return nouns.entrySet().stream().map(each -> Quantities.count(each.getValue(), each.getKey())).toList();
+        allEntries()
+                .forEach(entry -> nouns.merge(
+                        GAPS.contains(entry.kind) ? "untested situation" : "tolerated error", 1L, Long::sum));
+        return nouns.entrySet().stream()
+                .map(each -> Quantities.count(each.getValue(), each.getKey()))
+                .toList();
     }
 
     private String describe(Entry entry) {

@@ -32,11 +32,14 @@ public final class Evidence {
     private static final Pattern DESCRIPTION = Pattern.compile("^\\[(.*?)]( |$)");
     private static final Pattern NUMBERS =
             Pattern.compile("expected: ?<?(-?\\d{1,18})L?>?\\s+but was: ?<?(-?\\d{1,18})L?>?(?!\\S)");
-    private static final Pattern EXPECTED = Pattern.compile("expected:.*?but was: ?(?:\"(\\p{L}*)\")?");
+    private static final Pattern EXPECTED =
+            Pattern.compile("expected:.*?but was: ?(?:[\"<]?\\p{Ll}{1,3}[\">]?$|\"(\\p{L}*)\")?");
     private static final Pattern COLLECTION = Pattern.compile("[\\[{]([^\\[\\]{},]*+)[^\\[\\]{}]*+(?:[\\]}]|$)");
-    private static final Pattern QUOTED_VALUE = Pattern.compile("\"(?![A-Z_]+\")[^\"\\s]*\"");
-    private static final Pattern WORD =
-            Pattern.compile("(?<!\\S)[\"'(<]*+(\\p{L}[\\p{L}_.'-]*\\p{L})\\p{Punct}*(?!\\S)");
+    private static final Pattern QUOTED_VALUE = Pattern.compile("([\"'])(?![A-Z_]+\\1)[^\"'\\s]*\\1");
+
+    /** Matches a plain or hyphenated word, a constant or a class name, but not a value such as {@code en_GB} or {@code a/b}. */
+    private static final Pattern WORD = Pattern.compile(
+            "(?<!\\S)[\"'(<]*+(?:[a-z]++\\.){0,9}(\\p{L}{2,}(?:['-]\\p{Ll}+)?|[A-Z_]{2,})\\p{Punct}*(?!\\S)");
 
     /** Such a class throws on behalf of its caller. */
     private static final Pattern VALIDATOR =

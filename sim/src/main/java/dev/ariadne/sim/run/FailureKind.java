@@ -112,14 +112,17 @@ public record FailureKind(String title, String place) {
             return "";
         } else if (FailureType.of(failure.violation()) == FailureType.SERVER_EXITED) {
             // The detail ends with the server's log, whose last exception is usually the root cause.
-            return Evidence.ofFirstSentence(detail) + Streams.findLast(EXCEPTION.matcher(detail).results()).map(MatchResult::group).orElse("");
+            return Evidence.ofFirstSentence(detail)
+                    + Streams.findLast(EXCEPTION.matcher(detail).results())
+                            .map(MatchResult::group)
+                            .orElse("");
         } else if (isNamed(failure)) {
             return isOfSimulator(failure) ? Evidence.ofFirstSentence(detail) : Evidence.ofMessage(detail);
         }
         return Evidence.of(firstOfGroup(where));
     }
 
-    /** Returns the frames that locate a failure, the innermost first. A helper can make an assertion for many callers, so its caller counts too. */
+    /** Returns the frames that locate a failure, the innermost first. An assertion also has its caller. */
     static List<StackTraceElement> location(SeedFailure failure) {
         Throwable where = failure.where();
         if (isOfSimulator(failure)) { // a client that did not finish has supplied its stack

@@ -6,6 +6,8 @@ import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
 import dev.ariadne.sim.agent.bytecode.MethodLines;
 import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.FailureType;
+import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.SeedFailure;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
@@ -35,12 +37,22 @@ public record FindingId(String place, String evidence) {
     /** An alarm without a stack is located by this many words of its message. */
     private static final int OPENING_WORDS = 5;
 
+    /** A method with at most this many lines makes an assertion on behalf of its callers, which may each show another bug. */
+    private static final int HELPER_LINES_MAX = 6;
+
     public static FindingId of(SeedFailure failure) {
+        if (failure.where() instanceof Alarm && failure.where().getCause() instanceof AssertionError swallowed) {
+            // An assertion is the same finding whether it has ended a thread or a library has caught it.
+            return of(new SeedFailure(failure.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, ""), swallowed));
+        }
+        List<StackTraceElement> frames = FailureKind.location(failure);
+        boolean isInHelper = frames.size() > 1 && linesOf(frames.get(0)).size() <= HELPER_LINES_MAX;
         FailureKind kind = FailureKind.of(failure);
         String evidence = FailureKind.evidence(failure).replaceAll("s\\b", ""); // a plural depends on a value
         String place = failure.where() instanceof FailureKind.NoStack
                 ? kind.place()
-                : FailureKind.location(failure).stream()
+                : frames.stream()
+                        .limit(isInHelper ? 2 : 1)
                         .map(FindingId::statementAt)
                         .collect(Collectors.joining(" from "));
         if (place.isEmpty() && failure.where() instanceof Alarm) {
@@ -66,9 +78,7 @@ public record FindingId(String place, String evidence) {
     /** Describes a line by its method, by its calls and constants, and by the number of equal lines before it. */
     private static String statementAt(StackTraceElement frame) {
         String method = MethodLines.withoutNumbers(frame.getMethodName());
-        List<MethodLines.Line> lines = methodsOf(frame.getClassName()).stream()
-                .filter(each -> MethodLines.withoutNumbers(each.method()).equals(method))
-                .flatMap(each -> each.lines().stream())
+        List<MethodLines.Line> lines = linesOf(frame).stream()
                 .filter(line -> line.number() <= frame.getLineNumber())
                 .sorted(Comparator.comparingInt(MethodLines.Line::number)
                         .thenComparingInt(MethodLines.Line::fingerprint))
@@ -77,6 +87,14 @@ public record FindingId(String place, String evidence) {
         Integer own = Iterables.getLast(fingerprints, 0);
         return MethodLines.withoutNumbers(frame.getClassName()) + "." + method + " " + own + " "
                 + Collections.frequency(fingerprints, own);
+    }
+
+    private static List<MethodLines.Line> linesOf(StackTraceElement frame) {
+        String method = MethodLines.withoutNumbers(frame.getMethodName());
+        return methodsOf(frame.getClassName()).stream()
+                .filter(each -> MethodLines.withoutNumbers(each.method()).equals(method))
+                .flatMap(each -> each.lines().stream())
+                .toList();
     }
 
     /** Returns no methods for a class that is not on the test's class path. */

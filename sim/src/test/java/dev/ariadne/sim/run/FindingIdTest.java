@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
@@ -51,6 +52,11 @@ class FindingIdTest {
     @Test
     void values_do_not_matter_but_the_kind_of_difference_does() {
         assertSeparates(count -> assertThat(count).as("rows of order-" + count).isEqualTo(10), 3, 9, 11);
+        assertSeparates(
+                locale -> assertThat(locale).as("cookie '%s'", locale).isEqualTo(Locale.UK),
+                Locale.JAPAN,
+                Locale.FRENCH,
+                null);
         assertSeparates(status -> assertThat(status).isEqualTo(200), 404, 404, 500);
         assertSeparates(value -> assertThat(value).isEqualTo("app-1"), "app-2", "app-37", null);
         assertSeparates(state -> assertEquals("paid", state), "open", "open", "refunded");
