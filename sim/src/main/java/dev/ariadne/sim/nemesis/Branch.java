@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
@@ -148,7 +149,7 @@ public sealed interface Branch {
 
     /** Returns this run with switch points at the plain fields of the user's code. */
     default Branch searchingDataRaces() {
-        return withKnobs(Map.of(Schedule.DATA_RACES_KNOB, "true"));
+        return withKnobs(ImmutableMap.of(Schedule.DATA_RACES_KNOB, "true"));
     }
 
     /** Returns the run of a seed without its faults. */
