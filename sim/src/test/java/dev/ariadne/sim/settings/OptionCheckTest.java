@@ -64,7 +64,7 @@ class OptionCheckTest {
         assertThat(OptionCheck.ignoredByReplay(replay, TestKind.EXISTING))
                 .containsExactly("-Dsim.seeds has no effect on a replay.", "-Dsim.accept has no effect on a replay.");
         assertThat(OptionCheck.ignoredByReplay(replay, TestKind.SIM_TEST))
-                .containsExactly("-Dsim.seeds has no effect on a replay.");
+                .containsExactly("-Dsim.seeds has no effect on a replay.", "-Dsim.accept has no effect on a replay.");
         assertThat(OptionCheck.ignoredByReplay(
                         options(Map.of("sim.seed", "7", "sim.sweep", "", "sim.time", "1m")), TestKind.SIM_TEST))
                 .containsExactly("-Dsim.sweep has no effect on a replay.");
