@@ -165,10 +165,17 @@ final class Availability {
         int machine = node.machine().id();
         return node.membership() == Membership.VOTER
                 && node.isServing()
+                && !isExitingAfterDiskError(node)
                 && !cluster.signals.isLeaving(node)
                 && cluster.sim.supervisor().process(machine).state() == SimProcess.State.UP
                 && impairedUntil.getOrDefault(machine, 0L) < cluster.now()
                 && clients.stream().allMatch(client -> latency(client, machine) == 0 && latency(machine, client) == 0);
+    }
+
+    /** A node must stop after a failed sync. It closes its port shortly before its process ends. */
+    private static boolean isExitingAfterDiskError(Server node) {
+        return node.lastLine().startsWith("ariadne: the node has failed")
+                && node.lastLine().endsWith("(injected)");
     }
 
     /** Returns the unusual latency of a link, or the largest number if the link is cut, loses packets or is narrow. */
