@@ -225,6 +225,12 @@ public final class BatchResults {
         }
     }
 
+    /** Such a finding explains why no operation has completed, so the summary only warns of that. */
+    private boolean hasAcceptedFindingInEveryRun() {
+        return findings.of(Severity.ACCEPTED).stream()
+                .anyMatch(finding -> finding.first.warning().isEmpty() && finding.runs() >= seedsRun);
+    }
+
     /** Returns why a batch without failures does not pass, or null if it passes. */
     @Nullable
     String gap(boolean mustReachAll) {
@@ -237,7 +243,7 @@ public final class BatchResults {
             return "No machine sent a message or used its disk at " + String.join(" or ", coverage.unreachedLines())
                     + inSeeds
                     + ", so the action of sim.at never ran. Name a line that makes such a call, directly or through other methods.";
-        } else if (coverage.lacksCompletedOperations()) {
+        } else if (coverage.lacksCompletedOperations() && !hasAcceptedFindingInEveryRun()) {
             return "Every client operation failed" + inSeeds + ". Replay a seed with -Dsim.seed="
                     + selection.seeds().get(0) + ", and read the exceptions in the client's log.";
         } else if (report.isVacuous()) {

@@ -106,6 +106,10 @@ final class BatchSummary {
         lines.addAll(results.remarks);
         if (results.completeRuns == 0 && results.failures().isEmpty()) {
             lines.add("warning: Every seed ended at an accepted finding, so nothing after it was tested.");
+        } else if (results.coverage.lacksCompletedOperations()
+                && !results.findings.of(Severity.ACCEPTED).isEmpty()) {
+            lines.add(
+                    "warning: No operation has completed, so the test checks little until its accepted findings are fixed.");
         }
         return lines;
     }

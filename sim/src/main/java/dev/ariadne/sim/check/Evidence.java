@@ -55,10 +55,7 @@ public final class Evidence {
             }
             return failure.getStackTrace().length == 0 ? ofFirstSentence(String.valueOf(failure.getMessage())) : "";
         }
-        List<Throwable> chain = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
-                .toList();
-        Throwable root = chain.get(chain.size() - 1);
+        Throwable root = rootOf(failure);
         if (root instanceof AssertionError) {
             return wordingOf(root);
         }
@@ -66,6 +63,12 @@ public final class Evidence {
                 ? IO_ERROR
                 : root.getClass().getSimpleName() + " in " + methodOf(root) + ": " + wordingOf(root);
         return failure instanceof AssertionError ? wordingOf(failure) + "; " + ofRoot : ofRoot;
+    }
+
+    public static Throwable rootOf(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .reduce(failure, (outer, cause) -> cause);
     }
 
     /** Also has the line numbers, and the failures that JUnit has grouped. It separates the findings within one version of the code. */

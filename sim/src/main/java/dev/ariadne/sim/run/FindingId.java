@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
 import dev.ariadne.sim.agent.bytecode.MethodLines;
 import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.Evidence;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.SeedFailure;
@@ -41,8 +42,10 @@ public record FindingId(String place, String evidence) {
     private static final int HELPER_LINES_MAX = 6;
 
     public static FindingId of(SeedFailure failure) {
-        if (failure.where() instanceof Alarm && failure.where().getCause() instanceof AssertionError swallowed) {
-            // An assertion is the same finding whether it has ended a thread or a library has caught it.
+        if (failure.where() instanceof Alarm
+                && Evidence.rootOf(failure.where()) instanceof AssertionError swallowed
+                && !(swallowed instanceof Alarm)) {
+            // An assertion is the same finding whether it has ended a thread, or has made a generic check fail.
             return of(new SeedFailure(failure.seed(), "", new Violation(FailureType.UNCAUGHT.label, 0, ""), swallowed));
         }
         List<StackTraceElement> frames = FailureKind.location(failure);
