@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * One appearance of a finding in a run.
  *
  * @param passed the details of a warning or of a known finding that the run has continued past, or null for the run's own failure
- * @param followsFault whether the run's plan has a fault before this occurrence
+ * @param followsFault whether the run has stalls, or a planned fault before this occurrence
  */
 public record Occurrence(FindingId id, SeedFailure failure, Alarms.@Nullable Observation passed, boolean followsFault) {
     private static final Pattern PACKAGE = Pattern.compile("\\b(?:[a-z]\\w*\\.){2,}(?=[A-Z])");
@@ -47,9 +47,11 @@ public record Occurrence(FindingId id, SeedFailure failure, Alarms.@Nullable Obs
 
     /** Each of several grouped assertions is an occurrence, so that an accepted one does not cover the others. */
     private static List<Occurrence> of(RunResult run, SeedFailure failure, Alarms.@Nullable Observation passed) {
-        boolean followsFault = run instanceof Ended
-                && !Switches.otherFaults(run.plan().upTo(failure.violation().at()))
-                        .isEmpty();
+        boolean followsFault = run instanceof Ended ended
+                && (ended.stalls() > 0
+                        || !Switches.otherFaults(
+                                        run.plan().upTo(failure.violation().at()))
+                                .isEmpty());
         Stream<SeedFailure> others = FailureKind.groupedFailures(failure.where()).stream()
                 .skip(1)
                 .map(Throwable.class::cast)
