@@ -122,7 +122,7 @@ class MySqlTest extends NeedsMySql {
     }
 
     @Test
-    void only_the_step_that_inserts_a_row_has_an_effect() {
+    void only_the_inserts_have_an_effect_even_if_they_affect_no_row() {
         assertThat(Simulator.of(runProgram(new Trace().withSteps()))
                         .schedule()
                         .steps()
@@ -130,7 +130,7 @@ class MySqlTest extends NeedsMySql {
                 .filteredOn(visits -> !visits.step().isDisk())
                 .hasSizeGreaterThan(4)
                 .filteredOn(StepVisits::hasEffect)
-                .hasSize(1);
+                .hasSize(2);
     }
 
     @Test
