@@ -39,7 +39,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
  * Plants a failure in one run of each source, and checks every reader of the findings. The test has no list of the sources: in a first job, each run
  * warns of its own name, and the JSON results say which source has chosen it.
  */
-@Tag("live")
+@Tag("nightly")
 class SourcesOfRunsTest {
     private static final String PLANTED = "gate.planted";
     private static final Path RESULTS = Path.of("target", "sim", "SourcesOfRunsTest$Sample.test", "results.json");
