@@ -1,0 +1,104 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of a table, or the messages of a topic, at one moment. This class is immutable. */
+public final class Table {
+    private final String name;
+    private final List<Map<String, String>> rows;
+    private final Kind kind;
+    private final List<String> key;
+    private final Map<String, String> references;
+
+    private enum Kind {
+        ROWS,
+        MESSAGES,
+        REQUESTS
+    }
+
+    private Table(
+            String name, List<Map<String, String>> rows, Kind kind, List<String> key, Map<String, String> references) {
+        this.name = name;
+        this.rows = rows;
+        this.kind = kind;
+        this.key = key;
+        this.references = references;
+    }
+
+    /**
+     * Returns a table whose rows map column names to values. Ariadne compares the values as text, and the members of a JSON value separately. A null
+     * value is the same as an absent one.
+     */
+    public static Table of(String name, List<? extends Map<String, ? extends @Nullable Object>> rows) {
+        return create(name, rows, Kind.ROWS);
+    }
+
+    /** Like {@link #of}, for messages that are delivered at least once. Identical messages count once. */
+    public static Table ofMessages(String name, List<? extends Map<String, ? extends @Nullable Object>> messages) {
+        return create(name, messages, Kind.MESSAGES);
+    }
+
+    /** Like {@link #of}, for the requests on which an external service has acted. Each one counts, and only another request can undo it. */
+    public static Table ofRequests(String name, List<? extends Map<String, ? extends @Nullable Object>> requests) {
+        return create(name, requests, Kind.REQUESTS);
+    }
+
+    private static Table create(String name, List<? extends Map<String, ? extends @Nullable Object>> rows, Kind kind) {
+        return new Table(name, rows.stream().map(Table::asText).toList(), kind, List.of(), Map.of());
+    }
+
+    private static Map<String, String> asText(Map<String, ? extends @Nullable Object> row) {
+        ImmutableMap.Builder<String, String> cells = ImmutableMap.builderWithExpectedSize(row.size());
+        row.forEach((column, value) -> {
+            if (value != null) {
+                cells.put(column, value.toString());
+            }
+        });
+        return cells.buildOrThrow();
+    }
+
+    /** Declares the primary key, with which Ariadne recognizes a row after an update. */
+    public Table withKey(String column, String... others) {
+        return new Table(name, rows, kind, List.copyOf(Lists.asList(column, others)), references);
+    }
+
+    /** Declares that a column contains the primary key of a table in the same store. That key must have one column. */
+    public Table withReference(String column, String table) {
+        Map<String, String> all = new LinkedHashMap<>(references);
+        all.put(column, table);
+        return new Table(name, rows, kind, key, ImmutableMap.copyOf(all));
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Returns the rows as text, without their null values. */
+    public List<Map<String, String>> rows() {
+        return rows;
+    }
+
+    /** Returns the columns of the primary key, or none. */
+    public List<String> key() {
+        return key;
+    }
+
+    /** Returns the referenced table of each foreign key column. */
+    public Map<String, String> references() {
+        return references;
+    }
+
+    /** Returns whether the rows have left the service, so that it can neither change nor delete them. */
+    boolean isExternal() {
+        return kind != Kind.ROWS;
+    }
+
+    boolean countsCopiesOnce() {
+        return kind == Kind.MESSAGES;
+    }
+}
