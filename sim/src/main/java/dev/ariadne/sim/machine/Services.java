@@ -42,6 +42,12 @@ public final class Services {
         machine.asServer();
     }
 
+    /** Makes a machine a server that runs only code of Ariadne itself, without starting it. */
+    public static void installToolServer(Machine machine, Task task) {
+        machine.install(new Body.Tool(task));
+        machine.asServer();
+    }
+
     /** Returns the number of processes that a machine has started. */
     public static int incarnation(Machine machine) {
         return machine.incarnation();

@@ -12,10 +12,10 @@ import dev.ariadne.sim.linux.server.LinuxServer;
 import dev.ariadne.sim.machine.DiskImage;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.nemesis.IntermittentFault;
 import dev.ariadne.sim.postgres.common.History;
 import dev.ariadne.sim.postgres.common.Initdb;
 import dev.ariadne.sim.postgres.common.Installation;
-import dev.ariadne.sim.postgres.common.LostCommitResponse;
 import dev.ariadne.sim.postgres.common.Message;
 import dev.ariadne.sim.postgres.common.MessageStream;
 import dev.ariadne.sim.postgres.common.Recipe;
@@ -47,7 +47,7 @@ final class KernelServer implements Server, LinuxServer.Product {
     private final LinuxServer server;
     private final boolean isStandby;
     private final History history;
-    private final LostCommitResponse lostCommitResponse;
+    private final IntermittentFault lostCommitResponse;
     private final Set<String> knownRoles = new HashSet<>(Set.of("", "postgres", Settings.DATABASE));
 
     /** Supplies the data directory; null once that is installed. */
@@ -83,7 +83,7 @@ final class KernelServer implements Server, LinuxServer.Product {
         Machine machine = server.machine();
         history = primary == null ? History.analyzedBy(sim.world().trace(), machine.id()) : primary.history;
         lostCommitResponse =
-                primary == null ? new LostCommitResponse(sim.world(), machine) : primary.lostCommitResponse;
+                primary == null ? Server.newLostCommitResponse(sim.world(), machine) : primary.lostCommitResponse;
         sim.world().trace().decode(machine.id(), Postgres.PORT, SqlDecoder::new);
         Simulator.of(sim).beforeServersStart(this::installData);
         if (primary != null) {
@@ -139,7 +139,7 @@ final class KernelServer implements Server, LinuxServer.Product {
     }
 
     @Override
-    public LostCommitResponse lostCommitResponse() {
+    public IntermittentFault lostCommitResponse() {
         return lostCommitResponse;
     }
 

@@ -51,6 +51,7 @@ public final class Postgres {
         this.servers = servers;
         console = new Console(sim, machine().name() + "-console");
         failover = new Failover(sim, machine().name());
+        Simulator.of(sim).addStore(machine().name(), new PostgresStore(this::primaryServer));
     }
 
     /**
@@ -194,7 +195,11 @@ public final class Postgres {
 
     /** Returns the machine of the first primary, or that of the former standby once a {@link #failover} has begun. */
     public Machine primary() {
-        return servers.get(failover.hasBegun() ? 1 : 0).machine();
+        return primaryServer().machine();
+    }
+
+    private Server primaryServer() {
+        return servers.get(failover.hasBegun() ? 1 : 0);
     }
 
     /**

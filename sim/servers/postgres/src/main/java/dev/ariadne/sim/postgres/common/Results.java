@@ -38,7 +38,7 @@ public final class Results {
                 case 'K' -> process = message.readInt();
                 case 'T' -> rows = new ArrayList<>();
                 case 'D' -> rows.add(message.readTexts());
-                case 'C' -> mayHaveWritten |= !message.readString().matches("SELECT.*|SHOW|SET");
+                case 'C' -> mayHaveWritten |= !message.readString().matches("SELECT.*|SHOW|SET|PREPARE|DEALLOCATE");
                 case 'E' -> error = message.readError();
                 case 'Z' -> {
                     isReady = true;

@@ -1,6 +1,8 @@
 package dev.ariadne.sim.postgres.common;
 
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.IntermittentFault;
+import dev.ariadne.sim.world.World;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,11 +10,15 @@ import org.jspecify.annotations.Nullable;
 public interface Server {
     int PORT = 5432;
 
+    static IntermittentFault newLostCommitResponse(World world, Machine machine) {
+        return new IntermittentFault("postgres", "lost-commit-response", world, machine);
+    }
+
     Machine machine();
 
     boolean hasStarted();
 
-    LostCommitResponse lostCommitResponse();
+    IntermittentFault lostCommitResponse();
 
     /** Runs the test's own statements, in no simulated time. */
     List<List<@Nullable String>> query(String sql);

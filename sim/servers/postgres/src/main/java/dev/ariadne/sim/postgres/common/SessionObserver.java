@@ -1,6 +1,7 @@
 package dev.ariadne.sim.postgres.common;
 
 import dev.ariadne.sim.linux.net.ClientConnection;
+import dev.ariadne.sim.nemesis.IntermittentFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -11,14 +12,14 @@ public final class SessionObserver implements Conversation.Listener {
     public final Conversation conversation;
     private final ClientConnection client;
     private final History history;
-    private final LostCommitResponse fault;
+    private final IntermittentFault fault;
 
     /** The statements and events that are reported by the output that is currently being processed. */
     private final List<Object> reported = new ArrayList<>();
 
     private boolean hasCommittedWrites;
 
-    public SessionObserver(ClientConnection client, LongSupplier clock, History history, LostCommitResponse fault) {
+    public SessionObserver(ClientConnection client, LongSupplier clock, History history, IntermittentFault fault) {
         this.client = client;
         this.history = history;
         this.fault = fault;

@@ -9,10 +9,10 @@ import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.RealServer;
 import dev.ariadne.sim.lockstep.RelayedConnection;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.IntermittentFault;
 import dev.ariadne.sim.postgres.common.History;
 import dev.ariadne.sim.postgres.common.Initdb;
 import dev.ariadne.sim.postgres.common.Installation;
-import dev.ariadne.sim.postgres.common.LostCommitResponse;
 import dev.ariadne.sim.postgres.common.Recipe;
 import dev.ariadne.sim.postgres.common.Server;
 import dev.ariadne.sim.postgres.common.SessionObserver;
@@ -45,7 +45,7 @@ public final class PostgresServer implements RealServer, Server {
     private final ImageSource imageSource;
     private final Settings settings;
     private final Draws testSeeds;
-    private final LostCommitResponse lostCommitResponse;
+    private final IntermittentFault lostCommitResponse;
     private final History history;
 
     /** The sessions of clients, by the process IDs of their backends. */
@@ -65,7 +65,7 @@ public final class PostgresServer implements RealServer, Server {
         this.settings = settings;
         this.imageSource = imageSource;
         testSeeds = bridge.sim().draws("postgres.test", bridge.machine().id());
-        lostCommitResponse = new LostCommitResponse(bridge.sim().world(), bridge.machine());
+        lostCommitResponse = Server.newLostCommitResponse(bridge.sim().world(), bridge.machine());
         Trace trace = bridge.sim().world().trace();
         history = History.analyzedBy(trace, bridge.machine().id());
         trace.decode(bridge.machine().id(), Server.PORT, SqlDecoder::new);
@@ -236,7 +236,7 @@ public final class PostgresServer implements RealServer, Server {
     }
 
     @Override
-    public LostCommitResponse lostCommitResponse() {
+    public IntermittentFault lostCommitResponse() {
         return lostCommitResponse;
     }
 

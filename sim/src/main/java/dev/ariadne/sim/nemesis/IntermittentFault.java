@@ -1,20 +1,21 @@
-package dev.ariadne.sim.postgres.common;
+package dev.ariadne.sim.nemesis;
 
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.nemesis.MachineFault;
 import dev.ariadne.sim.world.Draws;
 import dev.ariadne.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
- * The fault of {@code Postgres.lostCommitResponse}.
+ * A fault that replaces the responses to some of a server's commits.
  *
  * <p>Faults mostly begin while a service is idle or has just received a request, so the next commit is nearly always the first one of a request. A
  * fault therefore hits commits at random intervals. The intervals double, so that a long fault reaches several kinds of transactions without
  * stopping the service.
  */
-public final class LostCommitResponse implements MachineFault {
+@Internal
+public final class IntermittentFault implements MachineFault {
     /** A fault that has begun and not ended. */
     private static final class Active {
         final Runnable onEffect;
@@ -34,19 +35,24 @@ public final class LostCommitResponse implements MachineFault {
         }
     }
 
+    private final String product;
+    private final String kind;
     private final World world;
     private final Machine machine;
     private final List<Active> active = new ArrayList<>();
 
-    public LostCommitResponse(World world, Machine machine) {
+    /** The product and the kind determine the random choices, so saved plans depend on them. */
+    public IntermittentFault(String product, String kind, World world, Machine machine) {
+        this.product = product;
+        this.kind = kind;
         this.world = world;
         this.machine = machine;
     }
 
-    /** The name includes the machine, so that a test can have this fault on two databases. */
+    /** The name includes the machine, so that a test can have this fault on two servers. */
     @Override
     public String name() {
-        return "lost-commit-response." + machine.name();
+        return kind + "." + machine.name();
     }
 
     @Override
@@ -57,7 +63,7 @@ public final class LostCommitResponse implements MachineFault {
     @Override
     public void begin(Runnable onEffect) {
         // The choices depend only on the time, so they stay the same when shrinking removes other faults.
-        active.add(new Active(onEffect, world.draws("postgres.lost-commit-response", machine.id(), world.now())));
+        active.add(new Active(onEffect, world.draws(product + "." + kind, machine.id(), world.now())));
     }
 
     @Override
@@ -66,7 +72,7 @@ public final class LostCommitResponse implements MachineFault {
     }
 
     /** Returns whether the response to the commit that has just succeeded must be lost. */
-    boolean strikes() {
+    public boolean strikes() {
         boolean isLost = false;
         for (Active fault : active) {
             if (--fault.commitsUntilLoss == 0) {

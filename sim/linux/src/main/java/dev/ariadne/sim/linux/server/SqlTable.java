@@ -1,0 +1,137 @@
+package dev.ariadne.sim.linux.server;
+
+import dev.ariadne.sim.effects.Table;
+import dev.ariadne.sim.text.BinaryText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A table in the catalog of a SQL database. It converts the rows of a query for the check of effects. */
+public final class SqlTable {
+    private static final Pattern MIGRATION_HISTORY =
+            Pattern.compile("(?i)(.*\\.)?(.*flyway_schema_history.*|databasechangelog(lock|history)?)");
+
+    /**
+     * One row of a catalog query, which must return these values in this order.
+     *
+     * @param source the table as SQL, with the alias {@code t}
+     * @param selector the column as SQL
+     * @param expression selects the value as text, or as hexadecimal digits if it is binary
+     * @param keyPosition the position in the primary key from 1, or 0
+     */
+    private record Column(
+            String table,
+            String source,
+            String name,
+            String selector,
+            String expression,
+            boolean isBinary,
+            int keyPosition,
+            String referencedTable,
+            String referencedColumn) {
+        static Column of(List<@Nullable String> row) {
+            List<String> cells =
+                    row.stream().map(cell -> Objects.toString(cell, "")).toList();
+            return new Column(
+                    cells.get(0),
+                    cells.get(1),
+                    cells.get(2),
+                    cells.get(3),
+                    cells.get(4),
+                    cells.get(5).equals("1"),
+                    Integer.parseInt(cells.get(6)),
+                    cells.get(7),
+                    cells.get(8));
+        }
+    }
+
+    private final List<Column> columns = new ArrayList<>();
+    private final Map<String, String> references = new LinkedHashMap<>();
+    private List<List<@Nullable String>> lastRows = List.of();
+    private @Nullable Table last;
+
+    private SqlTable() {}
+
+    /** Returns the tables in the order of their names, without those of migration tools. Each row of the catalog describes a column. */
+    public static List<SqlTable> of(List<List<@Nullable String>> catalog) {
+        Map<String, SqlTable> tables = new TreeMap<>();
+        catalog.stream()
+                .map(Column::of)
+                .forEach(column -> tables.computeIfAbsent(column.table, name -> new SqlTable())
+                        .columns
+                        .add(column));
+        tables.keySet().removeIf(MIGRATION_HISTORY.asMatchPredicate());
+        for (SqlTable table : tables.values()) {
+            for (Column column : table.columns) {
+                SqlTable target = tables.get(column.referencedTable);
+                if (target != null && target.keyNames().equals(List.of(column.referencedColumn))) {
+                    table.references.put(column.name, column.referencedTable);
+                }
+            }
+        }
+        return List.copyOf(tables.values());
+    }
+
+    private List<Column> key() {
+        return columns.stream()
+                .filter(column -> column.keyPosition > 0)
+                .sorted(Comparator.comparingInt(Column::keyPosition))
+                .toList();
+    }
+
+    private List<String> keyNames() {
+        return key().stream().map(Column::name).toList();
+    }
+
+    /** Returns the select list for {@link #withRows}. */
+    public String expressions() {
+        return columns.stream().map(Column::expression).collect(Collectors.joining(", "));
+    }
+
+    /** Returns the rest of the query. A table without a primary key is read in the order of its storage. */
+    public String from() {
+        String order = key().stream().map(Column::selector).collect(Collectors.joining(", "));
+        return " from " + columns.get(0).source + (order.isEmpty() ? "" : " order by " + order);
+    }
+
+    /** Returns the table with the given rows. The result is the same object as long as the rows do not change. */
+    public Table withRows(List<List<@Nullable String>> rows) {
+        if (last != null && rows.equals(lastRows)) {
+            return last;
+        }
+        Table table =
+                Table.of(columns.get(0).table, rows.stream().map(this::cells).toList());
+        List<String> key = keyNames();
+        if (!key.isEmpty()) {
+            table = table.withKey(key.get(0), key.stream().skip(1).toArray(String[]::new));
+        }
+        for (Map.Entry<String, String> reference : references.entrySet()) {
+            table = table.withReference(reference.getKey(), reference.getValue());
+        }
+        lastRows = rows;
+        last = table;
+        return table;
+    }
+
+    private Map<String, String> cells(List<@Nullable String> row) {
+        Map<String, String> cells = new LinkedHashMap<>();
+        for (int i = 0; i < columns.size(); i++) {
+            String value = row.get(i);
+            Column column = columns.get(i);
+            if (value != null) {
+                cells.put(
+                        column.name,
+                        column.isBinary ? BinaryText.of(HexFormat.of().parseHex(value)) : value);
+            }
+        }
+        return cells;
+    }
+}
