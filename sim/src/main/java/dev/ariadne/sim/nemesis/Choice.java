@@ -13,6 +13,8 @@ public enum Choice {
     FILE_SWITCHES("file-switches"),
     /** The system idles after its recovery, so that leaks and stuck threads become visible. */
     IDLE_INSPECTION("idle-inspection"),
+    /** A script escapes its values, examines the pages to which it is redirected, and learns which cookies it needs. */
+    STANDARD_HTTP("standard-http"),
     /** The final power loss precedes the first final check. */
     POWER_LOSS_FIRST("power-loss-first");
 
@@ -41,7 +43,7 @@ public enum Choice {
     private boolean isDefaultIn(Branch run) {
         long seed = run.given().seed();
         return switch (this) {
-            case CALM_AFTER_ROUNDS, FILE_SWITCHES -> run.picksSettings();
+            case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP -> run.picksSettings();
             case IDLE_INSPECTION -> Math.floorMod(seed, IDLE_ONE_IN) == FIRST_IDLE_SEED;
             case POWER_LOSS_FIRST -> seed % 2 != 0;
         };

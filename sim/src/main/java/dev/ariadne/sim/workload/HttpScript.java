@@ -4,10 +4,14 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
+import com.google.gson.JsonElement;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.workload.HttpSession.Response;
+import dev.ariadne.sim.workload.HttpSession.Saved;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,12 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operation that consists of HTTP requests. In paths, headers, bodies and expected texts, <code>{id}</code> stands for the ID of the operation,
- * and <code>{name}</code> for a value that it has saved. Each operation has its own cookies, and follows redirects.
+ * <code>{word}</code> for the letters and digits of that ID, <code>{uuid}</code> for a UUID that derives from the ID,
+ * and <code>{name}</code> for a saved value, which is escaped for its place. Each operation has its own cookies, and follows redirects.
  *
  * <pre>{@code
  * sim.workload("user", HttpScript.to("http://shop:8080")
@@ -36,34 +41,81 @@ import java.util.regex.Pattern;
  * that violates an expectation is <em>wrong</em>, and fails the run as an assertion does.
  */
 public final class HttpScript implements Workload.Setup {
-    private static final Pattern JSON_LITERAL =
-            Pattern.compile("true|false|null|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?|\".*\"|\\[.*]|\\{(\".*)?}");
+    /** The cookies that an operation returns to the service. */
+    public enum Cookies {
+        /** All cookies, regardless of their path, their domain and the attribute {@code Secure}. */
+        ALL,
+        /** The cookies that a browser would send. */
+        SCOPED,
+        /** Only an explicit {@code Cookie} header. */
+        NONE
+    }
+
+    /** The URL of each instance, and that of the first one. */
+    final List<String> urls;
 
     final String base;
+
+    /** All requests in the order of their declaration. Each is also in one of the three other lists of requests. */
+    final List<ScriptRequest> declared = new ArrayList<>();
+
+    final List<ScriptRequest> sharedRequests = new ArrayList<>();
     final Map<String, String> headers = new LinkedHashMap<>();
     final List<ScriptRequest> requests = new ArrayList<>();
     final List<ScriptRequest> finalRequests = new ArrayList<>();
     final List<Machine> losingPower = new ArrayList<>();
 
-    /** The names of all placeholders, and of those that are saved before the final requests. */
-    final Set<String> names = new TreeSet<>(List.of(HttpSession.ID));
+    /** The names of all saved values, and of those that are saved before the final requests. */
+    final Set<String> names = new TreeSet<>();
 
     final Set<String> namesOfOperation = new TreeSet<>();
 
     /** Whether the script checks its writes at the end of the run. */
     boolean isDurable;
 
-    private HttpScript(String base) {
-        this.base = base;
+    /** The explicit choices. Null leaves a choice to {@link ScriptDefaults}. */
+    @Nullable
+    Cookies cookies;
+
+    @Nullable
+    Boolean followsRedirects;
+
+    private HttpScript(List<String> urls) {
+        this.urls = urls.stream().map(HttpScript::checkUrl).toList();
+        base = this.urls.get(0);
     }
 
     /** Returns an empty script for a service, such as {@code http://shop:8080}. */
     public static HttpScript to(String baseUrl) {
+        return new HttpScript(List.of(baseUrl));
+    }
+
+    /** Returns an empty script for several instances of one service. The requests alternate among the instances, which share cookies and credentials. */
+    public static HttpScript to(String baseUrl, String otherUrl, String... furtherUrls) {
+        return new HttpScript(Lists.asList(baseUrl, otherUrl, furtherUrls));
+    }
+
+    private static String checkUrl(String baseUrl) {
         checkArgument(
                 baseUrl.matches("https?://[^/\\s]+(/\\S*)?"),
                 "HttpScript.to needs a URL such as http://shop:8080, but got \"%s\".",
                 baseUrl);
-        return new HttpScript(baseUrl.replaceFirst("/$", ""));
+        return baseUrl.replaceFirst("/$", "");
+    }
+
+    /** Chooses the cookies that requests carry. The default is the first constant with which an operation succeeds in a run without faults. */
+    public HttpScript cookies(Cookies mode) {
+        cookies = mode;
+        return this;
+    }
+
+    /**
+     * Chooses whether requests follow redirects. By default they do, but a page that appears only after a fault, such as a maintenance page, counts as
+     * an outage.
+     */
+    public HttpScript followingRedirects(boolean follows) {
+        followsRedirects = follows;
+        return this;
     }
 
     /**
@@ -87,6 +139,10 @@ public final class HttpScript implements Workload.Setup {
         return request("PUT", path, body);
     }
 
+    public HttpScript patch(String path, String body) {
+        return request("PATCH", path, body);
+    }
+
     public HttpScript delete(String path) {
         return request("DELETE", path, "");
     }
@@ -94,11 +150,43 @@ public final class HttpScript implements Workload.Setup {
     /** Adds a request with any method. Its body may be empty. Its path begins with a slash, or with a saved URL. */
     public HttpScript request(String method, String path, String body) {
         checkArgument(
-                path.startsWith("/") || (path.startsWith("{") && !path.startsWith("{id}")),
+                path.startsWith("/")
+                        || (path.startsWith("{")
+                                && Placeholders.BUILT_IN.stream()
+                                        .noneMatch(name -> !names.contains(name) && path.startsWith("{" + name + "}"))),
                 "The path of a request must begin with a slash, but is \"%s\".",
                 path);
         checkPlaceholders(path);
-        (isDurable ? finalRequests : requests).add(new ScriptRequest(method, path, body));
+        ScriptRequest request = new ScriptRequest(this, method, path, body);
+        declared.add(request);
+        (isDurable ? finalRequests : requests).add(request);
+        return this;
+    }
+
+    /**
+     * Makes all requests so far run only once, before the load and its faults. All operations see their saved values and cookies. If one of these
+     * requests fails, the run fails.
+     */
+    public HttpScript once() {
+        previous("once");
+        return share("once", request -> true);
+    }
+
+    /**
+     * Makes the previous request a login that all operations share. It runs before the load. If a request later gets the status 401 or is redirected
+     * to the login page, the script repeats the login and then that request. Call this method after each request of a login that has several.
+     */
+    public HttpScript asLogin() {
+        previous("asLogin").isLogin = true;
+        return share("asLogin", request -> request.isLogin);
+    }
+
+    private HttpScript share(String method, Predicate<ScriptRequest> isShared) {
+        checkState(!isDurable, "HttpScript.%s must precede afterRecovery and afterPowerLoss.", method);
+        requests.forEach(request -> request.isShared = isShared.test(request));
+        requests.removeIf(isShared);
+        sharedRequests.clear();
+        declared.stream().filter(request -> request.isShared).forEach(sharedRequests::add);
         return this;
     }
 
@@ -123,10 +211,12 @@ public final class HttpScript implements Workload.Setup {
 
     /** Fails the run if the previous request succeeds, but its response lacks the text. */
     public HttpScript expect(String text) {
+        noteExpected("expect", text, !text.isEmpty());
         return check(
                 "expect",
                 (response, session) -> unless(
-                        session.count(text, response.body()) > 0, "does not contain \"" + session.fill(text) + "\""));
+                        session.placeholders().count(text, response.body()) > 0,
+                        "does not contain \"" + session.fill(text) + "\""));
     }
 
     /** Like {@link #expect}, but the text must occur exactly the given number of times. Pass 1 to detect a duplicate, or 0 to forbid the text. */
@@ -137,8 +227,9 @@ public final class HttpScript implements Workload.Setup {
                 text,
                 count);
         checkPlaceholders(text);
+        noteExpected("expectCount", text, count > 0);
         return check("expectCount", (response, session) -> {
-            long actual = session.count(text, response.body());
+            long actual = session.placeholders().count(text, response.body());
             return unless(
                     actual == count,
                     "contains \"" + session.fill(text) + "\" " + (actual == 1 ? "once" : actual + " times")
@@ -154,15 +245,22 @@ public final class HttpScript implements Workload.Setup {
      */
     public HttpScript expectJson(String pointer, String value) {
         checkPointer(pointer);
-        boolean isLiteral = JSON_LITERAL.matcher(value).matches();
+        noteExpected("expectJson", value, true);
         return check("expectJson", (response, session) -> {
-            Optional<String> literal = response.element(pointer).map(Object::toString);
-            Optional<String> actual = isLiteral ? literal : response.json(pointer);
-            String expected = session.fill(value);
+            Optional<JsonElement> document = session.jsonOf(response);
+            if (document.isEmpty()) {
+                return Optional.of("has no value at " + pointer + ", because it is not valid JSON");
+            }
+            Optional<JsonElement> actual = StrictJson.at(document.get(), pointer);
+            Optional<JsonElement> literal = session.placeholders().jsonLiteral(value);
+            String text = session.fill(value);
+            boolean isEqual = literal.isPresent()
+                    ? actual.isPresent() && StrictJson.areEqual(actual.get(), literal.get())
+                    : actual.flatMap(StrictJson::text).equals(Optional.of(text));
             return unless(
-                    actual.equals(Optional.of(expected)),
-                    "has " + literal.orElse("no value") + " at " + pointer + " instead of "
-                            + (isLiteral ? expected : "\"" + expected + "\""));
+                    isEqual,
+                    "has " + actual.map(Object::toString).orElse("no value") + " at " + pointer + " instead of "
+                            + literal.map(Object::toString).orElse("\"" + text + "\""));
         });
     }
 
@@ -172,22 +270,33 @@ public final class HttpScript implements Workload.Setup {
                 "saveBody",
                 name,
                 "body",
-                response -> Optional.of(response.body().strip()));
+                (response, session) -> Optional.of(new Saved(response.body().strip(), null)));
     }
 
     /** Saves the value at a JSON Pointer, such as {@code /id}, of the previous response. A missing or empty value fails the run. */
     public HttpScript saveJson(String name, String pointer) {
         checkPointer(pointer);
-        return save("saveJson", name, "value at " + pointer, response -> response.json(pointer));
+        previous("saveJson").identifiesBody = true;
+        return save(
+                "saveJson",
+                name,
+                "value at " + pointer + " in valid JSON",
+                (response, session) -> session.jsonOf(response)
+                        .flatMap(document -> StrictJson.at(document, pointer))
+                        .flatMap(StrictJson::text)
+                        .map(text -> new Saved(text, null)));
     }
 
     /** Saves a header of the previous response. A missing or empty header fails the run. */
     public HttpScript saveHeader(String name, String header) {
+        boolean isLocation = header.matches("(?i)(content-)?location");
         return save(
                 "saveHeader",
                 name,
                 "header " + header,
-                response -> response.headers().firstValue(header));
+                (response, session) -> response.headers()
+                        .firstValue(header)
+                        .map(text -> new Saved(text, isLocation ? response.uri() : null)));
     }
 
     /**
@@ -226,16 +335,53 @@ public final class HttpScript implements Workload.Setup {
         return new ScriptRunner(this, ScriptRunner.Context.UNKNOWN);
     }
 
-    private HttpScript save(String method, String name, String part, Function<Response, Optional<String>> read) {
+    String urlOf(int instance) {
+        return urls.get(Math.floorMod(instance, urls.size()));
+    }
+
+    boolean isInstance(URI uri) {
+        return urls.stream().anyMatch(url -> Redirects.originOf(URI.create(url)).equals(Redirects.originOf(uri)));
+    }
+
+    /** Moves a URL of any instance to the given instance, and returns other URLs unchanged. */
+    URI onInstance(URI uri, int instance) {
+        String text = uri.toString();
+        return urls.stream()
+                .filter(url -> text.startsWith(url + "/"))
+                .findFirst()
+                .map(url -> URI.create(urlOf(instance) + text.substring(url.length())))
+                .orElse(uri);
+    }
+
+    /** Returns whether a request is a logout or a registration, or precedes the script's first login. */
+    boolean mayEndOnLoginPage(ScriptRequest request) {
+        boolean isLoggedIn = !request.isShared && sharedRequests.stream().anyMatch(each -> each.isLogin);
+        int firstLogin = Iterables.indexOf(
+                declared, each -> each.isLogin || (each.isWrite() && Redirects.isLoginPath(each.path)));
+        return Redirects.isAccountAction(request.path) || (!isLoggedIn && declared.indexOf(request) < firstLogin);
+    }
+
+    private void noteExpected(String method, String text, boolean identifiesBody) {
+        previous(method).expected.add(text);
+        previous(method).identifiesBody |= identifiesBody;
+    }
+
+    private HttpScript save(
+            String method, String name, String part, BiFunction<Response, HttpSession, Optional<Saved>> read) {
         checkArgument(
-                name.matches("\\w+") && !name.equals(HttpSession.ID),
+                name.matches("\\w+") && !name.equals(Placeholders.ID),
                 "The name of a saved value must be a word other than id, but is \"%s\".",
                 name);
+        checkArgument(
+                names.contains(name) || declared.stream().noneMatch(request -> request.path.contains("{" + name + "}")),
+                "An earlier path uses the built-in {%s}. Save the value under another name.",
+                name);
         names.add(name);
-        previous(method).savesValue = true;
+        previous(method).saves().add(name);
         return check(method, (response, session) -> {
-            Optional<String> value = read.apply(response).filter(found -> !found.isEmpty());
-            value.ifPresent(found -> session.save(name, found));
+            Optional<Saved> value =
+                    read.apply(response, session).filter(found -> !found.text().isEmpty());
+            value.ifPresent(found -> session.save(name, found.text(), found.base()));
             return unless(value.isPresent(), "has no " + part);
         });
     }
@@ -250,20 +396,19 @@ public final class HttpScript implements Workload.Setup {
     }
 
     private ScriptRequest previous(String method) {
-        List<ScriptRequest> section = isDurable ? finalRequests : requests;
+        List<ScriptRequest> section = isDurable ? finalRequests : declared;
         checkState(!section.isEmpty(), "HttpScript.%s must follow a request.", method);
         return section.get(section.size() - 1);
     }
 
     private void checkPlaceholders(String text) {
-        HttpSession.PLACEHOLDER
-                .matcher(text)
-                .results()
-                .forEach(found -> checkArgument(
-                        names.contains(found.group(1)),
-                        "\"%s\" uses %s, but no earlier request saves that value.",
-                        text,
-                        found.group()));
+        for (String name : Placeholders.namesIn(text)) {
+            checkArgument(
+                    names.contains(name) || Placeholders.BUILT_IN.contains(name),
+                    "\"%s\" uses {%s}, but no earlier request saves that value.",
+                    text,
+                    name);
+        }
     }
 
     private static void checkPointer(String pointer) {

@@ -28,7 +28,19 @@ final class ScriptRequest {
     final Throwable declaration = new Throwable();
 
     boolean isEventual;
-    boolean savesValue;
+    boolean isLogin;
+
+    /** Whether the request runs before the load, instead of in each operation. */
+    boolean isShared;
+
+    /** Whether a check requires some content, so that an unrelated page cannot pass. */
+    boolean identifiesBody;
+
+    /** The texts that the checks expect. */
+    final List<String> expected = new ArrayList<>();
+
+    private final Set<String> saves = new TreeSet<>();
+    private final HttpScript script;
 
     /** @param mismatch returns a phrase such as "has no header Location" if a response is wrong, and may save a value in the session */
     record Check(BiFunction<HttpSession.Response, HttpSession, Optional<String>> mismatch, Throwable declaration) {}
@@ -42,10 +54,29 @@ final class ScriptRequest {
         }
     }
 
-    ScriptRequest(String method, String path, String body) {
+    ScriptRequest(HttpScript script, String method, String path, String body) {
+        this.script = script;
         this.method = method;
         this.path = path;
         this.body = body;
+    }
+
+    /** Returns the names of the values that the checks save. */
+    Set<String> saves() {
+        return saves;
+    }
+
+    /** Returns the names of the placeholders that the request needs, including the built-in ones and those of the script's headers. */
+    Set<String> uses() {
+        Set<String> available = new TreeSet<>(Placeholders.BUILT_IN);
+        available.removeAll(script.names);
+        script.declared.subList(0, script.declared.indexOf(this)).forEach(earlier -> available.addAll(earlier.saves));
+        if (!isShared) {
+            script.sharedRequests.forEach(shared -> available.addAll(shared.saves));
+        }
+        available.retainAll(
+                Placeholders.namesIn(path + " " + body + headers.values() + script.headers.values() + expected));
+        return available;
     }
 
     boolean isWrite() {
@@ -62,10 +93,12 @@ final class ScriptRequest {
 
     /** Applies the checks in order, and returns the first mismatch. */
     Optional<Mismatch> check(HttpSession.Response response, HttpSession session) {
-        if (!accepts(response.status())) {
-            String expected =
+        if (response.diversion() != null) {
+            return Optional.of(new Mismatch(response.toString(), declaration));
+        } else if (!accepts(response.status())) {
+            String allowed =
                     statuses.isEmpty() ? "from 200 to 299" : Joiner.on(" or ").join(statuses);
-            return Optional.of(new Mismatch(response + ", but the status must be " + expected + ".", declaration));
+            return Optional.of(new Mismatch(response + ", but the status must be " + allowed + ".", declaration));
         }
         for (Check check : checks) {
             Optional<String> phrase = SimThread.simulate(() -> check.mismatch.apply(response, session));

@@ -4,12 +4,12 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.HttpSession.Response;
 import dev.ariadne.sim.workload.ScriptRequest.Mismatch;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A 404 after an acknowledged write needs care if the test has not asserted the status, because a correct service may be eventually consistent,
  * or may keep its data only in memory. The runner warns, and the read becomes <em>pending</em>: a retry and the final check repeat the read, but not
- * the write that would hide the loss. The 404 is wrong once it has outlasted the faults by minutes. A restart of a server excuses it, unless the
+ * the write that would hide the loss. The 404 is wrong once it has outlasted the faults by minutes. Any fault excuses it, because the data may have expired, unless the
  * script has final requests, which declare that its writes are durable.
  */
 final class ScriptRunner implements Workload.Operation {
@@ -37,10 +37,7 @@ final class ScriptRunner implements Workload.Operation {
 
     final HttpScript script;
     private final Context context;
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(HttpSession.TIMEOUT)
-            .build();
+    private final SharedSession shared;
     private final Map<String, Progress> operations = new LinkedHashMap<>();
 
     /** The responses of the current final check since its last write. All operations can share one response for a listing. */
@@ -51,10 +48,16 @@ final class ScriptRunner implements Workload.Operation {
      *
      * @param starts counts the starts of the processes of all machines
      * @param patience the time without faults after which a pending read is wrong
+     * @param load is null if the test has opened the script itself
      */
-    record Context(LongSupplier clock, BooleanSupplier faultsAreActive, LongSupplier starts, Duration patience) {
+    record Context(
+            LongSupplier clock,
+            BooleanSupplier faultsAreActive,
+            LongSupplier starts,
+            Duration patience,
+            @Nullable Load load) {
         /** For a script that the test opens itself. */
-        static final Context UNKNOWN = new Context(() -> 0, () -> true, () -> 0, Duration.ZERO);
+        static final Context UNKNOWN = new Context(() -> 0, () -> true, () -> 0, Duration.ZERO, null);
 
         static Context of(Load load) {
             return new Context(
@@ -64,7 +67,8 @@ final class ScriptRunner implements Workload.Operation {
                             .mapToLong(Services::incarnation)
                             .sum(),
                     // A lost write must be reported as such before its retries exhaust the limit of the recovery.
-                    Duration.ofMillis(load.workload.recoveryLimit.toMillis() * 3 / 4));
+                    Duration.ofMillis(load.workload.recoveryLimit.toMillis() * 3 / 4),
+                    load);
         }
     }
 
@@ -89,28 +93,91 @@ final class ScriptRunner implements Workload.Operation {
         @Nullable
         IOException outage;
 
-        Progress(HttpSession session) {
+        /** Selects the instance for the next request. */
+        int instance;
+
+        Progress(HttpSession session, int instance) {
+            this.instance = instance;
             this.session = session;
         }
     }
 
+    /** Sends the requests that precede the load. */
     ScriptRunner(HttpScript script, Context context) {
         checkState(
                 !script.requests.isEmpty(),
-                "The script for %s has no request. Add one with get, post or put.",
-                script.base);
+                "The script for %s has no request%s. Add one with get, post or put.",
+                script.base,
+                script.sharedRequests.isEmpty() ? "" : " for its operations");
         checkState(
                 !script.isDurable || !script.finalRequests.isEmpty(),
                 "A request must follow afterRecovery or afterPowerLoss in the script for %s.",
                 script.base);
         this.script = script;
         this.context = context;
+        script.sharedRequests.forEach(request -> checkSharedValues(script, request));
+        Load load = context.load;
+        if (load == null) {
+            shared = new SharedSession(script, "once-0", false, null);
+        } else {
+            boolean isLegacy = !SimThread.simulate(() -> load.harness.chooses(Choice.STANDARD_HTTP))
+                    && script.sharedRequests.isEmpty()
+                    && script.cookies == null;
+            shared = new SharedSession(script, load.workload.name + "-0", isLegacy, new ScriptDefaults(load, script));
+        }
+        try {
+            shared.setUp();
+            if (shared.defaults != null) {
+                shared.defaults.learn(this::newSession);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("The setup of the script for " + script.base + " was interrupted.", e);
+        }
+    }
+
+    private static void checkSharedValues(HttpScript script, ScriptRequest request) {
+        for (String name : Placeholders.namesIn(request.path + " " + request.body + request.headers.values())) {
+            checkState(
+                    !script.names.contains(name)
+                            || script.sharedRequests.stream()
+                                    .anyMatch(each -> each.saves().contains(name)),
+                    "%s runs before the operations, but uses their value {%s}. Add asLogin() or once() to the request that saves it.",
+                    request,
+                    name);
+        }
+    }
+
+    HttpSession sessionOf(String id) {
+        return progressOf(id).session;
+    }
+
+    /** Returns a copy of the values that the logins and the requests of {@link HttpScript#once} have saved. */
+    Map<String, String> sharedValues() {
+        return HttpSession.textsOf(shared.saved);
+    }
+
+    /** Marks all requests of an operation as acknowledged, so that the final requests check it. */
+    void completed(String id) {
+        Progress progress = progressOf(id);
+        progress.next = script.requests.size();
+        progress.furthest = progress.next - 1;
+        progress.isPending = false;
+        progress.mustStartOver = false;
+    }
+
+    private Progress progressOf(String id) {
+        return SimThread.simulate(
+                () -> operations.computeIfAbsent(id, any -> new Progress(newSession(id), operations.size())));
+    }
+
+    private HttpSession newSession(String id) {
+        return new HttpSession(shared, id, new CookieJar());
     }
 
     @Override
     public void run(String id) throws IOException, InterruptedException {
-        Progress progress = SimThread.simulate(
-                () -> operations.computeIfAbsent(id, any -> new Progress(new HttpSession(script, client, id))));
+        Progress progress = progressOf(id);
         if (SimThread.simulate(context.faultsAreActive::getAsBoolean)) {
             progress.pendingSince = now();
         }
@@ -155,7 +222,7 @@ final class ScriptRunner implements Workload.Operation {
     private static Response send(ScriptRequest request, Progress progress) throws IOException, InterruptedException {
         Response response;
         try {
-            response = progress.session.send(request);
+            response = progress.session.send(request, progress.instance++);
         } catch (IOException e) {
             progress.outage = e;
             throw e;
@@ -187,7 +254,7 @@ final class ScriptRunner implements Workload.Operation {
 
     /** Throws the assertion if a response is wrong. Otherwise returns the exception of an ordinary failure. */
     private IOException rejected(ScriptRequest request, Response response, Mismatch mismatch, Progress progress) {
-        if (!request.statuses.isEmpty() || request.accepts(response.status())) {
+        if (response.diversion() == null && (!request.statuses.isEmpty() || request.accepts(response.status()))) {
             throw mismatch.toAssertion("");
         }
         if (response.isNotFound() && ((request.isWrite() && response.isSeeOther()) || mustExist(request, progress))) {
@@ -204,15 +271,19 @@ final class ScriptRunner implements Workload.Operation {
                         request + " returned " + response.status() + " after an acknowledged write."
                                 + " Add expectStatus to the request to make that a failure, or eventually() if the write may become visible later.");
             }
-            boolean mayHaveForgotten =
-                    !script.isDurable && SimThread.simulate(context.starts::getAsLong) != progress.startsBefore;
-            if (!request.isWrite() && !mayHaveForgotten && !context.equals(Context.UNKNOWN)) {
+            boolean mayHaveForgotten = !script.isDurable
+                    && (SimThread.simulate(context.starts::getAsLong) != progress.startsBefore || hasHadFault());
+            if (!request.isWrite() && !mayHaveForgotten && context.load != null) {
                 return pending(response, loss, progress);
             }
         }
         progress.isPending = false;
         progress.mustStartOver = true; // for example, a restart has ended the session of a login
         return new IOException(response.toString());
+    }
+
+    private boolean hasHadFault() {
+        return !shared.isLegacy && context.load != null && !SimThread.simulate(context.load.harness::isUndisturbed);
     }
 
     /** Returns whether a request names a resource that this operation has written, and that no request can have removed. */
@@ -284,13 +355,13 @@ final class ScriptRunner implements Workload.Operation {
     private void sendFinal(ScriptRequest request, Progress progress, String suffix)
             throws IOException, InterruptedException {
         String key = SimThread.simulate(() -> progress.session.keyOf(request));
-        Response shared = finalResponses.remove(key);
-        Response response = shared == null ? send(request, progress) : shared;
+        Response reused = finalResponses.remove(key);
+        Response response = reused == null ? send(request, progress) : reused;
         Mismatch mismatch = request.check(response, progress.session).orElse(null);
         if (mismatch == null) {
             if (request.isWrite()) {
                 finalResponses.clear();
-            } else if (!progress.session.hasCookies() && !request.savesValue) {
+            } else if (!progress.session.hasOwnCookies() && request.saves().isEmpty()) {
                 finalResponses.put(key, response);
             }
             progress.isPending = false;

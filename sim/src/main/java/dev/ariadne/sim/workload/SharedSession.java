@@ -1,0 +1,125 @@
+package dev.ariadne.sim.workload;
+
+import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.workload.HttpSession.Response;
+import dev.ariadne.sim.workload.HttpSession.Saved;
+import dev.ariadne.sim.workload.ScriptRequest.Mismatch;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The state that all operations of a script share. It sends the requests of {@link HttpScript#once} and {@link HttpScript#asLogin}. */
+final class SharedSession {
+    private static final long POLL_MILLIS = 250;
+    private static final long POLLS_MAX = HttpSession.TIMEOUT.toMillis() / POLL_MILLIS;
+
+    final HttpScript script;
+    final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(HttpSession.TIMEOUT)
+            .build();
+    final CookieJar cookies = new CookieJar();
+    final Map<String, Saved> saved = new LinkedHashMap<>();
+
+    /** The logins that the setup has sent so far. */
+    final List<ScriptRequest> logins = new ArrayList<>();
+
+    /** Whether the run replays a plan of an earlier release, and must therefore send the same bytes as that release. */
+    final boolean isLegacy;
+
+    /** Is null if the test has opened the script itself. */
+    final @Nullable ScriptDefaults defaults;
+
+    /** Counts the repetitions of the login. */
+    int generation;
+
+    private final String id;
+    private boolean isLoggingIn;
+
+    SharedSession(HttpScript script, String id, boolean isLegacy, @Nullable ScriptDefaults defaults) {
+        this.script = script;
+        this.id = id;
+        this.isLegacy = isLegacy;
+        this.defaults = defaults;
+    }
+
+    /** Sends the shared requests, and throws an assertion if one fails. */
+    void setUp() throws InterruptedException {
+        for (ScriptRequest request : script.sharedRequests) {
+            HttpSession session = new HttpSession(this, id, cookies);
+            Optional<Mismatch> mismatch = sendFirstTime(request, session);
+            if (mismatch.isPresent()) {
+                throw mismatch.get()
+                        .toAssertion(
+                                " The load cannot start, because this "
+                                        + (request.isLogin ? "login" : "request before once()")
+                                        + " must succeed first. Check the request, and the condition for the server's readiness.");
+            }
+            session.share();
+            if (request.isLogin) {
+                logins.add(request);
+            }
+        }
+    }
+
+    /** Waits for a service that is still starting. */
+    private static Optional<Mismatch> sendFirstTime(ScriptRequest request, HttpSession session)
+            throws InterruptedException {
+        for (int polls = 0; ; polls++) {
+            try {
+                Response response = session.send(request, 0);
+                Optional<Mismatch> mismatch = request.check(response, session);
+                boolean mayRepeat = request.isEventual || response.status() == HttpURLConnection.HTTP_UNAVAILABLE;
+                if (mismatch.isEmpty() || !mayRepeat || polls == POLLS_MAX) {
+                    return mismatch;
+                }
+            } catch (IOException e) {
+                if (!(e.getCause() instanceof ConnectException) || polls == POLLS_MAX) {
+                    return Optional.of(
+                            new Mismatch(request + " failed (" + e.getMessage() + ").", request.declaration));
+                }
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+    }
+
+    /** Repeats the logins, unless another thread has already replaced the rejected generation. Returns whether this thread has sent them. */
+    boolean logInAgain(int rejectedGeneration, int instance) throws IOException, InterruptedException {
+        for (int polls = 0; isLoggingIn; polls++) {
+            if (polls == POLLS_MAX) {
+                throw new IOException("The login of another operation has not ended within "
+                        + HttpSession.TIMEOUT.toSeconds() + " s.");
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+        if (generation != rejectedGeneration) {
+            return false;
+        }
+        isLoggingIn = true; // the agent does not rewrite this class, so no thread has run since the loop
+        try {
+            HttpSession session = new HttpSession(this, id, cookies);
+            // Many services reject an expired token even on the route of their login.
+            SimThread.simulate(() -> logins.forEach(login -> session.hidden.addAll(login.saves())));
+            for (ScriptRequest login : logins) {
+                Optional<Mismatch> mismatch = login.check(session.send(login, instance), session);
+                if (mismatch.isPresent()) {
+                    throw new IOException(
+                            "The repeated login failed: " + mismatch.get().text());
+                }
+            }
+            session.share();
+            generation++;
+            return true;
+        } finally {
+            isLoggingIn = false;
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package workloads;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.workload.HttpScript;
+import dev.ariadne.sim.workload.HttpScript.Cookies;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import services.Runs;
+
+/** A script handles cookies, redirects and logins. */
+@Tag("live")
+class HttpSessionTest {
+    private static final Runs RUNS = new Runs(HttpSessionTest.class);
+
+    private static HttpScript script() {
+        return HttpScript.to("http://one");
+    }
+
+    private static Machine start(Sim sim, HttpScript... scripts) {
+        sim.server("two", Portal.class, "two").readyOnPort(80);
+        for (int i = 0; i < scripts.length; i++) {
+            sim.workload("user" + i, scripts[i])
+                    .threads(2)
+                    .every(ofSeconds(4))
+                    .recoveringWithin(ofSeconds(30))
+                    .retrying();
+        }
+        return sim.server("one", Portal.class, "one").readyOnPort(80);
+    }
+
+    private static void assertAllSucceed(Sim sim, HttpScript... scripts) {
+        start(sim, scripts);
+        sim.run();
+        assertThat(sim.operationCounts()).containsKey("completed operations").doesNotContainKey("failed operations");
+    }
+
+    static void automaticCookies(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().post("/set", "a=1; Path=/ui; Domain=example.org; Secure")
+                        .get("/echo")
+                        .expect("cookie[a=1]"),
+                script().post("/set", "a=1; Path=/ui")
+                        .post("/api", "{}")
+                        .get("/ui")
+                        .expect("cookie[a=1]"),
+                script().post("/set", "a=1; Path=/").post("/api", "{}"));
+    }
+
+    @Test
+    void run_without_faults_chooses_the_cookies_and_the_plan_keeps_them() {
+        Sim run = RUNS.seed("automaticCookies", 1);
+        assertThat(Runs.describe(run)).isEqualTo("passed");
+        assertThat(RUNS.plan("automaticCookies", run.plan()).world().trace().hash())
+                .isEqualTo(run.world().trace().hash());
+    }
+
+    @SimTest(seeds = 1)
+    void scoped_cookies_keep_their_values_and_merge_with_a_header(Sim sim) {
+        assertAllSucceed(
+                sim,
+                HttpScript.to("http://one", "http://two")
+                        .cookies(Cookies.SCOPED)
+                        .post("/set", "a=\"1\"; Path=/ui; Max-Age=60")
+                        .get("/ui/x")
+                        .withHeader("Cookie", "b=2")
+                        .expect("cookie[b=2; a=\"1\"]")
+                        .get("/uix")
+                        .expect("cookie[]")
+                        .post("/set", "a=; Path=/ui; Max-Age=0")
+                        .get("/ui")
+                        .expect("cookie[]"));
+    }
+
+    @SimTest(seeds = 1)
+    void expired_login_is_repeated_but_other_shared_requests_are_not(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().header("Authorization", "{token}")
+                        .post("/tenants", "{}")
+                        .saveBody("tenant")
+                        .post("/token", "{tenant}")
+                        .asLogin()
+                        .saveBody("token")
+                        .post("/bearer", "{}")
+                        .once()
+                        .patch("/bearer", "{tenant}")
+                        .expectStatus(200)
+                        .expect("tenant1")
+                        .afterRecovery()
+                        .get("/bearer"),
+                script().post("/login", "me").asLogin().post("/orders", "{}").expect("/thanks"));
+    }
+
+    static void failedSetup(Sim sim) {
+        assertAllSucceed(sim, script().post("/bearer", "{}").once().get("/echo"));
+    }
+
+    @Test
+    void failed_shared_request_fails_the_run() {
+        assertThat(RUNS.failure("failedSetup")).contains("POST /bearer returned 401", "The load cannot start");
+    }
+
+    static void withoutLogin(Sim sim) {
+        assertAllSucceed(sim, script().post("/orders", "{}").expectStatus(200));
+    }
+
+    @Test
+    void login_page_acknowledges_no_write() {
+        assertThat(RUNS.failure("withoutLogin")).contains("That is a login page");
+    }
+
+    @SimTest(seeds = 1)
+    void maintenance_page_and_expired_entry_only_fail_operations_after_a_fault(Sim sim) {
+        Machine one = start(
+                sim,
+                script().get("/catalog").expect("book"),
+                script().put("/cache?{id}", "x").get("/cache?{id}"));
+        sim.world().schedule(ofSeconds(3).toNanos(), () -> {
+            one.kill();
+            one.start();
+        });
+        sim.run();
+        assertThat(sim.operationCounts()).containsKey("failed operations");
+        assertThat(String.join("", sim.warnings())).contains("404 after an acknowledged write");
+    }
+
+    /** The first operation begins with the first instance. */
+    @SimTest(seeds = 1)
+    void only_instances_share_credentials(Sim sim) {
+        start(sim);
+        sim.client("client", () -> {
+            HttpScript.to("http://one", "http://two")
+                    .header("Authorization", "t")
+                    .post("/set", "a=1")
+                    .get("/{word}")
+                    .expect("two GET /user1 body[] cookie[a=1] token[t]")
+                    .get("/status/307?http://two/x")
+                    .expect("cookie[a=1] token[t]")
+                    .post("/status/201?../jobs/7", "")
+                    .saveHeader("job", "Location")
+                    .get("{job}")
+                    .expect("one GET /jobs/7 ")
+                    .open()
+                    .run("user-1");
+            script().header("Authorization", "t")
+                    .post("/set", "a=1")
+                    .get("/status/307?http://two/x")
+                    .expect("cookie[] token[]")
+                    .open()
+                    .run("user-1");
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 1)
+    void redirects_agree_with_the_client_of_the_jdk(Sim sim) {
+        start(sim);
+        sim.client("client", () -> {
+            HttpClient jdk = HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .followRedirects(HttpClient.Redirect.ALWAYS)
+                    .build();
+            HttpScript script = script().followingRedirects(true);
+            for (int status : List.of(301, 302, 303, 307, 308)) {
+                for (String method : List.of("POST", "PUT")) {
+                    for (String target : List.of("../echo", "//two/echo")) {
+                        String path = "/status/" + status + "?" + target;
+                        HttpRequest request = HttpRequest.newBuilder(URI.create("http://one" + path))
+                                .method(method, HttpRequest.BodyPublishers.ofString("x"))
+                                .build();
+                        script.request(method, path, "x")
+                                .expect(jdk.send(request, HttpResponse.BodyHandlers.ofString())
+                                        .body());
+                    }
+                }
+            }
+            script.open().run("user-1");
+        });
+        sim.run();
+    }
+}

@@ -1,0 +1,81 @@
+package workloads;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** A correct HTTP service with logins, cookies and redirects. A token is the time of its expiry, so every instance accepts it. */
+public final class Portal {
+    private final String name;
+    private final long readyAt;
+    private final Map<String, Long> expiries = new HashMap<>();
+    private int tenants;
+
+    private Portal(String name) throws IOException {
+        this.name = name;
+        readyAt = new File("started").createNewFile() ? 0 : System.currentTimeMillis() + 5_000;
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(80), 0);
+        server.createContext("/", new Portal(arguments[0])::handle);
+        server.start();
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        long now = System.currentTimeMillis();
+        String path = exchange.getRequestURI().getPath();
+        String query = exchange.getRequestURI().getQuery();
+        String method = exchange.getRequestMethod();
+        String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+        String cookie = Objects.toString(exchange.getRequestHeaders().getFirst("Cookie"), "");
+        String token = Objects.toString(exchange.getRequestHeaders().getFirst("Authorization"), "");
+        switch (path) {
+            case "/set" -> reply(exchange, 200, "set", "Set-Cookie", body);
+            case "/api" -> reply(exchange, cookie.isEmpty() ? 201 : 403, "api");
+            case "/tenants" -> reply(exchange, 201, "tenant" + ++tenants);
+            case "/token" -> reply(exchange, token.isEmpty() ? 200 : 401, Long.toString(now + 3_000));
+            case "/bearer" -> reply(exchange, !token.isEmpty() && Long.parseLong(token) > now ? 200 : 401, body);
+            case "/login" -> reply(exchange, 200, "Sign in", "Set-Cookie", "s=" + (body.isEmpty() ? 0 : now + 3_000));
+            case "/orders" -> {
+                boolean isValid = !cookie.isEmpty() && Long.parseLong(cookie.substring(2)) > now;
+                reply(exchange, 302, "found", "Location", isValid ? "/thanks" : "/login");
+            }
+            case "/catalog" -> reply(exchange, now < readyAt ? 302 : 200, "book", "Location", "/maintenance");
+            case "/cache" -> {
+                if (method.equals("PUT")) {
+                    expiries.put(query, now + (readyAt == 0 || now > readyAt ? 1_000 : 0));
+                }
+                reply(exchange, expiries.getOrDefault(query, 0L) > now || method.equals("PUT") ? 200 : 404, "entry");
+            }
+            default -> {
+                if (path.startsWith("/status/")) {
+                    reply(exchange, Integer.parseInt(path.substring("/status/".length())), "moved", "Location", query);
+                } else {
+                    reply(
+                            exchange,
+                            200,
+                            "%s %s %s body[%s] cookie[%s] token[%s]"
+                                    .formatted(name, method, path, body, cookie, token));
+                }
+            }
+        }
+    }
+
+    private static void reply(HttpExchange exchange, int status, String body, String... header) throws IOException {
+        try (exchange) {
+            if (header.length > 0) {
+                exchange.getResponseHeaders().add(header[0], header[1]);
+            }
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+        }
+    }
+}
