@@ -5,3 +5,4 @@ s/\bCauses\.of\(/Patterns.of(/
 s/\b((\w+(\(\))?\.)*\w+(\(\))?)\.lowLevel\(\)/dev.ariadne.sim.harness.Simulator.of(\1)/g
 s/\.withCauses\(List\.of\((\w+)\)\)/.withFindings(List.of(), java.util.Optional.of(\1))/
 s/\bsim\.story\.(Cause|Section|SourceFile)\b/sim.cause.\1/
+s/\.newFinding\(\)/.newFinding(false)/
