@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.workload.HttpScript;
 import dev.ariadne.sim.workload.HttpScript.Cookies;
 import java.net.URI;
@@ -100,6 +102,26 @@ class HttpSessionTest {
                         .afterRecovery()
                         .get("/bearer"),
                 script().post("/login", "me").asLogin().post("/orders", "{}").expect("/thanks"));
+    }
+
+    static void cookieIsUnwanted(Sim sim) {
+        start(sim, script().post("/set", "a=1").get("/echo").expect("cookie[]"));
+        sim.run();
+    }
+
+    @Test
+    void plan_of_an_earlier_release_sends_the_cookies_of_that_release() throws Exception {
+        Plan plan = PlanText.read("""
+                ariadne-plan 1
+                scenario sim
+                seed 1
+                knob scheduling random
+                fault 1000000000 reset one=1 other=3
+                end
+                """);
+        assertThat(Runs.describe(RUNS.plan("cookieIsUnwanted", plan))).isEqualTo("passed");
+        assertThat(Runs.describe(RUNS.plan("cookieIsUnwanted", plan.withKnob("saved.unused", "none"))))
+                .contains("cookie[a=1]");
     }
 
     static void failedSetup(Sim sim) {

@@ -15,6 +15,8 @@ public enum Choice {
     IDLE_INSPECTION("idle-inspection"),
     /** A script escapes its values, examines the pages to which it is redirected, and learns which cookies it needs. */
     STANDARD_HTTP("standard-http"),
+    /** A script behaves as in version 0.4, which ignored cookies and redirects, and began each retry with the first request. */
+    PLAIN_HTTP("plain-http"),
     /** The final power loss precedes the first final check. */
     POWER_LOSS_FIRST("power-loss-first");
 
@@ -46,6 +48,15 @@ public enum Choice {
             case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP -> run.picksSettings();
             case IDLE_INSPECTION -> Math.floorMod(seed, IDLE_ONE_IN) == FIRST_IDLE_SEED;
             case POWER_LOSS_FIRST -> seed % 2 != 0;
+            case PLAIN_HTTP -> !run.picksSettings() && predatesSavedKnobs(run.given());
         };
+    }
+
+    /** Since version 0.5, each saved plan with faults has a knob that describes its run. A plan without any knob is handwritten. */
+    private static boolean predatesSavedKnobs(Plan plan) {
+        return !plan.faults().isEmpty()
+                && !plan.knobs().isEmpty()
+                && plan.knobs().keySet().stream()
+                        .noneMatch(name -> name.startsWith(PlanText.SAVED_KNOBS) || name.startsWith(KNOB));
     }
 }

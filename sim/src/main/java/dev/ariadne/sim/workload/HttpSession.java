@@ -10,6 +10,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.Strictness;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.HttpScript.Cookies;
+import dev.ariadne.sim.workload.SharedSession.Dialect;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -143,7 +144,7 @@ final class HttpSession {
     }
 
     void save(String name, String value, @Nullable URI base) {
-        saved.put(name, new Saved(value, shared.isLegacy ? null : base));
+        saved.put(name, new Saved(value, shared.isLegacy() ? null : base));
     }
 
     /** Makes the saved values visible to all operations. */
@@ -199,7 +200,7 @@ final class HttpSession {
     }
 
     Optional<JsonElement> jsonOf(Response response) {
-        return StrictJson.parse(response.body, shared.isLegacy ? Strictness.LENIENT : Strictness.STRICT);
+        return StrictJson.parse(response.body, shared.isLegacy() ? Strictness.LENIENT : Strictness.STRICT);
     }
 
     /**
@@ -217,7 +218,7 @@ final class HttpSession {
             }
             Response response = sendWithCookies(request, instance);
             if (!SimThread.simulate(() -> needsLogin(request, response))) {
-                return shared.isLegacy || !response.isRedirected() ? response : checkDestination(request, response);
+                return shared.isLegacy() || !response.isRedirected() ? response : checkDestination(request, response);
             } else if (!mayLogIn) {
                 return response.diverted(
                         "The service still demands a login, although the script has just repeated its login.", true);
@@ -284,7 +285,7 @@ final class HttpSession {
     private Response sendWithCookies(ScriptRequest request, int instance) throws IOException, InterruptedException {
         Cookies chosen = cookieMode;
         ScriptDefaults defaults = shared.defaults;
-        if (chosen != null || shared.isLegacy) {
+        if (chosen != null || shared.isLegacy()) {
             return follow(request, instance, () -> chosen == null ? Cookies.ALL : chosen);
         } else if (defaults != null && !request.isShared) {
             return follow(request, instance, defaults::cookies);
@@ -317,13 +318,10 @@ final class HttpSession {
         boolean isSeeOther = false;
         while (true) {
             route.add(uri);
-            boolean isTrusted = shared.isLegacy || Redirects.originOf(uri).equals(origin) || script.isInstance(uri);
+            boolean isTrusted = shared.isLegacy() || Redirects.originOf(uri).equals(origin) || script.isInstance(uri);
             URI scope = script.onInstance(uri, 0);
             HttpRequest built = build(request, uri, isSeeOther, isTrusted, cookiesFor(scope, mode, isTrusted));
             HttpResponse<String> received = await(shared.client.sendAsync(built, HttpResponse.BodyHandlers.ofString()));
-            for (String header : received.headers().allValues("set-cookie")) {
-                cookies.put(scope, header, shared.isLegacy);
-            }
             int status = received.statusCode();
             String remark = isTrusted ? "" : " (without credentials, because HttpScript.to does not list that origin)";
             Response response = new Response(
@@ -334,6 +332,12 @@ final class HttpSession {
                     List.copyOf(route),
                     isSeeOther,
                     null);
+            if (shared.dialect == Dialect.RELEASE_0_4) {
+                return response;
+            }
+            for (String header : received.headers().allValues("set-cookie")) {
+                cookies.put(scope, header, shared.isLegacy());
+            }
             Optional<URI> target = request.accepts(status) || Boolean.FALSE.equals(script.followsRedirects)
                     ? Optional.empty()
                     : targetOf(response);
@@ -352,7 +356,7 @@ final class HttpSession {
         return response.headers
                 .firstValue("location")
                 .filter(any -> Redirects.STATUSES.contains(response.status))
-                .map(location -> shared.isLegacy
+                .map(location -> shared.isLegacy()
                         ? response.uri().resolve(location)
                         : Redirects.resolve(response.uri(), location));
     }
@@ -383,12 +387,12 @@ final class HttpSession {
         Map<String, String> headers = SimThread.simulate(() -> headersOf(request, isTrusted, pairs));
         HttpRequest.Builder builder = HttpRequest.newBuilder(uri);
         if (isSeeOther || request.body.isEmpty()) {
-            boolean becomesGet = isSeeOther && (shared.isLegacy || !request.method.equals("HEAD"));
+            boolean becomesGet = isSeeOther && (shared.isLegacy() || !request.method.equals("HEAD"));
             builder.method(becomesGet ? "GET" : request.method, BodyPublishers.noBody());
         } else {
             String type = headers.getOrDefault("content-type", "application/json");
-            String body = SimThread.simulate(
-                    () -> shared.isLegacy ? fill(request.body) : placeholders().body(request.body, type));
+            String body = SimThread.simulate(() ->
+                    shared.isLegacy() ? fill(request.body) : placeholders().body(request.body, type));
             builder.method(request.method, BodyPublishers.ofString(body)).setHeader("content-type", type);
         }
         headers.forEach(builder::setHeader);
@@ -409,7 +413,7 @@ final class HttpSession {
         headers.keySet().removeIf(name -> !isTrusted && Redirects.isCredential(name));
         if (!pairs.isEmpty()) {
             String explicit = headers.remove("cookie");
-            if (explicit != null && (shared.isLegacy || explicit.isEmpty())) {
+            if (explicit != null && (shared.isLegacy() || explicit.isEmpty())) {
                 headers.put("cookie", explicit);
             } else {
                 List<String> preferred = explicit == null

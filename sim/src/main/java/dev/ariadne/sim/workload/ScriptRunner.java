@@ -4,10 +4,10 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
-import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.HttpSession.Response;
 import dev.ariadne.sim.workload.ScriptRequest.Mismatch;
+import dev.ariadne.sim.workload.SharedSession.Dialect;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -118,12 +118,10 @@ final class ScriptRunner implements Workload.Operation {
         script.sharedRequests.forEach(request -> checkSharedValues(script, request));
         Load load = context.load;
         if (load == null) {
-            shared = new SharedSession(script, "once-0", false, null);
+            shared = new SharedSession(script, "once-0", Dialect.CURRENT, null);
         } else {
-            boolean isLegacy = !SimThread.simulate(() -> load.harness.chooses(Choice.STANDARD_HTTP))
-                    && script.sharedRequests.isEmpty()
-                    && script.cookies == null;
-            shared = new SharedSession(script, load.workload.name + "-0", isLegacy, new ScriptDefaults(load, script));
+            Dialect dialect = SimThread.simulate(() -> Dialect.of(script, load.harness));
+            shared = new SharedSession(script, load.workload.name + "-0", dialect, new ScriptDefaults(load, script));
         }
         try {
             shared.setUp();
@@ -200,7 +198,7 @@ final class ScriptRunner implements Workload.Operation {
 
     private void sendNext(Progress progress) throws IOException, InterruptedException {
         ScriptRequest request = script.requests.get(progress.next);
-        boolean isRepeated = progress.furthest >= progress.next;
+        boolean isRepeated = progress.furthest >= progress.next && shared.dialect != Dialect.RELEASE_0_4;
         progress.furthest = Math.max(progress.furthest, progress.next);
         long deadline = now() + HttpSession.TIMEOUT.toNanos();
         while (true) {
@@ -283,11 +281,14 @@ final class ScriptRunner implements Workload.Operation {
     }
 
     private boolean hasHadFault() {
-        return !shared.isLegacy && context.load != null && !SimThread.simulate(context.load.harness::isUndisturbed);
+        return !shared.isLegacy() && context.load != null && !SimThread.simulate(context.load.harness::isUndisturbed);
     }
 
     /** Returns whether a request names a resource that this operation has written, and that no request can have removed. */
     private boolean mustExist(ScriptRequest request, Progress progress) {
+        if (shared.dialect == Dialect.RELEASE_0_4) {
+            return false;
+        }
         List<ScriptRequest> earlier = script.requests.subList(0, progress.next);
         if (!request.path.contains("{")) { // all operations share this resource
             return earlier.stream().anyMatch(each -> each.method.equals("PUT") && each.path.equals(request.path))

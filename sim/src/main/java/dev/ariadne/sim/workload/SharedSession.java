@@ -1,5 +1,6 @@
 package dev.ariadne.sim.workload;
 
+import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.HttpSession.Response;
 import dev.ariadne.sim.workload.HttpSession.Saved;
@@ -32,8 +33,7 @@ final class SharedSession {
     /** The logins that the setup has sent so far. */
     final List<ScriptRequest> logins = new ArrayList<>();
 
-    /** Whether the run replays a plan of an earlier release, and must therefore send the same bytes as that release. */
-    final boolean isLegacy;
+    final Dialect dialect;
 
     /** Is null if the test has opened the script itself. */
     final @Nullable ScriptDefaults defaults;
@@ -44,11 +44,38 @@ final class SharedSession {
     private final String id;
     private boolean isLoggingIn;
 
-    SharedSession(HttpScript script, String id, boolean isLegacy, @Nullable ScriptDefaults defaults) {
+    /** The replay of a plan must send the same bytes as the release that saved the plan. */
+    enum Dialect {
+        RELEASE_0_4,
+        RELEASE_0_5,
+        CURRENT;
+
+        static Dialect of(HttpScript script, Harness harness) {
+            if (harness.chooses(Choice.STANDARD_HTTP)
+                    || !script.sharedRequests.isEmpty()
+                    || script.cookies != null
+                    || script.followsRedirects != null
+                    || script.urls.size() > 1) {
+                return CURRENT;
+            }
+            boolean isPlain = !script.isDurable
+                    && script.names.isEmpty()
+                    && script.requests.stream()
+                            .allMatch(request ->
+                                    request.statuses.isEmpty() && request.headers.isEmpty() && !request.isEventual);
+            return isPlain && harness.chooses(Choice.PLAIN_HTTP) ? RELEASE_0_4 : RELEASE_0_5;
+        }
+    }
+
+    SharedSession(HttpScript script, String id, Dialect dialect, @Nullable ScriptDefaults defaults) {
         this.script = script;
         this.id = id;
-        this.isLegacy = isLegacy;
+        this.dialect = dialect;
         this.defaults = defaults;
+    }
+
+    boolean isLegacy() {
+        return dialect != Dialect.CURRENT;
     }
 
     /** Sends the shared requests, and throws an assertion if one fails. */
