@@ -8,8 +8,10 @@ import dev.ariadne.sim.harness.BatchReport;
 import dev.ariadne.sim.harness.BatchTally;
 import dev.ariadne.sim.harness.Shard;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.report.EffectsReport;
 import dev.ariadne.sim.report.SweepSummary;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.RunResult.Ended;
@@ -45,6 +47,7 @@ public final class BatchResults {
     final BatchTally tally = new BatchTally();
     final Coverage coverage = new Coverage();
     final ToleratedList tolerated;
+    final EffectsReport effects = new EffectsReport();
 
     /** A line with the seed and the hash of each run. */
     final List<String> hashes = new ArrayList<>();
@@ -120,6 +123,7 @@ public final class BatchResults {
         coverage.addSchedule(branch, run);
         if (sim != null && !(run instanceof Skipped)) {
             tolerated.add(RunId.of(run), sim);
+            Simulator.of(sim).effects().forEach(summary -> effects.add(summary, () -> RunId.of(run).argument(runner)));
         }
         if (isAdditional && failure.isEmpty()) {
             return failure;
@@ -128,7 +132,7 @@ public final class BatchResults {
         completeRuns += run.hasPassed() ? 1 : 0;
         seedsRun += isAdditional ? 0 : 1;
         if (failure.isPresent() && run.given() != null) {
-            String ofOthers = branch.isDense() || branch.searchesDataRaces() ? " of the search for races" : WITH_PLAN;
+            String ofOthers = branch.isDense() || branch.hasRaces() || branch.searchesDataRaces() ? " of the search for races" : WITH_PLAN;
             failedSources.add(branch instanceof Branch.Swept ? " of the sweep" : ofOthers);
         }
         statistics.add(run, failure.isPresent());

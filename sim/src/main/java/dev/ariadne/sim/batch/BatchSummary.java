@@ -46,6 +46,7 @@ final class BatchSummary {
 
     List<String> whole() {
         List<String> lines = new ArrayList<>(results.coverage.lines());
+        lines.addAll(results.effects.lines());
         results.strategy().ifPresent(lines::add);
         lines.addAll(results.progressLines());
         lines.addAll(results.coverage.scheduleLines());
@@ -64,6 +65,7 @@ final class BatchSummary {
 
     List<String> ofPassedTest() {
         List<String> lines = new ArrayList<>(results.coverage.lines());
+        lines.addAll(results.effects.lines());
         if (results.sweep == null) {
             lines.addAll(results.coverage.scheduleLines());
         }
@@ -130,7 +132,7 @@ final class BatchSummary {
         if (!gaps.isEmpty() && namesHandlers) {
             lines.add("Gaps: " + String.join(", ", gaps));
         }
-        if (code != null || !gaps.isEmpty()) {
+        if (code != null || !gaps.isEmpty() || !results.effects.isEmpty()) {
             lines.add(details);
         }
         return lines;

@@ -10,6 +10,7 @@ import dev.ariadne.sim.search.SweepProgress;
 import dev.ariadne.sim.search.source.Corpus;
 import dev.ariadne.sim.search.source.DiskCallCrashes;
 import dev.ariadne.sim.search.source.GuidedSearch;
+import dev.ariadne.sim.search.source.RaceRuns;
 import dev.ariadne.sim.search.source.RandomFaults;
 import dev.ariadne.sim.search.source.SavedFindings;
 import dev.ariadne.sim.search.source.Scheduler;
@@ -70,6 +71,9 @@ final class Sources {
                 batch.acceptance::acceptsFailureOf);
 
         List<Scheduler.Source> all = new ArrayList<>(List.of(saved));
+        if (batch.runner.isUsersTest()) {
+            all.add(new RaceRuns(seeds));
+        }
         if (crashes != null) {
             all.add(crashes);
         } else {

@@ -8,8 +8,16 @@ import org.jspecify.annotations.Nullable;
 public final class Alarm extends AssertionError {
     private static final long serialVersionUID = 1;
 
+    /** Separates this alarm from the others of its check and line, or is empty. */
+    String identity = "";
+
     public Alarm(String detail, StackTraceElement[] stack, @Nullable Throwable cause) {
         super(detail, cause);
         setStackTrace(stack);
+    }
+
+    public Alarm identifiedBy(String text) {
+        identity = text;
+        return this;
     }
 }

@@ -48,7 +48,9 @@ public final class Evidence {
     private Evidence() {}
 
     public static String of(Throwable failure) {
-        if (failure instanceof Alarm) {
+        if (failure instanceof Alarm alarm && !alarm.identity.isEmpty()) {
+            return alarm.identity;
+        } else if (failure instanceof Alarm) {
             Throwable cause = failure.getCause();
             if (cause != null) {
                 return of(cause);

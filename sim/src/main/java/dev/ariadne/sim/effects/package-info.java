@@ -1,4 +1,20 @@
-/** The rules of the check of effects. */
+/**
+ * The check of effects: after faults, races and retries, the data must equal the result of some serial order of the same requests without faults.
+ *
+ * <ol>
+ *   <li>{@code Observer} reads the stores. A row is <em>shared</em> if it existed before the load. Any other row is <em>owned</em> by the operation
+ *       whose ID it contains or to whose rows it is linked, or else it has no owner. Only the data decides that, because a response can be lost.
+ *   <li>{@code Learner} sends the {@code Orders} in a run without faults, at several paces and around a restart. Each execution is a {@code Trial}.
+ *   <li>{@code Masks} hides the parts of values that differ between the trials of one order. {@code Specification} holds the result.
+ *   <li>{@code Comparison} finds, for each operation of a run, the trials that its responses permit and whose rows it has. An operation ends at its
+ *       first failed request or at its race, so few orders suffice, and no later request can erase the evidence.
+ *   <li>{@code SharedSums} checks that one such trial for each operation adds up to the changes of the shared rows and to the rows without an owner.
+ * </ol>
+ *
+ * <p>A second run with the same requests could not replace the trials, because it cannot know whether a failed request took effect. "Exactly once"
+ * would not do as the rule either, because many correct services record each attempt. A run without faults never shows what error handlers write, so
+ * {@code Vocabulary} recognizes that data by its names, and every use of such a guess is listed as an excuse.
+ */
 @NullMarked
 package dev.ariadne.sim.effects;
 

@@ -162,6 +162,11 @@ public sealed interface Branch {
         return new Calm(emptyPlan(seed).withKnob(DenseStyle.KNOB, style.label()));
     }
 
+    /** Returns the run of a seed in which the requests for one entity race. */
+    static Branch withRaces(long seed) {
+        return new Calm(emptyPlan(seed).withKnob(Choice.REQUEST_RACES.knob, "true"));
+    }
+
     /** Returns the run that a plan describes. It is a {@link Replay}, unless the plan has a knob that {@link #asPlan} adds. */
     static Branch replaying(Plan plan) {
         String from = plan.knobs().getOrDefault(FROM_KNOB, Long.toString(Long.MAX_VALUE));
@@ -232,6 +237,8 @@ public sealed interface Branch {
             swept.script.rules().forEach(rule -> origins.add("sweep-" + rule.label()));
         } else if (isDense()) {
             origins.add("dense-" + given().knobs().get(DenseStyle.KNOB));
+        } else if (hasRaces()) {
+            origins.add("request-races");
         } else if (!(this instanceof Calm)) {
             origins.add(this instanceof Fresh ? "random" : "derived");
         }
@@ -239,6 +246,10 @@ public sealed interface Branch {
             origins.add("data-races");
         }
         return origins.isEmpty() ? List.of("no-faults") : origins;
+    }
+
+    default boolean hasRaces() {
+        return Boolean.parseBoolean(given().knobs().get(Choice.REQUEST_RACES.knob));
     }
 
     default boolean isDense() {

@@ -17,6 +17,8 @@ public enum Choice {
     STANDARD_HTTP("standard-http"),
     /** A script behaves as in version 0.4, which ignored cookies and redirects, and began each retry with the first request. */
     PLAIN_HTTP("plain-http"),
+    /** The requests for one entity race, instead of meeting faults. */
+    REQUEST_RACES("request-races"),
     /** The final power loss precedes the first final check. */
     POWER_LOSS_FIRST("power-loss-first");
 
@@ -47,6 +49,7 @@ public enum Choice {
         return switch (this) {
             case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP -> run.picksSettings();
             case IDLE_INSPECTION -> Math.floorMod(seed, IDLE_ONE_IN) == FIRST_IDLE_SEED;
+            case REQUEST_RACES -> false;
             case POWER_LOSS_FIRST -> seed % 2 != 0;
             case PLAIN_HTTP -> !run.picksSettings() && predatesSavedKnobs(run.given());
         };

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Renders the user's source with the faults that each line has met, and with the timeouts and error handlers that were never used. */
 public final class CoveragePage {
@@ -113,6 +114,7 @@ public final class CoveragePage {
             SweepSummary summary,
             List<String> progress,
             List<String> tolerated,
+            EffectsReport effects,
             SourceFile.Finder sources) {
         Report report = summary.report;
         CoveragePage page = new CoveragePage(report);
@@ -121,6 +123,7 @@ public final class CoveragePage {
                 progress.isEmpty()
                         ? List.of("The test requests no faults from sim.run, so it has no sweep.")
                         : progress);
+        page.body.append(effects.html());
         page.addList("<h2>Tolerated</h2>\n", tolerated);
         page.addList("<h2>Not covered</h2>\n", summary.gapLines());
         page.body.append(report.steps().isEmpty() ? "" : LEGEND);
@@ -135,12 +138,17 @@ public final class CoveragePage {
         return PAGE.formatted(escape(test), page.body);
     }
 
+    /** Returns the page of a batch without a sweep. */
+    public static String html(String test, EffectsReport effects) {
+        return PAGE.formatted(escape(test), effects.html());
+    }
+
     private void addList(String heading, List<String> items) {
-        if (!items.isEmpty()) {
-            body.append(heading).append("<ul>\n");
-            items.forEach(item -> body.append("<li>" + escape(item) + "</li>\n"));
-            body.append("</ul>\n");
-        }
+        body.append(list(heading, items));
+    }
+
+    static String list(String heading, List<String> items) {
+        return items.isEmpty() ? "" : items.stream().map(item -> "<li>" + escape(item) + "</li>\n").collect(Collectors.joining("", heading + "<ul>\n", "</ul>\n"));
     }
 
     private void addFile(SourceFile source, Map<Integer, Line> marked) {
@@ -165,7 +173,7 @@ public final class CoveragePage {
         body.append("</table>\n");
     }
 
-    private static String escape(String text) {
+    static String escape(String text) {
         return HtmlEscapers.htmlEscaper().escape(text);
     }
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,9 @@ final class ScriptRunner implements Workload.Operation {
         @Nullable
         IOException outage;
 
+        @Nullable
+        Response last;
+
         /** Selects the instance for the next request. */
         int instance;
 
@@ -155,13 +159,36 @@ final class ScriptRunner implements Workload.Operation {
         return HttpSession.textsOf(shared.saved);
     }
 
-    /** Marks all requests of an operation as acknowledged, so that the final requests check it. */
-    void completed(String id) {
+    /** Sends only the next request of an operation, and passes its last response to the listener. */
+    void sendInOrder(String id, int step, Consumer<Response> listener) throws IOException, InterruptedException {
         Progress progress = progressOf(id);
-        progress.next = script.requests.size();
-        progress.furthest = progress.next - 1;
-        progress.isPending = false;
-        progress.mustStartOver = false;
+        progress.next = step;
+        progress.last = null;
+        try {
+            sendNext(progress);
+            progress.next++;
+        } catch (AssertionError e) {
+            progress.mustStartOver = true; // the final check would report the same bug again
+            throw e;
+        } finally {
+            Optional.ofNullable(progress.last).ifPresent(listener);
+        }
+    }
+
+    /** Sends a request without checking its response. */
+    Response sendOutOfOrder(String id, int step) throws IOException, InterruptedException {
+        Progress progress = progressOf(id);
+        return progress.session.send(script.requests.get(step), progress.instance++);
+    }
+
+    /** Records the success of a request of {@link #sendOutOfOrder}, so that the final requests can check its operation. */
+    void acknowledged(String id, int step) {
+        Progress progress = progressOf(id);
+        if (progress.next == step) {
+            progress.next++;
+            progress.isPending = false;
+            progress.mustStartOver = false;
+        }
     }
 
     private Progress progressOf(String id) {
@@ -221,6 +248,7 @@ final class ScriptRunner implements Workload.Operation {
         Response response;
         try {
             response = progress.session.send(request, progress.instance++);
+            progress.last = response;
         } catch (IOException e) {
             progress.outage = e;
             throw e;

@@ -3,11 +3,16 @@ package dev.ariadne.sim.workload;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
+import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.machine.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +42,17 @@ public final class Workload {
     final List<Class<? extends Exception>> expected = new ArrayList<>();
     final List<String> attempted = new ArrayList<>();
     final List<String> acknowledged = new ArrayList<>();
+
+    /** The settings of the check of effects, and the operations of which it has seen all requests acknowledged. */
+    final Map<String, DataStore> stores = new LinkedHashMap<>();
+
+    final List<String> ignored = new ArrayList<>();
+    final List<String> compensated = new ArrayList<>();
+    final Set<String> completed = new LinkedHashSet<>();
+
+    /** Has the stack of the call of {@link #checkingEffects}, or is null. */
+    @Nullable
+    Throwable effectsDeclaration;
 
     int threads = DEFAULT_THREADS;
     Duration interval = Duration.ofSeconds(1);
@@ -160,9 +176,49 @@ public final class Workload {
         return change(() -> allowsDenseRuns = false);
     }
 
+    /**
+     * Fails the run unless, after faults, races and retries, the data equals the result of some serial order of the same requests without faults.
+     * The check observes the test's PostgreSQL, MySQL, Kafka and HTTP stubs. The operation should put its ID into its data.
+     *
+     * <p>Ariadne then repeats failed requests, ends some operations early, and adds runs in which the requests of one operation race. An operation in
+     * Java counts as one request, and must be thread-safe.
+     */
+    public Workload checkingEffects() {
+        return change(() -> effectsDeclaration = new Throwable());
+    }
+
+    /**
+     * Excludes data from the check of effects.
+     *
+     * @param names tables such as {@code history}, columns such as {@code job.worker}, or JSON members such as {@code event.payload/trace}. A final
+     *     asterisk matches any text, and {@code kafka:*} names a whole store.
+     */
+    public Workload ignoring(String... names) {
+        return changeEffects("ignoring", () -> ignored.addAll(List.of(names)));
+    }
+
+    /** Adds a store to the check of effects. */
+    public Workload observing(DataStore store) {
+        return changeEffects("observing", () -> stores.put("store" + (stores.size() + 1), store));
+    }
+
+    /** Names further statuses with which the service marks a request that it has undone. Ariadne knows English ones such as {@code CANCELLED}. */
+    public Workload compensatingWith(String... statuses) {
+        return changeEffects("compensatingWith", () -> compensated.addAll(List.of(statuses)));
+    }
+
+    private Workload changeEffects(String method, Runnable setting) {
+        checkState(checksEffects(), "Workload.%s applies to the check of effects. Call checkingEffects() first.", method);
+        return change(setting);
+    }
+
+    boolean checksEffects() {
+        return effectsDeclaration != null;
+    }
+
     /** Returns the IDs of the operations that have succeeded, in the order in which they ended. */
     public List<String> acknowledged() {
-        return List.copyOf(acknowledged);
+        return List.copyOf(completed.isEmpty() ? acknowledged : completed);
     }
 
     /** Returns the IDs of all operations that have begun, in order. One that is not acknowledged may or may not have taken effect. */

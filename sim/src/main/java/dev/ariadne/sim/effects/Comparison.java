@@ -1,0 +1,106 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import dev.ariadne.sim.effects.Operation.Attempt;
+import dev.ariadne.sim.effects.Specification.Effect;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Compares the data at one moment with the results that the operations so far permit. */
+final class Comparison {
+    private final Specification specification;
+    private final KeyGraph keys;
+    private final SharedSums sums;
+    final Snapshot snapshot;
+    final List<Mismatch> mismatches = new ArrayList<>();
+
+    /** The IDs of the operations that pass only because of each reason. */
+    final ListMultimap<String, String> excuses = LinkedListMultimap.create();
+
+    /** The changes of the shared rows together with the rows without an owner, and the part of that data that no operation explains. */
+    final Counts common;
+
+    final Counts excess;
+
+    /** @param expected the closest permitted rows */
+    record Mismatch(Operation operation, Counts expected, Counts actual) {}
+
+    /** @param earlier the common data that precedes the operations */
+    Comparison(Specification specification, List<Operation> operations, Snapshot snapshot, Counts earlier) {
+        this.specification = specification;
+        this.snapshot = snapshot;
+        keys = new KeyGraph(specification);
+        Counts unmasked = snapshot.common().minus(earlier);
+        excuseErrorLogs(unmasked.tables().stream(), "no owner");
+        common = specification.maskCommon(unmasked);
+        sums = new SharedSums(common);
+        operations.forEach(this::compare);
+        excess = sums.excess();
+        if (sums.isIncomplete) {
+            excuses.put("Too many requests had an unknown result, so each shared number was only checked against its bounds", "no owner");
+        }
+    }
+
+    boolean isClean() {
+        return mismatches.isEmpty() && excess.isEmpty();
+    }
+
+    private void compare(Operation operation) {
+        List<Snapshot.Owned> rows = snapshot.rowsOf(operation);
+        excuseErrorLogs(rows.stream().map(row -> row.stored().table), operation.id);
+        Counts actual = specification.maskOwned(rows);
+        List<Effect> permitted = specification.permittedFor(operation);
+        List<Effect> matches = permitted.stream().filter(each -> each.owned().equals(actual)).toList();
+        if (!matches.isEmpty()) {
+            compareReferences(operation, rows, matches);
+            sums.addOneOf(commonOf(matches.stream()));
+            return;
+        }
+        Compensation compensation = new Compensation(specification, operation, actual);
+        List<Effect> bases = compensation.bases();
+        if (!bases.isEmpty()) {
+            excuses.put(compensation.describe(), operation.id);
+            sums.addOneOf(commonOf(bases.stream()));
+            return;
+        } else if (permitted.stream().anyMatch(each -> !each.owned().equals(each.owned().positive()))) {
+            excuses.put("A request that changes a row each time was sent more than " + Orders.COPIES_MAX + " times", operation.id);
+        } else {
+            // If no order acknowledges both requests of a race, the report shows the result of the first one.
+            List<Effect> shown = permitted.isEmpty() ? List.of(specification.after(operation.attempts().get(operation.attempts().size() - 1).step, 1)) : permitted;
+            mismatches.add(new Mismatch(operation, closest(shown.stream().map(Effect::owned), actual), actual));
+        }
+        // The wrong part of this operation's common data would only restate its finding.
+        List<Counts> partial = new ArrayList<>(commonOf(permitted.stream()));
+        for (Attempt attempt : operation.attempts()) {
+            Counts before = specification.after(attempt.step, 0).common();
+            partial.addAll(List.of(before, specification.after(attempt.step, 1).common().times(2).minus(before)));
+        }
+        sums.addAnythingBetween(partial);
+    }
+
+    private void compareReferences(Operation operation, List<Snapshot.Owned> rows, List<Effect> matches) {
+        Counts actual = keys.of(rows, operation, operation.savedByPrefix);
+        List<Counts> expected = matches.stream()
+                .map(each -> each.trial() == null ? actual : keys.of(each.trial(), operation.savedByPrefix))
+                .toList();
+        if (!expected.contains(actual)) {
+            mismatches.add(new Mismatch(operation, closest(expected.stream(), actual), actual));
+        }
+    }
+
+    private static Counts closest(Stream<Counts> candidates, Counts actual) {
+        return candidates.distinct().min(Comparator.comparingInt(each -> new RowDiff(each, actual).distance())).orElseThrow();
+    }
+
+    private static List<Counts> commonOf(Stream<Effect> effects) {
+        return effects.map(Effect::common).distinct().toList();
+    }
+
+    private void excuseErrorLogs(Stream<String> tables, String id) {
+        tables.distinct().filter(specification::isErrorLog).forEach(table ->
+                excuses.put("The table " + table + " got rows, but it looks like a log of errors, and gets none without faults", id));
+    }
+}

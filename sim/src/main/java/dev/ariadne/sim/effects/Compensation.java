@@ -1,0 +1,85 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.Streams;
+import dev.ariadne.sim.effects.Operation.Attempt;
+import dev.ariadne.sim.effects.Specification.Effect;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Recognizes a request that the service has abandoned and undone. No run without faults shows how a service does that. */
+final class Compensation {
+    private final Specification specification;
+    private final Operation operation;
+    private final Counts actual;
+    private final int step;
+
+    /** The rows that the request adds or changes when it succeeds. */
+    private final Counts usual;
+
+    /** Examines the last write of an operation. */
+    Compensation(Specification specification, Operation operation, Counts actual) {
+        this.specification = specification;
+        this.operation = operation;
+        this.actual = actual;
+        step = Streams.findLast(operation.attempts().stream().map(each -> each.step).filter(each -> !specification.changeOf(each).isEmpty())).orElse(0);
+        usual = specification.changeOf(step).filter(Row::isWhole).positive();
+    }
+
+    /** Returns the results on top of which the operation has only the remains of an undone attempt. */
+    List<Effect> bases() {
+        List<Attempt> attempts = operation.attempts().stream().filter(each -> each.step == step).toList();
+        List<Effect> bases = new ArrayList<>();
+        if (!attempts.stream().allMatch(Attempt::isAcknowledged)) {
+            bases.addAll(specification.permittedFor(operation));
+        }
+        // An acknowledged request may still fail only if the service completes it in the background.
+        boolean isDeferred = actual.rows().anyMatch(row -> statusOf(row).isPresent() && specification.learned.lateTables.contains(row.table()));
+        if (!operation.isRace && (isDeferred || attempts.stream().allMatch(each -> !each.isAcknowledged() || each.result.equals("returned 202")))) {
+            bases.addAll(specification.effectsOf(Orders.upTo(step)));
+        }
+        return bases.stream().filter(this::isUndoneAfter).toList();
+    }
+
+    private boolean isUndoneAfter(Effect base) {
+        List<Row> extra = actual.minus(base.owned()).copies().toList();
+        List<Row> marked = extra.stream().filter(row -> statusOf(row).isPresent()).toList();
+        List<Row> others = extra.stream().filter(row -> !marked.contains(row) || isExternal(row)).toList();
+        boolean keepsEarlierRows = base.owned().minus(actual).copies().allMatch(earlier -> !isUsual(earlier) && marked.stream()
+                .anyMatch(row -> row.table().equals(earlier.table()) && !differsInNumber(row, earlier)));
+        // A charge or a message cannot simply remain. The service must have added something that undoes it.
+        boolean isOffset = others.stream()
+                .filter(row -> isUsual(row) && (isExternal(row) || row.cells().keySet().stream().anyMatch(Vocabulary.AMOUNT::matchesColumn)))
+                .allMatch(done -> others.stream().anyMatch(row -> !isUsual(row) && isExternal(row) == isExternal(done)));
+        return !marked.isEmpty() && keepsEarlierRows && isOffset;
+    }
+
+    private static boolean differsInNumber(Row one, Row other) {
+        return one.differences(other).stream().anyMatch(column -> StoredRow.IS_NUMBER.test(other.valueOf(column)));
+    }
+
+    private boolean isUsual(Row row) {
+        return usual.get(row).signum() > 0;
+    }
+
+    private boolean isExternal(Row row) {
+        return specification.learned.externalTables.contains(row.table());
+    }
+
+    /** Returns the cell that marks a row as undone, such as "trip.status is CANCELLED". A status that the operation has requested is no such mark. */
+    private Optional<String> statusOf(Row row) {
+        return row.cells().entrySet().stream()
+                .filter(cell -> specification.settings.compensated().contains(cell.getValue())
+                        || (cell.getValue().matches("[A-Za-z_-]+") && Vocabulary.COMPENSATED.matches(cell.getValue())))
+                .filter(cell -> operation.attempts().stream()
+                        .flatMap(each -> specification.changeOf(each.step).positive().rows())
+                        .noneMatch(each -> each.table().equals(row.table()) && cell.getValue().equals(each.cells().get(cell.getKey()))))
+                .map(cell -> row.table() + "." + cell.getKey() + " is " + cell.getValue())
+                .findFirst();
+    }
+
+    String describe() {
+        return "The service abandoned " + specification.settings.requests().get(step).name() + " and restored its amounts: "
+                + actual.rows().flatMap(row -> statusOf(row).stream()).findFirst().orElseThrow();
+    }
+}

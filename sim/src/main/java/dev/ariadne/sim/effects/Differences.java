@@ -1,0 +1,146 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multimaps;
+import dev.ariadne.sim.effects.Operation.Attempt;
+import dev.ariadne.sim.observe.WrongData;
+import dev.ariadne.sim.text.Quantities;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Groups the mismatches of a comparison, and describes the first of each group. */
+final class Differences {
+    private final Specification specification;
+    private final Comparison comparison;
+    private final List<Operation> operations;
+
+    /** @param operation null if no operation is known to have caused the difference */
+    private record Case(@Nullable Operation operation, List<Integer> steps, RowDiff diff, String remark) {
+        boolean isRace() {
+            return operation != null && operation.isRace;
+        }
+    }
+
+    Differences(Specification specification, Comparison comparison, List<Operation> operations) {
+        this.specification = specification;
+        this.comparison = comparison;
+        this.operations = operations;
+    }
+
+    List<Difference> all() {
+        Stream<Case> ofOwners = comparison.mismatches.stream().map(each -> caseOf(each.operation(), new RowDiff(each.expected(), each.actual()), ""));
+        Stream<Case> ofCommon = Stream.of(comparison.excess.filter(Row::isWhole), comparison.excess.filter(row -> !row.isWhole()))
+                .filter(excess -> !excess.isEmpty())
+                .map(this::caseOf);
+        return Multimaps.asMap(Multimaps.index(Stream.concat(ofOwners, ofCommon).toList(), this::headline)).values().stream()
+                .map(this::describe)
+                .toList();
+    }
+
+    private Case caseOf(Counts excess) {
+        RowDiff diff = new RowDiff(comparison.common.minus(excess), comparison.common);
+        if (excess.rows().noneMatch(Row::isWhole)) {
+            return caseOf(null, diff, "All operations share these rows. The table shows their total change.");
+        }
+        // An orphan still has the key of its deleted parent. Rows that other operations leave too identify no operation.
+        Set<String> keys = comparison.snapshot.unowned.stream()
+                .filter(row -> {
+                    Row masked = specification.masks.apply(comparison.snapshot.rename(row));
+                    return excess.get(masked).signum() > 0 && excess.get(masked).equals(comparison.common.get(masked));
+                })
+                .flatMap(row -> row.links.values().stream())
+                .collect(Collectors.toSet());
+        Operation owner = operations.stream()
+                .filter(each -> each.saved.values().stream().flatMap(value -> StoredRow.linksIn(value).stream()).anyMatch(keys::contains))
+                .findFirst()
+                .orElse(null);
+        return caseOf(owner, diff, "These rows have no owner: they contain no operation's ID, and are linked to no row that does.");
+    }
+
+    /** Names a race, or else the requests that write the wrong tables. A failed request among those is the only one. */
+    private Case caseOf(@Nullable Operation operation, RowDiff diff, String remark) {
+        List<Integer> sent = operation == null
+                ? Orders.upTo(specification.settings.requests().size())
+                : Operation.stepsOf(operation.attempts()).stream().distinct().toList();
+        List<Integer> writers = sent.stream()
+                .filter(step -> !Collections.disjoint(specification.changeOf(step).tables(), diff.tables(RowDiff.Kind.values())))
+                .toList();
+        List<Integer> tail = operation == null ? List.of() : operation.stepsOfTail();
+        boolean namesTail = operation != null && !tail.isEmpty() && (operation.isRace || writers.isEmpty() || writers.containsAll(tail));
+        return new Case(operation, namesTail ? tail : writers.isEmpty() ? sent : writers, diff, remark);
+    }
+
+    private String nameOf(int step) {
+        return specification.settings.requests().get(step).name();
+    }
+
+    private String headline(Case found) {
+        List<String> names = Lists.transform(found.steps, this::nameOf);
+        String subject = !found.isRace()
+                ? String.join(" or ", names)
+                : names.size() == 1 ? "Two concurrent copies of " + names.get(0) : "A race between " + String.join(" and ", names);
+        return Ascii.toUpperCase(subject.substring(0, 1)) + subject.substring(1)
+                + (found.diff.lines.isEmpty() ? " had responses that no serial order has" : " left " + found.diff.summary());
+    }
+
+    private Difference describe(List<Case> group) {
+        Case first = group.get(0);
+        Operation operation = first.operation;
+        List<String> lines = new ArrayList<>();
+        if (operation == null) {
+            lines.add(headline(first) + ".");
+        } else {
+            lines.add(headline(first) + " (" + operation.id + (group.size() == 1 ? "" : ", and " + Quantities.count(group.size() - 1, "more operation")) + ").");
+            lines.add(historyOf(operation));
+        }
+        lines.addAll(first.diff.lines.isEmpty() ? List.of() : first.diff.sideBySide("closest serial order", "this run"));
+        lines.add(first.remark);
+        Set<String> tables = first.diff.tables(RowDiff.Kind.values());
+        if (!tables.isEmpty() && tables.stream().allMatch(this::looksLikeHistory)) {
+            lines.add("If this data only records what has happened, add " + Learned.settingFor(tables) + ".");
+        }
+        lines.removeIf(String::isEmpty);
+        List<String> keys = operation == null ? List.of() : comparison.snapshot.rowsOf(operation).stream().map(row -> row.stored().key).distinct().toList();
+        return new Difference(first.steps.get(0), headline(first), new WrongData(
+                String.join("\n", lines),
+                List.copyOf(first.diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED)),
+                List.copyOf(first.diff.tables(RowDiff.Kind.MISSING)),
+                operation == null ? List.of() : identifiersOf(operation, keys),
+                keys.stream().filter(key -> key.contains("=")).map(key -> key.substring(key.indexOf('=') + 1)).toList(),
+                operation == null ? 0 : operation.attempts().stream().filter(each -> first.steps.contains(each.step)).findFirst().orElseThrow().startNanos));
+    }
+
+    private static List<String> identifiersOf(Operation operation, List<String> keys) {
+        return Stream.concat(
+                        Stream.of(operation.id, operation.id.replace("-", "")),
+                        Stream.concat(keys.stream(), operation.saved.values().stream()).flatMap(value -> StoredRow.linksIn(value).stream()))
+                .distinct()
+                .toList();
+    }
+
+    /** A history has a telling name, or it is the only table that grows when a request that writes several tables is repeated. */
+    private boolean looksLikeHistory(String table) {
+        return Vocabulary.HISTORY.matches(table) || Orders.upTo(specification.settings.requests().size()).stream()
+                .anyMatch(step -> specification.changeOf(step).tables().size() > 1
+                        && specification.after(step, 2).all().minus(specification.after(step, 1).all()).tables().equals(Set.of(table)));
+    }
+
+    private String historyOf(Operation operation) {
+        if (operation.tail.isEmpty()) {
+            return "Each request of that operation succeeded at its first attempt.";
+        }
+        List<String> parts = new ArrayList<>();
+        for (int i = 0; i < operation.tail.size(); i++) {
+            Attempt attempt = operation.tail.get(i);
+            String retry = operation.stepsOfTail().size() == 1 ? "a retry" : "a retry of " + nameOf(attempt.step);
+            parts.add((i < (operation.isRace ? 2 : 1) ? nameOf(attempt.step) : retry) + " " + attempt.result);
+        }
+        return "Responses: " + Stream.concat(parts.stream().limit(2), parts.stream().skip(2).distinct()).collect(Collectors.joining("; ")) + ".";
+    }
+}

@@ -1,0 +1,139 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.Comparators;
+import dev.ariadne.sim.effects.Operation.Attempt;
+import dev.ariadne.sim.effects.Operation.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/** Checks the effects of one workload in one run. */
+@Internal
+public final class EffectsCheck {
+    /** Data that is right can still become wrong, for example when a lease expires. The wait for that may add this share to the events of a run. */
+    private static final int IDLE_EVENTS_ONE_IN = 12;
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    private final Service service;
+    private final Observer observer;
+    private final Specification specification;
+
+    /**
+     * The verdict of a run.
+     *
+     * @param doubts the warning for each step that was acknowledged with a status that it never has without faults
+     */
+    public record Result(List<Difference> differences, Map<Integer, String> doubts, EffectsSummary summary) {}
+
+    /**
+     * Runs the first operations, which must precede all faults.
+     *
+     * @param learning is called after those operations, so that a broken service fails in this run, which has logs
+     */
+    public EffectsCheck(Settings settings, Service service, Supplier<Learned> learning) {
+        this.service = service;
+        observer = new Observer(settings, service);
+        observer.prime();
+        Learned learned = learning.get();
+        service.idle(learned.commonWait);
+        Masks masks = learned.masks.copy();
+        masks.hideValuesOfRun(learned.primed, observer.share(learned.sharedRows));
+        specification = new Specification(settings, learned, masks);
+    }
+
+    /** Returns whether a retry says that its request has taken effect. A server error says nothing, even if each repetition gets one. */
+    public boolean isSettled(Attempt retry) {
+        return retry.outcome != Outcome.FAILED && specification.confirms(retry);
+    }
+
+    /** Returns whether a retry has the result of a repetition without faults, so that it does not show an outage. */
+    public boolean isUsualForRetry(Attempt retry) {
+        return specification.confirms(retry);
+    }
+
+    /** Returns whether a request has had this result in some order without faults. */
+    public boolean isKnown(Attempt attempt) {
+        return specification.resultsOf(attempt.step).contains(attempt.result);
+    }
+
+    /**
+     * Retries the failed requests, and waits until the data is right or the recovery limit has passed.
+     *
+     * @param spare the simulated time that may be spent on data that is already right
+     */
+    public Result finish(List<Operation> operations, Duration spare) {
+        long idleEvents = service.events() / IDLE_EVENTS_ONE_IN;
+        retry(operations.stream().filter(each -> !each.isRace && (each.tail.size() < 2 || !isSettled(each.tail.get(each.tail.size() - 1)))));
+        long lastEvent = service.events() + idleEvents;
+        Duration limit = specification.settings.recoveryLimit();
+        Duration waited = Duration.ZERO;
+        do {
+            service.idle(SECOND);
+            waited = waited.plus(SECOND);
+        } while (waited.compareTo(specification.learned.delay) < 0
+                || (service.events() < lastEvent && waited.compareTo(Comparators.min(limit, spare)) < 0));
+
+        Comparison comparison = awaitCleanData(operations, limit.minus(waited));
+        // A lease may have blocked the earlier retries, and the loser of a race has had none.
+        Stream<Operation> suspects = comparison.excess.isEmpty() ? comparison.mismatches.stream().map(Comparison.Mismatch::operation) : operations.stream();
+        if (retry(suspects)) {
+            comparison = awaitCleanData(operations, specification.learned.delay.plus(specification.learned.commonWait).multipliedBy(4).plusSeconds(10));
+        }
+        return resultOf(comparison, operations);
+    }
+
+    private Comparison awaitCleanData(List<Operation> operations, Duration limit) {
+        Duration waited = Duration.ZERO;
+        while (true) {
+            Comparison comparison = new Comparison(specification, operations, observer.snapshot(), Counts.NONE);
+            if (comparison.isClean() || waited.compareTo(limit) >= 0) {
+                return comparison;
+            }
+            Duration time = Comparators.min(waited.multipliedBy(2).plusSeconds(2), limit.minus(waited));
+            service.idle(time);
+            waited = waited.plus(time);
+        }
+    }
+
+    /** Repeats each request that was never acknowledged, and returns whether there was any. */
+    private boolean retry(Stream<Operation> operations) {
+        boolean hasSent = false;
+        for (Operation operation : operations.toList()) {
+            for (int step : operation.stepsOfTail()) {
+                List<Attempt> copies = operation.copiesOf(step);
+                if (copies.size() < Orders.COPIES_MAX && copies.stream().noneMatch(Attempt::isAcknowledged)) {
+                    service.send(operation, List.of(step));
+                    hasSent = true;
+                }
+            }
+        }
+        return hasSent;
+    }
+
+    private Result resultOf(Comparison comparison, List<Operation> operations) {
+        Map<Integer, String> doubts = new TreeMap<>();
+        for (Operation operation : operations) {
+            for (Attempt attempt : operation.tail) {
+                String event = specification.settings.requests().get(attempt.step).name() + " " + attempt.result;
+                boolean isLast = attempt.equals(operation.tail.get(operation.tail.size() - 1));
+                if (attempt.isAcknowledged() && !isKnown(attempt)) {
+                    doubts.putIfAbsent(attempt.step, event + " for " + operation.id + ", but without faults it always "
+                            + String.join(" or ", specification.resultsOf(attempt.step)) + ".");
+                } else if (operation.isRace && !isKnown(attempt)) {
+                    comparison.excuses.put("In a race, " + event, operation.id);
+                } else if (!operation.isRace && isLast && !isSettled(attempt)) {
+                    comparison.excuses.put("The last retry of " + event + ", so it need not have taken effect", operation.id);
+                }
+            }
+        }
+        return new Result(
+                new Differences(specification, comparison, operations).all(),
+                doubts,
+                EffectsSummary.of(specification, operations, comparison.excuses, observer.reader.usedIgnores));
+    }
+}

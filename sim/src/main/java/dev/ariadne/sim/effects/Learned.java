@@ -1,0 +1,121 @@
+package dev.ariadne.sim.effects;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
+import com.google.common.collect.TreeMultiset;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/** The observations of a {@link Learner}. They do not change once the learning has ended, and all runs of a test share them. */
+@Internal
+public final class Learned {
+    static final String IN_BACKGROUND = "it changes without requests";
+
+    /** If more than one in this many orders leave different numbers of rows, their trials are too few to show all correct results. */
+    private static final int VARYING_ORDERS_ONE_IN = 4;
+
+    /** A shared number that fewer than one in this many trials change, and irregularly, allocates something in blocks. */
+    private static final int RARE_CHANGES_ONE_IN = 10;
+
+    final List<Trial> trials = new ArrayList<>();
+    final Masks masks = new Masks();
+
+    /** The reason for each place whose common data is not compared. */
+    final Map<String, String> skipped = new TreeMap<>();
+
+    /** The shared columns of which only the total is compared, because equal operations change different rows. */
+    final Set<String> summed = new TreeSet<>();
+
+    /** The tables whose rows change after the response. */
+    final Set<String> lateTables = new TreeSet<>();
+
+    final Set<String> externalTables = new TreeSet<>();
+    List<Row> sharedRows = List.of();
+
+    /** The rows of the first operations, at once and after the background work. */
+    Counts primed = Counts.NONE;
+
+    /** The time after which the rows of an operation stop changing, and the time for which the learner has watched them. */
+    Duration delay = Duration.ZERO;
+
+    Duration watched = Duration.ZERO;
+
+    /** The time within which a request has changed the common data. */
+    Duration commonWait = Duration.ZERO;
+
+    Learned() {}
+
+    /** Decides what can be compared. Only trials with pauses must agree, because a request can otherwise overtake background work. */
+    void complete(Settings settings, Set<String> changedMeanwhile) {
+        List<List<Trial>> groups = Trial.byOrder(trials, pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH);
+        masks.learn(groups).learn(Trial.byOrder(trials, pace -> pace == Trial.Pace.NO_PAUSE));
+        Set<String> places = new TreeSet<>(changedMeanwhile);
+        trials.forEach(trial -> places.addAll(trial.common.filter(row -> !masks.isBookkeeping(row)).places()));
+        places.removeAll(skipped.keySet());
+        places.forEach(place -> classify(settings, groups, place, changedMeanwhile.contains(place)));
+
+        Specification specification = new Specification(settings, this, masks.copy());
+        Multiset<String> written = TreeMultiset.create();
+        Multiset<String> varying = TreeMultiset.create();
+        for (List<Trial> group : groups) {
+            List<Counts> results = group.stream().map(trial -> specification.effectOf(trial).all()).toList();
+            results.stream().flatMap(each -> each.tables().stream()).distinct().forEach(written::add);
+            results.stream().flatMap(each -> each.minus(results.get(0)).tables().stream()).distinct().forEach(varying::add);
+        }
+        Set<String> irregular = Sets.filter(varying.elementSet(), table -> varying.count(table) * VARYING_ORDERS_ONE_IN > written.count(table));
+        if (!irregular.isEmpty()) {
+            throw impossible(settings, irregular, "gets different rows from equal operations without faults. Give each operation its own entities with {id}");
+        }
+        checkState(
+                !written.isEmpty(),
+                "The effects of %s cannot be learned, because its requests change no data that can be compared in %s. Put {id} into the data, or add its store with observing.",
+                settings.workload(),
+                String.join(" or ", settings.stores().keySet()));
+    }
+
+    private void classify(Settings settings, List<List<Trial>> groups, String place, boolean hasChangedMeanwhile) {
+        Function<Trial, Counts> change = trial -> trial.common.filter(row -> row.place().equals(place)).map(masks::apply);
+        List<Counts> changes = trials.stream().map(change).filter(each -> !each.isEmpty()).toList();
+        boolean isRegular = !changes.isEmpty() && agree(groups, change);
+        boolean isRare = changes.size() * RARE_CHANGES_ONE_IN < trials.size();
+        if (isRegular && !(isRare && hasChangedMeanwhile)) {
+            return; // a restart that changes this data is a finding
+        } else if (hasChangedMeanwhile) {
+            skipped.put(place, IN_BACKGROUND);
+        } else if (changes.stream().flatMap(Counts::rows).anyMatch(Row::isWhole)) {
+            return; // such rows must be as regular as those with an owner
+        } else if (isRare || Vocabulary.POSITION.matches(place) || changes.stream().flatMap(Counts::rows).noneMatch(Row::isNumber)) {
+            skipped.put(place, "its value in a shared row depends on the order of the operations");
+        } else if (agree(groups, change.andThen(each -> each.map(Learned::asTotal)))) {
+            summed.add(place);
+        } else {
+            throw impossible(settings, Set.of(place), "is shared, and equal operations change it by different amounts. Use constant amounts or a row for each operation");
+        }
+    }
+
+    private static boolean agree(List<List<Trial>> groups, Function<Trial, Counts> result) {
+        return groups.stream().allMatch(group -> group.stream().map(result).distinct().count() == 1);
+    }
+
+    static Row asTotal(Row number) {
+        return new Row(number.table(), "all shared rows", number.cells());
+    }
+
+    static IllegalStateException impossible(Settings settings, Set<String> places, String reason) {
+        return new IllegalStateException("The effects of " + settings.workload() + " cannot be learned, because "
+                + (places.size() == 1 ? "" : "each of ") + String.join(", ", places) + " " + reason + ", or add " + settingFor(places) + ".");
+    }
+
+    static String settingFor(Set<String> places) {
+        return ".ignoring(\"" + String.join("\", \"", places) + "\")";
+    }
+}

@@ -1,0 +1,220 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/** Learns the effects of the requests from a service without faults. */
+@Internal
+public final class Learner {
+    /** A pass repeats its orders until it has this many trials, so that a value with only two possibilities varies in it. */
+    private static final int TRIALS_MIN = 12;
+
+    /** The learner watches an idle service up to the recovery limit, but after the minimum time only for this many events. */
+    private static final long IDLE_EVENTS_MAX = 30_000;
+
+    private static final Duration IDLE_MIN = Duration.ofSeconds(16);
+    private static final Duration WAIT_MIN = Duration.ofMillis(125);
+
+    /** Beyond this many events, the learner does not begin again with longer waits. */
+    private static final long REPETITION_EVENTS_MAX = 1_000_000;
+
+    /** The series that checks the sums has about as many operations as a long run, unless they are costly. */
+    private static final int SERIES_OPERATIONS = 600;
+
+    private static final long SERIES_EVENTS_MAX = 40_000;
+
+    private final Settings settings;
+    private final Service service;
+    private final Observer observer;
+    private final Learned learned = new Learned();
+    private final Masks unlearnedMasks = new Masks();
+
+    /** The places of the common data that the first operations have changed, and those that have changed between the trials. */
+    private final Set<String> changedByRequests = new TreeSet<>();
+
+    private final Set<String> changedMeanwhile = new TreeSet<>();
+    private Counts common = Counts.NONE;
+
+    private Learner(Settings settings, Service service) {
+        this.settings = settings;
+        this.service = service;
+        observer = new Observer(settings, service);
+    }
+
+    /** @throws IllegalStateException with the remedy, if the effects cannot be learned */
+    public static Learned learn(Settings settings, Service service) {
+        return new Learner(settings, service).learn();
+    }
+
+    private Learned learn() {
+        observer.prime();
+        watchFirstEffects();
+        learned.primed = learned.primed.plus(observer.share(List.of()));
+        learned.sharedRows = observer.sharedRows.named;
+        while (!runPasses()) {
+            learned.commonWait = learned.commonWait.multipliedBy(4).plusSeconds(1);
+            if (learned.commonWait.compareTo(settings.recoveryLimit().multipliedBy(4)) > 0 || service.events() > REPETITION_EVENTS_MAX) {
+                throw Learned.impossible(settings, latePlaces(), "changes long after the requests, so no change can be attributed to its request. Put {id} into its rows");
+            }
+        }
+        learned.externalTables.addAll(observer.reader.externalTables);
+        learned.complete(settings, changedMeanwhile);
+        if (learned.trials.stream().anyMatch(trial -> trial.common.rows().anyMatch(Row::isNumber))) {
+            checkLongSeries();
+        }
+        return learned;
+    }
+
+    /** Measures how late the effects appear, and finds the data that keeps changing without requests. */
+    private void watchFirstEffects() {
+        Snapshot last = observer.snapshot();
+        learned.primed = last.allOwned();
+        changedByRequests.addAll(compared(last.common()).places());
+        Map<String, Duration> lastChanges = new TreeMap<>();
+        long firstEvent = service.events();
+        Duration age = Duration.ZERO;
+        while (continuesIdling(age, firstEvent)) {
+            age = age.plus(idleAfter(age));
+            Snapshot now = observer.snapshot();
+            Counts ofOwners = compared(now.allOwned().minus(last.allOwned()));
+            learned.delay = ofOwners.isEmpty() ? learned.delay : age;
+            learned.lateTables.addAll(ofOwners.tables());
+            for (String place : compared(now.common().minus(last.common())).places()) {
+                lastChanges.put(place, age);
+            }
+            last = now;
+        }
+        learned.watched = age;
+        learned.commonWait = WAIT_MIN;
+        lastChanges.forEach((place, time) -> {
+            if (time.equals(learned.watched)) {
+                learned.skipped.put(place, Learned.IN_BACKGROUND);
+                changedByRequests.remove(place);
+            } else {
+                changedByRequests.add(place);
+                learned.commonWait = Comparators.max(learned.commonWait, time.multipliedBy(2));
+            }
+        });
+    }
+
+    private boolean continuesIdling(Duration age, long firstEvent) {
+        boolean isNeeded = age.compareTo(Comparators.max(IDLE_MIN, learned.delay.multipliedBy(4))) < 0;
+        return age.compareTo(settings.recoveryLimit()) < 0 && (isNeeded || service.events() - firstEvent < IDLE_EVENTS_MAX / 2);
+    }
+
+    /** Doubles the age. */
+    private Duration idleAfter(Duration age) {
+        Duration time = Comparators.max(WAIT_MIN, age);
+        service.idle(time);
+        return time;
+    }
+
+    private Counts compared(Counts data) {
+        return data.map(unlearnedMasks::apply).filter(row -> !unlearnedMasks.isBookkeeping(row));
+    }
+
+    private Set<String> latePlaces() {
+        return Sets.intersection(changedByRequests, changedMeanwhile);
+    }
+
+    /** Returns false if a change of the common data has come too late for its trial. */
+    private boolean runPasses() {
+        learned.trials.clear();
+        changedMeanwhile.clear();
+        takeChanges();
+        runAndSettle(Orders.all(settings.requests(), step -> false), List.of(Trial.Pace.NO_PAUSE, Trial.Pace.PAUSE_BEFORE_EACH), Duration.ofSeconds(1));
+        if (!latePlaces().isEmpty()) {
+            return false;
+        }
+        Specification sofar = new Specification(settings, learned, new Masks().learn(Trial.byOrder(learned.trials, any -> true)));
+        List<List<Integer>> orders = Lists.reverse(Orders.all(settings.requests(), sofar::accumulates));
+
+        // A restart shows the values that depend on the process. The new process may have to wait for a lease of the old one.
+        service.restart();
+        service.idle(learned.watched);
+        Set<String> ofRestart = compared(takeChanges()).places();
+        observer.prime();
+        service.idle(learned.commonWait);
+        takeChanges();
+        boolean isSynchronous = learned.delay.isZero() && learned.commonWait.equals(WAIT_MIN);
+        runAndSettle(orders, Stream.of(Trial.Pace.values()).filter(pace -> !isSynchronous || pace != Trial.Pace.PAUSE_BEFORE_LAST).toList(), Duration.ofSeconds(3));
+        boolean isComplete = latePlaces().isEmpty();
+        changedMeanwhile.addAll(ofRestart);
+        return isComplete;
+    }
+
+    private void runAndSettle(List<List<Integer>> orders, List<Trial.Pace> paces, Duration margin) {
+        int first = learned.trials.size();
+        paces.forEach(pace -> runPass(orders, pace, learned.delay.multipliedBy(2).plus(margin)));
+        idle(learned.watched);
+        Snapshot end = observer.snapshot();
+        learned.trials.subList(first, learned.trials.size()).forEach(trial -> trial.rows = end.rowsOf(trial.operation));
+    }
+
+    /** The trials of a pass share their pauses: each sends its first requests before any sends its next ones. */
+    private void runPass(List<List<Integer>> orders, Trial.Pace pace, Duration pause) {
+        boolean watchesCommon = learned.trials.isEmpty() || learned.trials.stream()
+                .anyMatch(trial -> !learned.skipped.keySet().containsAll(compared(trial.common).places()));
+        List<Trial> trials = new ArrayList<>();
+        while (trials.size() < TRIALS_MIN) {
+            orders.forEach(order -> trials.add(new Trial(service.newOperation(), order, pace)));
+        }
+        learned.trials.addAll(trials);
+        for (int part = 0; ; part++) {
+            int sent = part;
+            trials.removeIf(trial -> pace.split(trial.order).size() <= sent);
+            if (trials.isEmpty()) {
+                return;
+            } else if (part > 0) {
+                idle(pause);
+            }
+            for (Trial trial : trials) {
+                service.send(trial.operation, pace.split(trial.order).get(part));
+                if (watchesCommon) {
+                    service.idle(learned.commonWait);
+                    trial.common = trial.common.plus(takeChanges());
+                }
+            }
+        }
+    }
+
+    private void idle(Duration time) {
+        service.idle(time);
+        changedMeanwhile.addAll(compared(takeChanges()).places());
+    }
+
+    /** Returns the changes of the common data since the previous call. */
+    private Counts takeChanges() {
+        Counts before = common;
+        common = observer.snapshot().common();
+        return common.minus(before);
+    }
+
+    /** A shared number can follow the trials at first, and then reach a limit or another rate. */
+    private void checkLongSeries() {
+        List<Operation> series = new ArrayList<>();
+        long lastEvent = service.events() + SERIES_EVENTS_MAX;
+        boolean hasFailed = false;
+        while (!hasFailed && series.size() < SERIES_OPERATIONS && service.events() < lastEvent) {
+            Operation next = service.newOperation();
+            hasFailed = service.advance(next, Orders.upTo(1 + series.size() % settings.requests().size())).isPresent();
+            series.add(next);
+        }
+        service.idle(learned.watched);
+        Specification specification = new Specification(settings, learned, learned.masks.copy());
+        Set<String> wrong = new Comparison(specification, series, observer.snapshot(), common).excess.filter(Row::isNumber).places();
+        if (!wrong.isEmpty()) {
+            throw Learned.impossible(settings, wrong, "is not the sum of the requests' effects after " + series.size() + " operations. Raise its limit");
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package dev.ariadne.sim.effects;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Takes the snapshots of one run, and establishes its shared rows. */
+final class Observer {
+    /** A service gets this many seconds to handle its first operation, and a store to become readable. */
+    private static final int ATTEMPTS = 60;
+
+    final StoreReader reader;
+    private final Settings settings;
+    private final Service service;
+    SharedRows sharedRows = new SharedRows(List.of(), Map.of(), List.of());
+
+    /** Treats the current rows as shared. */
+    Observer(Settings settings, Service service) {
+        this.settings = settings;
+        this.service = service;
+        reader = new StoreReader(settings);
+        share(List.of());
+    }
+
+    Snapshot snapshot() {
+        reader.operationsByUuid.putAll(service.idsByUuid());
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return new Snapshot(reader, sharedRows);
+            } catch (IllegalStateException e) {
+                if (attempt == ATTEMPTS) {
+                    throw e;
+                }
+                service.idle(Duration.ofMillis(1_009)); // a prime, which avoids the period of a job that takes a lock
+            }
+        }
+    }
+
+    /** Runs two operations up to each write. They create the rows that all operations use, such as a tag, which then have no single owner. */
+    void prime() {
+        List<Request> requests = settings.requests();
+        for (int length = 1; length <= requests.size(); length++) {
+            if (requests.get(length - 1).isWrite() || length == requests.size()) {
+                complete(length);
+                complete(length);
+            }
+        }
+    }
+
+    private void complete(int length) {
+        for (int attempt = 1; ; attempt++) {
+            Optional<String> failure = service.advance(service.newOperation(), Orders.upTo(length));
+            if (failure.isEmpty()) {
+                return;
+            }
+            checkState(attempt < ATTEMPTS / 5, "The effects of %s cannot be checked, because its operation fails without faults: %s",
+                    settings.workload(), failure.get());
+            service.idle(Duration.ofSeconds(attempt));
+        }
+    }
+
+    /** Makes the rows without an owner shared, and returns the rows with an owner. */
+    Counts share(List<Row> learned) {
+        Snapshot now = snapshot();
+        sharedRows = new SharedRows(Stream.concat(now.shared.stream(), now.unowned.stream()).toList(), settings.constants(), learned);
+        return now.allOwned();
+    }
+}

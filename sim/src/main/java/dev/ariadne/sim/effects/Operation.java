@@ -1,0 +1,82 @@
+package dev.ariadne.sim.effects;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/** The requests with one ID. Those of the <em>prefix</em> have succeeded one after another. The <em>tail</em> is a failed request or a race, and the retries. */
+@Internal
+public final class Operation {
+    public final String id;
+    public final List<Attempt> prefix = new ArrayList<>();
+    public final List<Attempt> tail = new ArrayList<>();
+
+    /** The values that the requests have saved, and the names of those that the prefix has saved. */
+    public final Map<String, String> saved = new TreeMap<>();
+
+    public final Set<String> savedByPrefix = new TreeSet<>();
+
+    /** Whether the first two attempts of the tail have overlapped. */
+    public boolean isRace;
+
+    /** The result of an attempt. Only an attempt that was not sent certainly has no effect. */
+    public enum Outcome {
+        ACKNOWLEDGED,
+        REJECTED,
+        FAILED,
+        NOT_SENT
+    }
+
+    /** One sending of a request. It counts as failed until it has a result, because a crash can end its thread. */
+    public static final class Attempt {
+        public final int step;
+        public final long startNanos;
+        public Outcome outcome = Outcome.FAILED;
+
+        /** Completes the phrase "The request", such as "returned 201". */
+        public String result = "got no response";
+
+        public Attempt(int step, long startNanos) {
+            this.step = step;
+            this.startNanos = startNanos;
+        }
+
+        public boolean isAcknowledged() {
+            return outcome == Outcome.ACKNOWLEDGED;
+        }
+    }
+
+    public Operation(String id) {
+        this.id = id;
+    }
+
+    /** Must be called when the only request of the tail has succeeded. */
+    public void extendPrefix() {
+        prefix.add(tail.remove(0));
+        savedByPrefix.addAll(saved.keySet());
+    }
+
+    public List<Attempt> attempts() {
+        return Stream.concat(prefix.stream(), tail.stream()).toList();
+    }
+
+    /** Returns the attempts of the tail that may have executed a step. */
+    public List<Attempt> copiesOf(int step) {
+        return tail.stream()
+                .filter(each -> each.step == step && each.outcome != Outcome.NOT_SENT)
+                .toList();
+    }
+
+    public List<Integer> stepsOfTail() {
+        return stepsOf(tail).stream().sorted().distinct().toList();
+    }
+
+    static List<Integer> stepsOf(List<Attempt> attempts) {
+        return attempts.stream().map(each -> each.step).toList();
+    }
+}

@@ -1,0 +1,61 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Something that {@link Counts} counts, without the values that identify an operation.
+ *
+ * @param sharedRow is empty for a whole row. Otherwise it names a shared row, and this object stands for one cell of that row, or for its existence.
+ *     The value of a numeric cell is {@link #NUMBER}, because the count has that number.
+ */
+record Row(String table, String sharedRow, Map<String, String> cells) {
+    static final String NUMBER = "<number>";
+    private static final int VALUE_LENGTH_MAX = 40;
+
+    static Row whole(String table, Map<String, String> cells) {
+        return new Row(table, "", cells);
+    }
+
+    boolean isWhole() {
+        return sharedRow.isEmpty();
+    }
+
+    boolean isNumber() {
+        return !isWhole() && cells.containsValue(NUMBER);
+    }
+
+    /** Returns the table or the column that a user would ignore to hide this object. */
+    String place() {
+        return isWhole() || cells.isEmpty() ? table : table + "." + Iterables.getOnlyElement(cells.keySet());
+    }
+
+    /** Returns the columns in which two rows differ. */
+    Set<String> differences(Row other) {
+        return Sets.filter(
+                Sets.union(cells.keySet(), other.cells.keySet()),
+                column -> !Objects.equals(cells.get(column), other.cells.get(column)));
+    }
+
+    String valueOf(String column) {
+        return Ascii.truncate(cells.getOrDefault(column, "null").replaceAll("\\s+", " "), VALUE_LENGTH_MAX, "...");
+    }
+
+    /** Names the row by its values, of which the masked ones come last. */
+    @Override
+    public String toString() {
+        if (!isWhole()) {
+            return place() + " of " + sharedRow + (isNumber() || cells.isEmpty() ? "" : " = " + String.join("", cells.values()));
+        }
+        return cells.keySet().stream()
+                .sorted(Comparator.comparing(column -> valueOf(column).matches("<(key|time)>|\\*|")))
+                .map(column -> column + "=" + valueOf(column))
+                .collect(Collectors.joining(", ", table + ": ", ""));
+    }
+}

@@ -1,0 +1,90 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Strings;
+import dev.ariadne.sim.text.Quantities;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The differences between two sets of rows. A missing and an extra row of one table count as one changed row. */
+final class RowDiff {
+    private static final int LABEL_LENGTH_MAX = 90;
+
+    /** A whole row weighs as much as this many cells. */
+    private static final int ROW_WEIGHT = 3;
+
+    final List<Line> lines = new ArrayList<>();
+
+    /** The kinds of differences, each with the words that precede its tables in a sentence. */
+    enum Kind {
+        EXTRA("extra rows in "),
+        MISSING("too few rows in "),
+        CHANGED("wrong values in ");
+
+        final String phrase;
+
+        Kind(String phrase) {
+            this.phrase = phrase;
+        }
+    }
+
+    record Line(Kind kind, String table, String label, String before, String after) {}
+
+    RowDiff(Counts before, Counts after) {
+        Counts change = after.minus(before);
+        List<Row> added = new ArrayList<>(change.filter(Row::isWhole).positive().rows().toList());
+        for (Row row : change.rows().filter(each -> !added.contains(each)).toList()) {
+            Optional<Row> changed = added.stream()
+                    .filter(other -> row.isWhole() && other.table().equals(row.table()) && change.get(other).equals(change.get(row).negate()))
+                    .min(Comparator.comparingInt(other -> other.differences(row).size()));
+            changed.ifPresentOrElse(
+                    other -> row.differences(other).forEach(column -> lines.add(
+                            new Line(Kind.CHANGED, row.table(), row.table() + "." + column, row.valueOf(column), other.valueOf(column)))),
+                    () -> addCounts(row.isWhole() || row.cells().isEmpty() ? Kind.MISSING : Kind.CHANGED, row, before, after));
+            changed.ifPresent(added::remove);
+        }
+        added.forEach(row -> addCounts(Kind.EXTRA, row, before, after));
+    }
+
+    private void addCounts(Kind kind, Row row, Counts before, Counts after) {
+        lines.add(new Line(kind, row.table(), row.toString(), count(row, before.get(row)), count(row, after.get(row))));
+    }
+
+    private static String count(Row row, BigDecimal count) {
+        return row.isWhole() ? Quantities.count(count.longValue(), "row") : (count.signum() > 0 ? "+" : "") + count.toPlainString();
+    }
+
+    int distance() {
+        return lines.stream().mapToInt(line -> line.kind == Kind.CHANGED ? 1 : ROW_WEIGHT).sum();
+    }
+
+    Set<String> tables(Kind... kinds) {
+        return lines.stream().filter(line -> List.of(kinds).contains(line.kind)).map(Line::table).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns a phrase such as "extra rows in charge". */
+    String summary() {
+        return Stream.of(Kind.values())
+                .filter(kind -> !tables(kind).isEmpty())
+                .map(kind -> kind.phrase + String.join(", ", tables(kind)))
+                .collect(Collectors.joining(" and "));
+    }
+
+    List<String> sideBySide(String left, String right) {
+        List<Line> all = new ArrayList<>(List.of(new Line(Kind.CHANGED, "", "", left, right)));
+        all.addAll(lines);
+        int labels = Math.min(LABEL_LENGTH_MAX, all.stream().mapToInt(line -> line.label.length()).max().orElseThrow());
+        int values = all.stream().mapToInt(line -> line.before.length()).max().orElseThrow();
+        return all.stream()
+                .map(line -> "  " + Strings.padEnd(Ascii.truncate(line.label, LABEL_LENGTH_MAX, "..."), labels, ' ') + "   "
+                        + Strings.padEnd(line.before, values, ' ') + "   " + line.after)
+                .toList();
+    }
+}

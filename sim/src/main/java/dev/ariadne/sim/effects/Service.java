@@ -1,0 +1,30 @@
+package dev.ariadne.sim.effects;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/** The running service, as the check of effects uses it. The test's thread calls these methods, and each returns when its work has ended. */
+@Internal
+public interface Service {
+    Operation newOperation();
+
+    /** Returns the ID of each operation so far, by its UUID. */
+    Map<String, String> idsByUuid();
+
+    /** Sends requests one after another, and adds them to the prefix until one fails. Returns the text of that failure. */
+    Optional<String> advance(Operation operation, List<Integer> steps);
+
+    /** Sends requests one after another, and adds them to the tail regardless of their results. */
+    void send(Operation operation, List<Integer> steps);
+
+    void idle(Duration time);
+
+    /** Returns the number of events so far, which measures the cost of the run. */
+    long events();
+
+    /** Restarts the servers that the test's faults can restart. */
+    void restart();
+}

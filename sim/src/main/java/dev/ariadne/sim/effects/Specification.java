@@ -1,0 +1,166 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.TreeMultimap;
+import dev.ariadne.sim.effects.Operation.Attempt;
+import dev.ariadne.sim.effects.Operation.Outcome;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Says which effects an operation may have. One run uses an object of this class. */
+final class Specification {
+    final Settings settings;
+    final Learned learned;
+    final Masks masks;
+    private final ListMultimap<List<Integer>, Trial> byOrder;
+    private final Map<Trial, Effect> effects = new HashMap<>();
+    private final Map<List<?>, List<Effect>> permitted = new HashMap<>();
+    private final Map<String, Boolean> errorLogs = new HashMap<>();
+    private final Set<String> ownedTables = new TreeSet<>();
+    private final Set<String> writtenTables = new TreeSet<>();
+    private final SetMultimap<Integer, String> results = TreeMultimap.create();
+
+    /**
+     * The masked result of a serial order.
+     *
+     * @param trial null if the result is extrapolated to more copies of a request than any trial has
+     */
+    record Effect(Counts owned, Counts common, @Nullable Trial trial) {
+        Counts all() {
+            return owned.plus(common);
+        }
+    }
+
+    Specification(Settings settings, Learned learned, Masks masks) {
+        this.settings = settings;
+        this.learned = learned;
+        this.masks = masks;
+        byOrder = Multimaps.index(learned.trials, trial -> trial.order);
+        for (Trial trial : learned.trials) {
+            trial.rows.forEach(row -> ownedTables.add(row.stored().table));
+            writtenTables.addAll(trial.common.tables());
+            trial.operation.attempts().forEach(attempt -> results.put(attempt.step, attempt.result));
+        }
+        writtenTables.addAll(ownedTables);
+    }
+
+    Effect effectOf(Trial trial) {
+        return effects.computeIfAbsent(trial, any -> new Effect(maskOwned(trial.rows), maskCommon(trial.common), trial));
+    }
+
+    List<Effect> effectsOf(List<Integer> order) {
+        return byOrder.get(order).stream().map(this::effectOf).toList();
+    }
+
+    Trial firstTrialOf(int step, int copies) {
+        return byOrder.get(Orders.repeated(step, copies)).get(0);
+    }
+
+    /** Returns the result of the steps before the given one, followed by copies of that step. */
+    Effect after(int step, int copies) {
+        return effectOf(firstTrialOf(step, copies));
+    }
+
+    Counts changeOf(int step) {
+        return after(step, 1).all().minus(after(step, 0).all());
+    }
+
+    /** Returns whether the repetition of a request can have a further effect. */
+    boolean accumulates(int step) {
+        return effectsOf(Orders.repeated(step, 2)).stream().anyMatch(twice -> !twice.all().equals(after(step, 1).all()));
+    }
+
+    /** Returns whether a row is in a table that only error handlers write, and whose name says so. */
+    boolean isErrorLog(String table) {
+        return errorLogs.computeIfAbsent(table, any -> !writtenTables.contains(table) && Vocabulary.HISTORY.matches(table));
+    }
+
+    /** The row of a process that has handled only one operation seems to belong to that operation. */
+    boolean isCompared(Snapshot.Owned row) {
+        String table = row.stored().table;
+        return ownedTables.contains(table) || !(isErrorLog(table) || learned.skipped.containsKey(table));
+    }
+
+    Counts maskOwned(List<Snapshot.Owned> rows) {
+        return Counts.of(rows.stream().filter(this::isCompared).map(row -> masks.apply(row.renamed())));
+    }
+
+    Counts maskCommon(Counts common) {
+        return common.filter(row -> !learned.skipped.containsKey(row.place())
+                        && !learned.skipped.containsKey(row.table())
+                        && !masks.isBookkeeping(row)
+                        && !isErrorLog(row.table()))
+                .map(row -> learned.summed.contains(row.place()) ? Learned.asTotal(row) : masks.apply(row));
+    }
+
+    /** Returns the results that a request has had in any order. */
+    Set<String> resultsOf(int step) {
+        return results.get(step);
+    }
+
+    /** Returns whether the service says that the request has taken effect: it acknowledges it, or responds as it does to a repetition. */
+    boolean confirms(Attempt attempt) {
+        return attempt.isAcknowledged() || effectsOf(Orders.repeated(attempt.step, 2)).stream()
+                .map(twice -> Objects.requireNonNull(twice.trial).operation.attempts().get(attempt.step + 1))
+                .anyMatch(again -> again.outcome == attempt.outcome && again.result.equals(attempt.result));
+    }
+
+    /** Returns the results of the orders with every acknowledged request of the operation, and with any of its other requests. */
+    List<Effect> permittedFor(Operation operation) {
+        List<?> history = List.of(operation.isRace, Operation.stepsOf(operation.prefix),
+                operation.tail.stream().map(each -> List.of(each.step, each.outcome, each.result)).toList());
+        return permitted.computeIfAbsent(history, any -> Stream.concat(
+                        learned.trials.stream().filter(trial -> permits(operation, trial)).map(this::effectOf),
+                        extrapolate(operation))
+                .toList());
+    }
+
+    private boolean permits(Operation operation, Trial trial) {
+        int length = operation.prefix.size();
+        List<Attempt> serial = trial.operation.attempts();
+        if (serial.size() < length
+                || !trial.order.subList(0, length).equals(Operation.stepsOf(operation.prefix))
+                || !serial.subList(0, length).stream().allMatch(Attempt::isAcknowledged)) {
+            return false;
+        }
+        return IntStream.range(0, settings.requests().size()).allMatch(step -> {
+            List<Attempt> sent = operation.copiesOf(step);
+            List<Attempt> copies = serial.stream().skip(length).filter(each -> each.step == step).toList();
+            long acknowledged = sent.stream().filter(Attempt::isAcknowledged).count();
+            // A retry that is rejected as a duplicate claims that the first attempt has taken effect.
+            boolean isClaimed = !operation.isRace && !sent.isEmpty() && sent.get(0).outcome == Outcome.FAILED
+                    && sent.stream().skip(1).anyMatch(retry -> retry.outcome == Outcome.REJECTED && confirms(retry));
+            return copies.size() <= sent.size()
+                    && copies.size() >= Math.max(acknowledged, isClaimed ? 1 : 0)
+                    && (acknowledged == 0 || copies.stream().anyMatch(Attempt::isAcknowledged));
+        });
+    }
+
+    /** Returns the number of copies of a request that the trials do not cover. Only a workload that retries by itself has any. */
+    int unlearnedCopies(Operation operation) {
+        int step = operation.prefix.size();
+        return operation.isRace || !byOrder.containsKey(Orders.repeated(step, Orders.COPIES_MAX))
+                ? 0
+                : Math.max(0, operation.copiesOf(step).size() - Orders.COPIES_MAX);
+    }
+
+    private Stream<Effect> extrapolate(Operation operation) {
+        return IntStream.rangeClosed(1, unlearnedCopies(operation)).mapToObj(more -> {
+            Effect last = after(operation.prefix.size(), Orders.COPIES_MAX);
+            Effect previous = after(operation.prefix.size(), Orders.COPIES_MAX - 1);
+            return new Effect(
+                    last.owned.plus(last.owned.minus(previous.owned).times(more)),
+                    last.common.plus(last.common.minus(previous.common).times(more)),
+                    null);
+        });
+    }
+}

@@ -1,0 +1,111 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.SetMultimap;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.Strictness;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A row as its store has it, but with a cell for each member of a JSON value, and without times. */
+final class StoredRow {
+    private static final String UUID = "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
+
+    /** Matches a UUID, or a long word with a digit, which may be a generated key. */
+    static final Pattern TOKEN = Pattern.compile(UUID + "|(?<![A-Za-z0-9])(?=[A-Za-z]*+\\d)[A-Za-z0-9]{16,}+(?!-\\p{XDigit}{4}-)");
+
+    static final Predicate<String> IS_UUID = Pattern.compile(UUID).asMatchPredicate();
+    static final Predicate<String> IS_NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d{1,3})?").asMatchPredicate();
+    static final String TIME = "<time>";
+
+    private static final Pattern ISO_TIME = Pattern.compile(
+            "(?<![\\w-])\\d{4}-\\d\\d-\\d\\d(?:[T ]\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?(?:Z|[+-]\\d\\d(?::?\\d\\d)?)?)?(?!\\d)");
+    private static final Pattern EPOCH = Pattern.compile("\\d{10,}(\\.\\d+)?");
+    private static final Gson JSON = new GsonBuilder().setStrictness(Strictness.STRICT).create();
+
+    final String table;
+    final Map<String, String> cells = new LinkedHashMap<>();
+
+    /** Stays the same when the row is updated. A row without a primary key is recognized by everything except its amounts. */
+    final String identity;
+
+    /** The IDs of the operations that the row mentions. */
+    final Set<String> operations = new TreeSet<>();
+
+    /** The possible keys in each cell. A short key is unique only within its table, so it has the form {@code table=7}. */
+    final SetMultimap<String, String> links = LinkedHashMultimap.create();
+
+    /** The link with which other rows refer to this one, or an empty string. */
+    String key = "";
+
+    /** @param isIgnored selects the columns and JSON members that the test ignores */
+    StoredRow(String table, List<String> keyColumns, Map<String, String> stored, Predicate<String> isIgnored) {
+        this.table = table;
+        stored.forEach((column, value) -> add(column, value, isIgnored));
+        identity = keyColumns.isEmpty()
+                ? Maps.filterEntries(cells, cell -> !isAmount(cell.getKey(), cell.getValue())).toString()
+                : keyColumns.stream().map(stored::get).collect(Collectors.joining(", "));
+    }
+
+    static boolean isAmount(String column, String value) {
+        return IS_NUMBER.test(value) && !Ascii.toLowerCase(column).matches("(.*[_/])?id_?") && !column.endsWith("Id");
+    }
+
+    private void add(String column, String value, Predicate<String> isIgnored) {
+        if (isIgnored.test(column)) {
+            return;
+        }
+        JsonElement json = parse(value);
+        if (json instanceof JsonObject object && !object.isEmpty()) {
+            new TreeMap<>(object.asMap()).forEach((name, member) -> addMember(column + "/" + name, member, isIgnored));
+        } else if (json instanceof JsonArray array && !array.isEmpty()) {
+            IntStream.range(0, array.size()).forEach(i -> addMember(column + "/" + i, array.get(i), isIgnored));
+        } else if (EPOCH.matcher(value).matches() && Vocabulary.TIME.matchesColumn(column)) {
+            cells.put(column, TIME);
+        } else {
+            cells.put(column, value.indexOf('-') < 0 ? value : ISO_TIME.matcher(value).replaceAll(TIME));
+        }
+    }
+
+    private void addMember(String column, JsonElement member, Predicate<String> isIgnored) {
+        if (!member.isJsonNull()) {
+            add(column, member.isJsonPrimitive() ? member.getAsString() : member.toString(), isIgnored);
+        }
+    }
+
+    private static JsonElement parse(String value) {
+        try {
+            return value.startsWith("{") || value.startsWith("[") ? JSON.fromJson(value, JsonElement.class) : JsonNull.INSTANCE;
+        } catch (JsonParseException e) {
+            return JsonNull.INSTANCE;
+        }
+    }
+
+    /** Returns the link for a match of {@link #TOKEN}. It is the same for all spellings of a UUID. */
+    static String linkOf(String token) {
+        String lower = Ascii.toLowerCase(token);
+        return token.length() == 32 && lower.matches("\\p{XDigit}+")
+                ? lower.replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-")
+                : IS_UUID.test(token) ? lower : token;
+    }
+
+    static List<String> linksIn(String text) {
+        return TOKEN.matcher(text).results().map(found -> linkOf(found.group())).toList();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multimaps;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** One execution of a serial order without faults. It does not change once the learning has ended. */
+final class Trial {
+    final Operation operation;
+    final List<Integer> order;
+    final Pace pace;
+    List<Snapshot.Owned> rows = List.of();
+
+    /** The changes of the shared rows, and the rows without an owner. */
+    Counts common = Counts.NONE;
+
+    /** Says before which requests the service has had the time to complete its background work. */
+    enum Pace {
+        NO_PAUSE,
+        PAUSE_BEFORE_LAST,
+        PAUSE_BEFORE_EACH;
+
+        List<List<Integer>> split(List<Integer> order) {
+            return Lists.partition(order, Math.max(1, this == NO_PAUSE ? order.size() : this == PAUSE_BEFORE_LAST ? order.size() - 1 : 1));
+        }
+    }
+
+    Trial(Operation operation, List<Integer> order, Pace pace) {
+        this.operation = operation;
+        this.order = order;
+        this.pace = pace;
+    }
+
+    Counts owned() {
+        return Counts.of(rows.stream().map(Snapshot.Owned::renamed));
+    }
+
+    /** Returns the whole rows that the trial has left, with or without an owner. */
+    Counts newRows() {
+        return owned().plus(common.filter(Row::isWhole).positive());
+    }
+
+    /** Returns the groups of trials that should have equal results. */
+    static List<List<Trial>> byOrder(List<Trial> trials, Predicate<Pace> pace) {
+        return Multimaps.asMap(Multimaps.index(Iterables.filter(trials, trial -> pace.test(trial.pace)), trial -> trial.order)).values().stream()
+                .filter(group -> group.size() > 1)
+                .toList();
+    }
+}

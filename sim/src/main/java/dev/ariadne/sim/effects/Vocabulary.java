@@ -1,0 +1,37 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.base.Splitter;
+import java.util.regex.Pattern;
+
+/** The usual names of the data that depends on faults. A name matches if one of its words does. docs/effects.md lists these words. */
+enum Vocabulary {
+    /** Columns that count or describe attempts. */
+    BOOKKEEPING("version|revision|rev|attempt|retry|retries|tries|error|exception|failure|stacktrace|duration|elapsed|latency|heartbeat"),
+    /** Columns whose large numbers are times. */
+    TIME("at|on|ts|time|timestamp|date|created|updated|modified|expire|expiry|until"),
+    /** Shared columns or tables that allocate keys or record a position. */
+    POSITION("id|seq|sequence|next|last|offset|position|token|lock|lease"),
+    /** Tables that record what has happened. */
+    HISTORY("log|audit|aud|history|hist|hi|action|activity|trace|attempt|error|exception|failure|failed|incident|dead|deadletter|dlq|dlt"),
+    /** The statuses of work that the service has abandoned and undone. */
+    COMPENSATED("cancell?ed|failed|failure|error|aborted|rejected|declined|refunded|reversed|reverted|rolled|compensated|released|expired|void|voided|abandoned"),
+    /** Columns of a row that moves money, so that only another row can undo it. */
+    AMOUNT("amount|cent");
+
+    private static final Splitter WORDS = Splitter.onPattern("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
+
+    private final Pattern words;
+
+    Vocabulary(String words) {
+        this.words = Pattern.compile("(?i)(?:" + words + ")s?");
+    }
+
+    boolean matches(String name) {
+        return WORDS.splitToStream(name).anyMatch(words.asMatchPredicate());
+    }
+
+    /** Ignores the outer names of a member of a JSON value. */
+    boolean matchesColumn(String column) {
+        return matches(column.substring(column.lastIndexOf('/') + 1));
+    }
+}

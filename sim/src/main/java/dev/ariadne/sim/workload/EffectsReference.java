@@ -1,0 +1,20 @@
+package dev.ariadne.sim.workload;
+
+import dev.ariadne.sim.effects.Learned;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/** The part that a run plays in the check of effects. */
+@Internal
+public sealed interface EffectsReference {
+    /** A run that only measures the usual load. */
+    record Unused() implements EffectsReference {}
+
+    /** A run without faults, which ends when it has passed the effects of one workload to the consumer. */
+    record Learning(String workload, Consumer<Learned> result) implements EffectsReference {}
+
+    /** Any other run. The function performs the learning run of a workload if necessary, and its result throws if that run has failed. */
+    record Checking(Function<String, Supplier<Learned>> learned) implements EffectsReference {}
+}

@@ -1,0 +1,224 @@
+package dev.ariadne.sim.effects;
+
+import static dev.ariadne.sim.effects.FakeService.add;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EffectsRulesTest {
+    private static List<String> differences(Consumer<FakeService> program) {
+        return FakeService.check(program).differences().stream().map(Difference::identity).toList();
+    }
+
+    /** Checks a program with and without its bug. The supplier says whether the bug strikes the current request. */
+    private static void assertFinds(String difference, BiConsumer<FakeService, BooleanSupplier> program) {
+        assertThat(differences(app -> program.accept(app, () -> false))).isEmpty();
+        assertThat(differences(app -> program.accept(app, () -> app.isHit))).containsExactly(difference);
+    }
+
+    @Test
+    void report_shows_the_request_its_responses_and_the_rows() {
+        EffectsCheck.Result result = FakeService.check(app -> app.handlers.add(operation -> {
+            if (!app.has("orders", operation.id)) {
+                app.insert("charge", "note", operation.id, "amount", 20);
+                if (app.isHit) {
+                    return 500;
+                }
+                app.insert("orders", "name", operation.id);
+            }
+            return 201;
+        }));
+
+        assertThat(result.differences()).map(each -> each.data().detail()).containsExactly("""
+                POST /0 left extra rows in charge (user-10007, and 1 more operation).
+                Responses: POST /0 returned 500; a retry returned 201.
+                                                           closest serial order   this run
+                  charge: note={id}, amount=20, id=<key>   1 row                  2 rows""");
+    }
+
+    @Test
+    void credit_to_the_wrong_one_of_two_equal_shared_accounts_is_found() {
+        assertFinds("POST /0 left wrong values in account", (app, strikes) -> {
+            var right = app.insert("account", "balance", 0);
+            var wrong = app.insert("account", "balance", 0);
+            app.handle(id -> add(strikes.getAsBoolean() ? wrong : right, 5));
+        });
+    }
+
+    @Test
+    void reference_to_the_wrong_one_of_two_equal_own_accounts_is_found() {
+        assertFinds("POST /1 left wrong values in credit", (app, strikes) -> {
+            app.handlers.add(operation -> {
+                List.of("payer", "payee").forEach(name -> operation.saved.putIfAbsent(name, "" + app.insert("account", "owner", operation.id).get("id")));
+                return 201;
+            });
+            app.handlers.add(operation -> {
+                app.insert("credit", "account", operation.saved.get(strikes.getAsBoolean() ? "payer" : "payee"));
+                return 201;
+            });
+        });
+    }
+
+    @Test
+    void wrong_operation_hides_neither_shared_numbers_nor_rows_without_an_owner() {
+        assertThat(differences(app -> {
+                    var account = app.insert("account", "balance", 0);
+                    app.handle(id -> {
+                        app.insert("orders", "name", id, "state", app.isHit ? "NEW" : "PAID");
+                        add(account, app.isHit ? 100 : 1);
+                        if (app.isHit) {
+                            app.insert("payment", "amount", 1);
+                        }
+                    });
+                }))
+                .containsExactly("POST /0 left wrong values in orders", "POST /0 left extra rows in payment", "POST /0 left wrong values in account");
+    }
+
+    @Test
+    void success_with_an_unknown_status_is_doubted() {
+        EffectsCheck.Result result = FakeService.check(app -> app.handlers.add(operation -> {
+            app.insert("orders", "name", operation.id);
+            return app.isHit ? 200 : 201;
+        }));
+
+        assertThat(result.doubts().values()).containsExactly("POST /0 returned 200 for user-10007, but without faults it always returned 201.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CANCELLED, 500, refund restock, true",
+        "STORNIERT, 500, refund restock, true",
+        "CANCELLED, 202, refund restock, true",
+        "CANCELLED, 200, refund restock, false",
+        "EXECUTING, 500, refund restock, false",
+        "CANCELLED, 500, restock, false",
+        "CANCELLED, 500, refund, false"
+    })
+    void abandoned_request_is_excused_only_if_it_is_undone(String status, int response, String undone, boolean isRight) {
+        EffectsCheck.Result result = FakeService.check(app -> {
+            var stock = app.insert("stock", "balance", 10_000);
+            app.compensated.add("STORNIERT");
+            app.handlers.add(operation -> {
+                if (app.has("trip", operation.id)) {
+                    return 409;
+                }
+                app.insert("trip", "name", operation.id, "status", app.isHit ? status : "BOOKED");
+                app.insert("provider", "path", "/charges", "body", operation.id);
+                add(stock, app.isHit && undone.contains("restock") ? 0 : -1);
+                if (app.isHit && undone.contains("refund")) {
+                    app.insert("provider", "path", "/refunds", "body", operation.id);
+                }
+                return app.isHit ? response : 200;
+            });
+        });
+
+        assertThat(result.differences()).hasSize(isRight ? 0 : 1);
+        if (isRight) {
+            assertThat(result.summary().excuses().asMap()).containsEntry("The service abandoned POST /0 and restored its amounts: trip.status is " + status, List.of("user-10007", "user-10012"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"order\": \"%s\", \"nonce\": %d, \"total\": %d}", "order=%s&nonce=%d&total=%d", "%s (ticket %d) costs %d"})
+    void varying_field_does_not_hide_the_rest_of_a_message(String format) {
+        assertFinds("POST /0 left wrong values in topic", (app, strikes) -> app.handle(id -> {
+            String message = format.formatted(id, app.random.nextInt(), strikes.getAsBoolean() ? 0 : 20);
+            IntStream.range(0, app.isHit ? 2 : 1).forEach(copy -> app.insert("topic", "value", message));
+        }));
+    }
+
+    @Test
+    void shared_number_may_change_minutes_after_its_request() {
+        assertFinds("POST /0 left wrong values in account", (app, strikes) -> {
+            var account = app.insert("account", "balance", 0);
+            app.handle(id -> {
+                int amount = strikes.getAsBoolean() ? 0 : 5;
+                app.after(30 + app.random.nextInt(90), () -> add(account, amount));
+            });
+        });
+    }
+
+    @Test
+    void duplicate_that_appears_after_the_data_was_right_is_found() {
+        assertFinds("POST /0 left extra rows in invoice", (app, strikes) -> app.handle(id -> {
+            app.insert("invoice", "name", id);
+            if (strikes.getAsBoolean()) {
+                app.after(120, () -> app.insert("invoice", "name", id));
+            }
+        }));
+    }
+
+    @Test
+    void result_may_depend_on_whether_a_request_overtakes_background_work() {
+        assertThat(differences(app -> {
+                    app.handle(id -> app.after(5, () -> app.insert("label", "name", id)));
+                    app.handle(id -> {
+                        app.idle(Duration.ofSeconds(app.isHit ? 10 : 0));
+                        app.insert("refund", "name", id, "total", app.has("label", id) ? 20 : 25);
+                    });
+                }))
+                .isEmpty();
+    }
+
+    @Test
+    void everything_that_is_not_compared_is_listed() {
+        EffectsCheck.Result result = FakeService.check(app -> {
+            String installation = "site-" + app.random.nextInt();
+            app.ignored.add("job.note");
+            app.handle(id -> {
+                app.insert("job", "name", id, "worker", app.process, "site", installation, "attempts", app.isHit ? 2 : 1, "note", app.isHit, "day", "2026-01-01");
+                if (app.isHit) {
+                    app.insert("error_log", "text", id);
+                    app.restart();
+                }
+            });
+        });
+
+        assertThat(result.differences()).isEmpty();
+        assertThat(result.summary().notCompared()).containsOnlyKeys("job.worker", "job.site", "job.attempts", "job.note", "job.day");
+        assertThat(result.summary().excuses().keySet()).singleElement().asString().contains("error_log");
+    }
+
+    @Test
+    void report_of_a_history_names_the_setting_that_ignores_it() {
+        EffectsCheck.Result result = FakeService.check(app -> app.handle(id -> app.insert("job_history", "name", id, "recovered", app.isHit)));
+
+        assertThat(result.differences().get(0).data().detail()).endsWith("add .ignoring(\"job_history\").");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nothing, change no data",
+        "random rows, .ignoring(\"line\")",
+        "interest, by different amounts",
+        "limit, is not the sum",
+        "broken, fails without faults: returned 500"
+    })
+    void effects_that_cannot_be_learned_fail_with_a_remedy(String behaviour, String message) {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> FakeService.check(app -> {
+                    var account = app.insert("account", "balance", 1_000);
+                    app.handlers.add(operation -> {
+                        int balance = (int) account.get("balance");
+                        switch (behaviour) {
+                            case "random rows" -> IntStream.range(0, app.random.nextInt(3)).forEach(i -> app.insert("line", "name", operation.id));
+                            case "interest" -> add(account, balance / 50);
+                            case "limit" -> add(account, balance < 1_300 ? 1 : 0);
+                            default -> {}
+                        }
+                        return behaviour.equals("broken") ? 500 : 200;
+                    });
+                }))
+                .withMessageContaining(message);
+    }
+}

@@ -1,0 +1,160 @@
+package dev.ariadne.sim.effects;
+
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import dev.ariadne.sim.effects.Operation.Attempt;
+import dev.ariadne.sim.effects.Operation.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+
+/** A service with tables in memory and a clock of its own, so that a test of the rules needs no simulation. */
+final class FakeService implements Service {
+    final List<ToIntFunction<Operation>> handlers = new ArrayList<>();
+    final List<String> ignored = new ArrayList<>();
+    final List<String> compensated = new ArrayList<>();
+    final Random random;
+    String process;
+
+    /** Whether the current request should misbehave. */
+    boolean isHit;
+
+    private final ListMultimap<String, Map<String, Object>> tables = LinkedListMultimap.create();
+    private final TreeMap<Long, Runnable> timers = new TreeMap<>();
+    private long now;
+    private int operations;
+    private long events;
+
+    private FakeService(long seed, Consumer<FakeService> program) {
+        random = new Random(seed);
+        restart();
+        program.accept(this);
+    }
+
+    /** Learns a program, and checks twelve operations on another instance. The last request of every fifth operation is hit. */
+    static EffectsCheck.Result check(Consumer<FakeService> program) {
+        FakeService reference = new FakeService(1, program);
+        Learned learned = Learner.learn(reference.settings(), reference);
+        FakeService service = new FakeService(2, program);
+        EffectsCheck check = new EffectsCheck(service.settings(), service, () -> learned);
+        List<Operation> load = new ArrayList<>();
+        int last = service.handlers.size() - 1;
+        for (int number = 1; number <= 12; number++) {
+            Operation operation = service.newOperation();
+            service.advance(operation, Orders.upTo(last));
+            service.isHit = number % 5 == 0;
+            service.send(operation, List.of(last));
+            service.isHit = false;
+            load.add(operation);
+        }
+        return check.finish(load, Duration.ofMinutes(10));
+    }
+
+    private Settings settings() {
+        List<Request> requests = Orders.upTo(handlers.size()).stream().map(step -> new Request("POST /" + step, true, Set.copyOf(Orders.upTo(step)))).toList();
+        DataStore store = () -> tables.keySet().stream()
+                .map(name -> switch (name) {
+                    case "topic" -> Table.ofMessages(name, tables.get(name));
+                    case "provider" -> Table.ofRequests(name, tables.get(name));
+                    default -> Table.of(name, tables.get(name)).withKey("id");
+                })
+                .toList();
+        return new Settings("user", requests, Map.of("db", store), Map.of(), ignored, compensated, Duration.ofSeconds(400));
+    }
+
+    /** Adds a request that always returns 200. */
+    void handle(Consumer<String> handler) {
+        handlers.add(operation -> {
+            handler.accept(operation.id);
+            return 200;
+        });
+    }
+
+    /** Adds a row with the given names and values. A row of a table gets a random key. */
+    Map<String, Object> insert(String table, Object... cells) {
+        Map<String, Object> row = new LinkedHashMap<>();
+        if (!table.matches("topic|provider")) {
+            row.put("id", new UUID(random.nextLong(), random.nextLong()));
+        }
+        for (int i = 0; i < cells.length; i += 2) {
+            row.put((String) cells[i], cells[i + 1]);
+        }
+        tables.put(table, row);
+        return row;
+    }
+
+    boolean has(String table, Object value) {
+        return tables.get(table).stream().anyMatch(row -> row.containsValue(value));
+    }
+
+    static void add(Map<String, Object> account, int amount) {
+        account.put("balance", (int) account.get("balance") + amount);
+    }
+
+    void after(int seconds, Runnable action) {
+        timers.put(++now + Duration.ofSeconds(seconds).toNanos(), action);
+    }
+
+    @Override
+    public Operation newOperation() {
+        return new Operation("user-" + (10_000 + ++operations));
+    }
+
+    @Override
+    public Map<String, String> idsByUuid() {
+        return Map.of();
+    }
+
+    @Override
+    public Optional<String> advance(Operation operation, List<Integer> steps) {
+        for (int step : steps) {
+            send(operation, List.of(step));
+            if (!operation.tail.get(0).isAcknowledged()) {
+                return Optional.of(operation.tail.get(0).result);
+            }
+            operation.extendPrefix();
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void send(Operation operation, List<Integer> steps) {
+        for (int step : steps) {
+            Attempt attempt = new Attempt(step, now);
+            int status = handlers.get(step).applyAsInt(operation);
+            attempt.outcome = status < 300 ? Outcome.ACKNOWLEDGED : status < 500 ? Outcome.REJECTED : Outcome.FAILED;
+            attempt.result = "returned " + status;
+            operation.tail.add(attempt);
+            events += 100;
+        }
+    }
+
+    @Override
+    public void idle(Duration time) {
+        long end = now + time.toNanos();
+        while (!timers.isEmpty() && timers.firstKey() <= end) {
+            now = timers.firstKey();
+            timers.pollFirstEntry().getValue().run();
+        }
+        now = end;
+    }
+
+    @Override
+    public long events() {
+        return events;
+    }
+
+    @Override
+    public void restart() {
+        process = "worker-" + random.nextInt(1_000_000);
+    }
+}
