@@ -105,9 +105,13 @@ class MySqlTest extends NeedsMySql {
     }
 
     private static Sim runProgram(Trace trace) {
+        return runProgram(trace, Schema.sql(SCHEMA));
+    }
+
+    private static Sim runProgram(Trace trace, Schema schema) {
         return Sim.play(
                 sim -> {
-                    MySql.on(sim, "db", Schema.sql(SCHEMA));
+                    MySql.on(sim, "db", schema);
                     sim.awaitReady();
                     Machine program = sim.server("program", MySqlTest.class);
                     Simulator.of(sim).schedule().steps().openWindow(List.of(program.id()));
@@ -122,7 +126,7 @@ class MySqlTest extends NeedsMySql {
     }
 
     @Test
-    void only_the_inserts_have_an_effect_even_if_they_affect_no_row() {
+    void only_the_step_that_inserts_a_row_has_an_effect() {
         assertThat(Simulator.of(runProgram(new Trace().withSteps()))
                         .schedule()
                         .steps()
@@ -130,6 +134,21 @@ class MySqlTest extends NeedsMySql {
                 .filteredOn(visits -> !visits.step().isDisk())
                 .hasSizeGreaterThan(4)
                 .filteredOn(StepVisits::hasEffect)
+                .hasSize(1);
+    }
+
+    @Test
+    @Tag("nightly")
+    void ignored_insert_has_an_effect_if_its_table_has_a_trigger() {
+        Schema audited = Schema.sql(
+                SCHEMA,
+                "create table audit (id int)",
+                "create trigger audits before insert on orders for each row insert into audit values (new.id)");
+        assertThat(Simulator.of(runProgram(new Trace().withSteps(), audited))
+                        .schedule()
+                        .steps()
+                        .visits())
+                .filteredOn(visits -> !visits.step().isDisk() && visits.hasEffect())
                 .hasSize(2);
     }
 

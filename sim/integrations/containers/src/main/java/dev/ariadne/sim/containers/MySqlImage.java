@@ -76,6 +76,7 @@ final class MySqlImage {
         configuration.compareVersions(product.program.product(), version, configuration.image.version(), 2);
 
         MySqlServer mysql = new MySqlServer(sim, host, product, emptyData(sim), arguments());
+        mysql.assumeTriggers();
         imageDefaults().forEach(mysql::addOption);
         Stream.of("/var/lib/mysql-files", "/var/lib/mysql", "/var/log/mysql", "/var/run/mysqld")
                 .forEach(folder -> mysql.machine.write(folder + "/.keep", ""));

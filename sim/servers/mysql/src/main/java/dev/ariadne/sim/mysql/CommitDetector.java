@@ -18,6 +18,8 @@ final class CommitDetector {
                     "\\S"),
             Pattern.DOTALL);
 
+    private final Triggers triggers;
+
     /** Whether the open transaction may have changed rows. */
     private boolean hasWritten;
 
@@ -26,18 +28,22 @@ final class CommitDetector {
     private boolean endsTransaction;
     private boolean hasCommitted;
 
+    CommitDetector(Triggers triggers) {
+        this.triggers = triggers;
+    }
+
     /** @param sql the statements of the request; empty for other commands */
     void request(String sql) {
+        triggers.observe(sql);
         SqlWords words = new SqlWords(TOKEN.matcher(sql)
                 .results()
                 .filter(token -> token.group(1) == null)
                 .map(MatchResult::group));
         // A procedure can commit at any point, even if it then fails or leaves another transaction open.
         boolean runsHiddenStatements = words.hasStatement("call", "execute");
-        mayWrite = runsHiddenStatements
-                || words.callsUnknownFunction()
-                || words.hasStatement("insert", "update", "delete", "replace", "load")
+        boolean firesTriggers = words.hasStatement("insert", "update", "delete", "replace", "load")
                 || (words.hasStatement("with") && words.hasAfter(")", "update", "delete"));
+        mayWrite = runsHiddenStatements || words.callsUnknownFunction() || (firesTriggers && triggers.mayExist());
         endsTransaction = words.hasStatement("commit", "begin", "start", "lock");
         hasCommitted = runsHiddenStatements
                 || words.hasStatement("create", "alter", "drop", "truncate", "rename", "grant", "revoke")
@@ -47,6 +53,7 @@ final class CommitDetector {
     /** Declares that the statements of the latest request are unknown. */
     void assumeWrite() {
         mayWrite = true;
+        triggers.assume();
     }
 
     void response(Response response) {

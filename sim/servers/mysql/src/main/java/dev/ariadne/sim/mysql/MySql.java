@@ -47,7 +47,14 @@ public final class MySql {
 
     /** Adds a server whose database "app" has the given contents. */
     public static MySql on(Sim sim, String name, Schema schema) {
-        return Simulator.of(sim).onDriver(() -> new MySql(sim, name, image(sim, schema)));
+        return Simulator.of(sim).onDriver(() -> {
+            MySql db = new MySql(sim, name, image(sim, schema));
+            schema.scripts.forEach(db.server.triggers::observe);
+            if (!schema.migrations.isEmpty()) {
+                db.server.assumeTriggers();
+            }
+            return db;
+        });
     }
 
     /**

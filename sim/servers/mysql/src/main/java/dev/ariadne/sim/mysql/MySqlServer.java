@@ -26,6 +26,7 @@ public final class MySqlServer {
     public record Login(String user, String password, String database, boolean isLatin1) {}
 
     public final Machine machine;
+    final Triggers triggers = new Triggers();
     private final Console console;
     private final List<String> lines;
 
@@ -39,14 +40,22 @@ public final class MySqlServer {
                 .readyOnLog("ready for connections");
         data.installOn(machine);
         console = new Console(sim, name + "-console");
-        sim.world().trace().decode(machine.id(), MySql.PORT, StatementDecoder::new);
+        sim.world().trace().decode(machine.id(), MySql.PORT, () -> new StatementDecoder(triggers));
         lines = new ArrayList<>(product.settings());
         addOption("socket=/tmp/mysql.sock");
         addOption("skip_name_resolve=ON");
     }
 
+    /** Declares that unknown statements have prepared the server's data, so that it may have triggers. */
+    public void assumeTriggers() {
+        triggers.assume();
+    }
+
     /** Adds a line to the server's section of {@code my.cnf}. */
     public void addOption(String line) {
+        if (line.matches("init.file=.*")) {
+            triggers.assume();
+        }
         lines.add(line);
         machine.write(SETTINGS_FILE, "[mysqld]\n" + String.join("\n", lines) + "\n");
     }

@@ -13,10 +13,11 @@ final class StatementDecoder extends FrameDecoder {
     private @Nullable String preparing;
     private @Nullable Response response;
 
-    private final CommitDetector commits = new CommitDetector();
+    private final CommitDetector commits;
 
-    StatementDecoder() {
+    StatementDecoder(Triggers triggers) {
         super(Packets::buffer);
+        commits = new CommitDetector(triggers);
     }
 
     @Override
@@ -24,6 +25,7 @@ final class StatementDecoder extends FrameDecoder {
         if (clientFlags == 0) {
             clientFlags = packet.getInt();
             if ((clientFlags & Packets.CLIENT_SSL) != 0) {
+                commits.assumeWrite();
                 ignoreRest();
             }
             return "(log in)";

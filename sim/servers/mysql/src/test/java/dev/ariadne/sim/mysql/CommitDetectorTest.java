@@ -6,7 +6,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class CommitDetectorTest {
-    private final CommitDetector detector = new CommitDetector();
+    private final Triggers triggers = new Triggers();
+    private final CommitDetector detector = new CommitDetector(triggers);
 
     /** The response reports no affected rows. */
     private boolean commits(String sql, boolean leavesTransactionOpen) {
@@ -30,6 +31,10 @@ class CommitDetectorTest {
     @Test
     void trigger_may_write_although_its_statement_affects_no_rows() {
         Predicate<String> commits = sql -> commits(sql, false);
+        assertThat(commits).rejects("insert ignore into app.t (id) values (1)", "update t set trigger_name = n");
+
+        new CommitDetector(triggers)
+                .request("/*!50003 CREATE*/ /*!50003 TRIGGER a before insert on t for each row call b */");
         assertThat(commits)
                 .accepts("insert ignore into app.t (id) values (1)", "update t set n = n")
                 .accepts("with old as (select 1) update t, old set n = n")
