@@ -40,7 +40,7 @@ class PlantedBugsTest {
         assertThat(again)
                 .singleElement()
                 .asString()
-                .isEqualTo(first.replaceFirst("\nSeeds: .*", "").replaceFirst("(?s)\n\nFindings:.*", ""));
+                .isEqualTo(first.replaceFirst("\nSeeds: .*", "").replaceFirst("(?s)\nFindings:.*", ""));
         assertThat(first).containsPattern("hash [0-9a-f]{16}\n").doesNotContain("not deterministic");
         assertThat(BUGS.failures(right)).isEmpty();
     }

@@ -44,7 +44,9 @@ class AcceptedFindingsTest {
             } else if (bugs.contains("repeat") && id.equals("app-3")) {
                 return "repeated " + id;
             }
-            return bugs.contains("vary") ? "bad " + "xy".repeat(Integer.parseInt(id.substring(4))) : "";
+            return bugs.contains("vary") && !id.equals("app-1")
+                    ? "bad " + "xy".repeat(Integer.parseInt(id.substring(4)))
+                    : "";
         }
 
         private void operate(String id) throws IOException {
@@ -67,10 +69,24 @@ class AcceptedFindingsTest {
             assertThat(condition).isFalse();
         }
 
+        private static void logError() {
+            try {
+                System.out.println(System.getProperty("absent").length());
+            } catch (RuntimeException e) {
+                System.out.println("failed: " + e);
+            }
+        }
+
         @SimTest(seeds = 3, strict = true)
         void operations(Sim sim) {
             sim.workload("app", this::operate).threads(1);
+            if (bugs.contains("NullPointer") && sim.seed() == 2) {
+                sim.client("logger", Samples::logError);
+            }
             sim.run();
+            if (bugs.contains("rare") && sim.seed() != 2) {
+                return;
+            }
             Stream.of("leak", "spin").filter(bugs::contains).forEach(Simulator.of(sim)::warn);
             assertAll(
                     () -> assertThat(bugs.contains("stock")).as("stock").isFalse(),
@@ -106,16 +122,7 @@ class AcceptedFindingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "lose, repeat",
-        "leak, spin",
-        "stock, price",
-        "lose, leak",
-        "vary, stock",
-        "lose, closed",
-        "left, right",
-        "first, false"
-    })
+    @CsvSource({"lose, repeat", "leak, spin", "lose, leak", "lose, closed", "left, right", "first, false"})
     void accepted_finding_in_every_run_does_not_hide_a_later_one(String known, String added) {
         assertThat(job("operations", known)).hasSize(1);
         assertThat(job("operations", known, "accept=true")).isEmpty();
@@ -124,7 +131,73 @@ class AcceptedFindingsTest {
         assertThat(job("operations", known + added))
                 .singleElement()
                 .asString()
-                .containsPattern("Findings:\n  failure .*" + added + ".*\n  accepted ");
+                .containsPattern("Findings: failure .*" + added + ".*\n +accepted ");
+    }
+
+    /** Adds the qualifier that the only failure of a job proposes. */
+    private void followAdvice(List<String> failures, String qualifier) throws IOException {
+        assertThat(failures).hasSize(1);
+        String id = Launches.find("write " + qualifier + " after the ID (\\S+)", failures.get(0));
+        Path file = top.resolve(AcceptedFile.NAME);
+        assertThat(file).content().doesNotContain(qualifier);
+        Files.writeString(file, Files.readString(file).replace(id, id + " " + qualifier));
+    }
+
+    @Test
+    void only_the_user_writes_a_wildcard() throws IOException {
+        List<String> failures = job("operations", "vary left", "accept=true");
+        Path file = top.resolve(AcceptedFile.NAME);
+        assertThat(file).content().contains("left").doesNotContain("-*", "bad");
+        assertThat(failures).singleElement().asString().contains("even that of a new bug");
+        String line = Launches.find("write '(.*-\\*)'", failures.get(0));
+
+        Files.writeString(file, line + " after-faults");
+        assertThat(job("operations", "vary", "accept=true")).hasSize(1);
+        assertThat(file).hasContent(line + " after-faults");
+
+        Files.writeString(file, line);
+        assertThat(job("operations", "vary", "accept=true")).isEmpty();
+        assertThat(job("operations", "vary stock")).singleElement().asString().contains("[stock]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"spin, Warning in a strict test", "NullPointer, Programming error"})
+    void new_warning_fails_a_strict_run_that_an_accepted_failure_ends(String added, String headline) {
+        assertThat(job("operations", "rare lose leak stock", "accept=true")).isEmpty();
+        assertThat(job("operations", "rare lose leak stock")).isEmpty();
+
+        List<String> failures = job("operations", "rare lose leak stock " + added);
+        assertThat(failures)
+                .singleElement()
+                .asString()
+                .containsPattern("failure .*" + added)
+                .containsPattern("accepted .*stock");
+        String plan = "plan=" + Launches.find("-Dsim.plan=([^\\s']+)", failures.get(0));
+        assertThat(job("operations", "rare lose leak stock " + added, plan))
+                .singleElement()
+                .asString()
+                .startsWith(headline);
+    }
+
+    @Test
+    void finding_may_end_every_run_only_with_a_qualifier() throws IOException {
+        assertThat(job("operations", "stock", "accept=true")).hasSize(1);
+        followAdvice(job("operations", "stock"), "ends-every-run");
+
+        assertThat(job("operations", "stock", "accept=true")).isEmpty();
+        assertThat(job("operations", "stock", "seeds=11..13")).isEmpty();
+        assertThat(job("operations", "stock price")).singleElement().asString().containsPattern("failure .*price");
+        assertThat(job("operations", "stock false", "accept=true"))
+                .singleElement()
+                .asString()
+                .startsWith("Every client operation failed");
+    }
+
+    @Test
+    void finding_may_fail_every_operation_only_with_a_qualifier() throws IOException {
+        assertThat(job("operations", "false", "accept=true")).hasSize(1);
+        followAdvice(job("operations", "false"), "fails-every-operation");
+        assertThat(job("operations", "false")).isEmpty();
     }
 
     @Test

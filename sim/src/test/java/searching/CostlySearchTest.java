@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.FaultKind;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -30,6 +33,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("live")
 class CostlySearchTest {
     private static final Launches LAUNCHES = new Launches(Samples.class);
+
+    /** This property counts the runs of a job. Unlike a static field, it is shared by all copies of the samples. */
+    private static final String RUNS = "costly.runs";
+
+    /** This property has the CPU time at which the job began. Because of its prefix, a new value does not invalidate the saved progress. */
+    private static final String START = "user.job.start";
 
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
@@ -108,6 +117,40 @@ class CostlySearchTest {
             Uninterruptibles.sleepUninterruptibly(end.left());
         }
 
+        private static int countRun() {
+            int runs = Integer.getInteger(RUNS, 0) + 1;
+            System.setProperty(RUNS, Integer.toString(runs));
+            return runs;
+        }
+
+        /** The third run of a job ends just after three CPU-seconds. */
+        @SimTest(seeds = 50)
+        void takes_a_cpu_second(Sim sim) {
+            shop(sim, 0, Faults.of(FaultKind.PAUSE, FaultKind.RESET).during(Duration.ofSeconds(2)));
+            if (!Simulator.of(sim).alarms().isAccepted(GenericCheck.RECOVERY)) { // omits the reference run
+                Duration end = Duration.parse(System.getProperty(START)).plusMillis(1_100L * Math.min(3, countRun()));
+                while (Deadline.cpuTime().compareTo(end) < 0) {
+                    Thread.onSpinWait();
+                }
+            }
+        }
+
+        @SimTest(seeds = 8)
+        void always_differs(Sim sim) {
+            int run = countRun();
+            sim.client("app", () -> Thread.sleep(run));
+            sim.run();
+            Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(run == 1 ? 1 : 0));
+        }
+
+        @SimTest(seeds = 1, strict = true)
+        void first_run_differs_after_its_boot(Sim sim) {
+            int delay = Math.min(2, countRun());
+            shop(sim, 1_500_000, Faults.of(FaultKind.PAUSE));
+            sim.client("app", () -> Thread.sleep(delay));
+            sim.run();
+        }
+
         @SimTest(seeds = 3, reachAll = true)
         void reaches_too_little(Sim sim) {
             sim.after(Duration.ofMillis(1), () -> {});
@@ -156,10 +199,47 @@ class CostlySearchTest {
     }
 
     @Test
-    void no_run_starts_after_the_deadline() throws IOException {
+    void no_further_seed_starts_after_the_deadline() throws IOException {
         assertThat(LAUNCHES.failures("outlasts_a_second", "time=1s")).isEmpty();
-        assertThat(LAUNCHES.summary("outlasts_a_second"))
-                .contains("1 seed passed", "Not run: 7 seeds", "Not run: the check of determinism");
+        assertThat(LAUNCHES.summary("outlasts_a_second")).contains("1 seed passed", "Not run: 7 seeds");
+    }
+
+    @AfterEach
+    void clearProperties() {
+        System.clearProperty(RUNS);
+        System.clearProperty(START);
+    }
+
+    @Test
+    void deadline_does_not_omit_the_check_of_determinism() {
+        assertThat(LAUNCHES.report("always_differs", "time=1s")).contains("not deterministic");
+    }
+
+    @Test
+    void strict_test_fails_if_its_first_run_differs_after_a_costly_boot() {
+        assertThat(LAUNCHES.report("first_run_differs_after_its_boot")).contains("not deterministic");
+    }
+
+    private static String shortJob(String limit, Path folder) throws IOException {
+        System.clearProperty(RUNS);
+        System.setProperty(START, Deadline.cpuTime().toString());
+        assertThat(LAUNCHES.failures("takes_a_cpu_second", "cpu=" + limit, "progress=" + folder))
+                .isEmpty();
+        return LAUNCHES.summary("takes_a_cpu_second");
+    }
+
+    @Test
+    void each_short_job_advances_the_sweep_or_says_that_it_was_too_short(@TempDir Path folder) throws IOException {
+        String tooShort = shortJob("1s", folder);
+        int tried = 0;
+        for (int job = 0; job < 2; job++) {
+            String summary = shortJob("3s", folder);
+            int total = Integer.parseInt(Launches.find("and (\\d+) of \\d+ faults", summary));
+            assertThat(total).as(summary).isGreaterThan(tried);
+            assertThat(summary).doesNotContain("too short");
+            tried = total;
+        }
+        assertThat(tooShort).contains("too short to advance the sweep");
     }
 
     @Test

@@ -1,8 +1,10 @@
 package dev.ariadne.sim.batch;
 
 import dev.ariadne.sim.check.Severity;
+import dev.ariadne.sim.finding.AcceptedFile;
 import dev.ariadne.sim.finding.Finding;
 import dev.ariadne.sim.finding.Findings;
+import dev.ariadne.sim.finding.Qualifier;
 import dev.ariadne.sim.finding.RunId;
 import dev.ariadne.sim.harness.BatchReport;
 import dev.ariadne.sim.harness.BatchTally;
@@ -25,6 +27,7 @@ import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.story.Warnings;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -94,8 +97,8 @@ public final class BatchResults {
     /** The number of runs that were not additional ones. */
     long seedsRun;
 
-    /** The number of those runs that have reached the end of the test. */
-    long completeRuns;
+    /** The number of those runs that have reached the end of the test, or a finding that may end every run. */
+    private long completeRuns;
 
     /** The number of seeds that are a random sample: ordinary ones that are neither regression seeds nor skipped. */
     private long sampled;
@@ -129,7 +132,7 @@ public final class BatchResults {
             return failure;
         }
         first = first == null ? run : first;
-        completeRuns += run.hasPassed() ? 1 : 0;
+        completeRuns += findings.acceptance.isComplete(run) ? 1 : 0;
         seedsRun += isAdditional ? 0 : 1;
         if (failure.isPresent() && run.given() != null) {
             String ofOthers = branch.isDense() || branch.hasRaces() || branch.searchesDataRaces() ? " of the search for races" : WITH_PLAN;
@@ -229,10 +232,21 @@ public final class BatchResults {
         }
     }
 
-    /** Such a finding explains why no operation has completed, so the summary only warns of that. */
-    private boolean hasAcceptedFindingInEveryRun() {
+    /** Returns the accepted findings that could explain why no operation has completed. */
+    private Stream<Finding> acceptedInEveryRun() {
         return findings.of(Severity.ACCEPTED).stream()
-                .anyMatch(finding -> finding.first.warning().isEmpty() && finding.runs() >= seedsRun);
+                .filter(finding -> finding.first.warning().isEmpty() && finding.runs() >= seedsRun - skippedRuns);
+    }
+
+    private boolean mayFailEveryOperation() {
+        return acceptedInEveryRun()
+                .anyMatch(finding -> findings.acceptance.has(finding.id, Qualifier.FAILS_EVERY_OPERATION));
+    }
+
+    private static String adviseQualifier(Optional<Finding> cause, Qualifier qualifier) {
+        return cause.map(finding -> " To let the test pass nevertheless, write " + qualifier + " after the ID "
+                        + finding.id + " in " + AcceptedFile.NAME + ".")
+                .orElse("");
     }
 
     /** Returns why a batch without failures does not pass, or null if it passes. */
@@ -240,16 +254,27 @@ public final class BatchResults {
     String gap(boolean mustReachAll) {
         BatchReport report = tally.report();
         String inSeeds = " in " + count(statistics.runs());
-        if (coverage.lacksFaults()) {
+        List<String> unsaved = findings.describeUnsaved();
+        Optional<Finding> commonestEnd =
+                findings.of(Severity.ACCEPTED).stream().max(Comparator.comparingInt(Finding::endedRuns));
+        if (!unsaved.isEmpty()) {
+            return String.join("\n", unsaved);
+        } else if (completeRuns == 0 && commonestEnd.isPresent()) {
+            return "Every seed ended at an accepted finding, so nothing after it was tested. Fix that bug, or run more seeds."
+                    + adviseQualifier(commonestEnd, Qualifier.ENDS_EVERY_RUN);
+        } else if (coverage.lacksFaults()) {
             return "None of the requested faults happened" + inSeeds
                     + ". Keep the clients busy for longer, run more seeds, or request other faults.";
         } else if (!coverage.unreachedLines().isEmpty()) {
             return "No machine sent a message or used its disk at " + String.join(" or ", coverage.unreachedLines())
                     + inSeeds
                     + ", so the action of sim.at never ran. Name a line that makes such a call, directly or through other methods.";
-        } else if (coverage.lacksCompletedOperations() && !hasAcceptedFindingInEveryRun()) {
+        } else if (coverage.lacksCompletedOperations() && !mayFailEveryOperation()) {
             return "Every client operation failed" + inSeeds + ". Replay a seed with -Dsim.seed="
-                    + selection.seeds().get(0) + ", and read the exceptions in the client's log.";
+                    + selection.seeds().get(0) + ", and read the exceptions in the client's log."
+                    + adviseQualifier(
+                            acceptedInEveryRun().min(Comparator.comparingInt(Finding::endedRuns)),
+                            Qualifier.FAILS_EVERY_OPERATION);
         } else if (report.isVacuous()) {
             return "The test exercised nothing" + inSeeds + ": it "
                     + (report.events() == 0 ? "never let simulated time pass." : "reached none of its checks.");

@@ -82,7 +82,7 @@ final class BatchSearch {
         if (!selection.seeds().isEmpty() && !options.time().isZero()) {
             Deadline pause = time.deadline.share(PERCENT_BEFORE_REPETITION);
             warmUp(search.peek().orElseThrow());
-            search.startingWhile(() -> !hasResult || !(time.isUp() || pause.hasPassed()))
+            search.startingWhile(() -> !hasResult || !(time.isUp() || (pause.hasPassed() && !sources.sweep.isUrgent())))
                     .run(options.threads(), sources::newTrace);
             repeatFirstRun();
             search.startingWhile(() -> !time.isUp() && !isStopped).run(options.threads(), sources::newTrace);
@@ -105,11 +105,14 @@ final class BatchSearch {
                 options.threads(),
                 () -> sources.sweepObstacle == null && !isStopped && !time.isUp(),
                 run -> {
-                    boolean needsRevision =
-                            results.findings.acceptance.revise(first, run).isPresent();
+                    boolean needsRevision = results.findings
+                            .acceptance
+                            .revise(first, run)
+                            .filter(revised -> !time.isUp() || !Search.mayOmit(revised, first, run))
+                            .isPresent();
                     if (run instanceof Hung) {
                         results.warmUp = run;
-                    } else if (!needsRevision || (time.isUp() && !run.hasPassed())) {
+                    } else if (!needsRevision) {
                         results.warmUp = run;
                         Runnable followUp = reports.followUpOf(run);
                         if (search.deliver(run) && followUp != null) {
@@ -155,16 +158,13 @@ final class BatchSearch {
         isStopped = stop.isMet(sources.sweep.isExploring());
     }
 
-    /** Repeats the first run of a passing test, which {@link SeedBatch} then compares with that run. */
+    /** Repeats the first run of a passing test, which {@link SeedBatch} then compares with that run. No deadline prevents this, because the verdict depends on it. */
     private void repeatFirstRun() {
         RunResult first = results.first;
         if (first == null
                 || options.isCommandLine()
                 || results.statistics().failures() > 0
                 || runner.needsIsolation()) {
-            return;
-        } else if (time.isUp()) {
-            results.omissions.add("the check of determinism" + OUT_OF_TIME);
             return;
         }
         RunResult again = runner.withPurpose("check of determinism", () -> runner.run(first.seed(), first.given()));
@@ -182,6 +182,10 @@ final class BatchSearch {
         if (search.peek().isPresent()) {
             String runs = left > 0 ? Quantities.count(left, "seed") : "the last runs";
             results.omissions.add(0, runs + OUT_OF_TIME);
+            if (progressFile != null && sources.sweep.awaitsFirstTrials()) {
+                results.remarks.add(
+                        "warning: This job was too short to advance the sweep. Raise -Dsim.time or -Dsim.cpu until this warning disappears.");
+            }
         }
         if (sources.threads.lacksDataRaceRuns()) {
             results.omissions.add("the search for data races" + OUT_OF_TIME);

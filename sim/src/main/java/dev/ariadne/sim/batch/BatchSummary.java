@@ -17,6 +17,7 @@ import java.util.Optional;
 /** Renders the results of a batch: all of them for a file, and for the console only those that the reader can act on. */
 final class BatchSummary {
     private static final int FINDING_WIDTH = 150;
+    private static final String FINDINGS = "Findings: ";
 
     private final Runner runner;
     private final BatchResults results;
@@ -76,11 +77,13 @@ final class BatchSummary {
         return underHeadline(lines);
     }
 
-    /** Returns the lines that end the output of a failed test. */
+    /** Returns the lines that end the output of a failed test. Build tools print them twice, so the coverage has only one line. */
     List<String> ending() {
-        List<String> lines = new ArrayList<>(List.of(""));
-        lines.addAll(findings());
-        lines.addAll(coverage(/* namesHandlers= */ false));
+        List<String> lines = findings();
+        List<String> coverage = coverage(/* namesHandlers= */ false);
+        if (!coverage.isEmpty()) {
+            lines.add(String.join(". ", coverage));
+        }
         return lines;
     }
 
@@ -106,13 +109,6 @@ final class BatchSummary {
             lines.add("Never reached: " + String.join(", ", never));
         }
         lines.addAll(results.remarks);
-        if (results.completeRuns == 0 && results.failures().isEmpty()) {
-            lines.add("warning: Every seed ended at an accepted finding, so nothing after it was tested.");
-        } else if (results.coverage.lacksCompletedOperations()
-                && !results.findings.of(Severity.ACCEPTED).isEmpty()) {
-            lines.add(
-                    "warning: No operation has completed, so the test checks little until its accepted findings are fixed.");
-        }
         return lines;
     }
 
@@ -142,7 +138,9 @@ final class BatchSummary {
         List<String> lines = new ArrayList<>();
         for (Finding finding : results.findings.all()) {
             lines.add(lineOf(
-                    finding.severity.name().toLowerCase(Locale.ROOT),
+                    results.findings.isUnsaved(finding)
+                            ? "unsaved"
+                            : finding.severity.name().toLowerCase(Locale.ROOT),
                     finding.id,
                     Ascii.truncate(finding.first.summary(), FINDING_WIDTH, "...") + " (" + remarksOn(finding) + ")"));
         }
@@ -152,19 +150,19 @@ final class BatchSummary {
                     id,
                     "No run has shown this finding. If it is fixed, remove it from " + AcceptedFile.NAME + "."));
         }
-        if (!lines.isEmpty()) {
-            lines.add(0, "Findings:");
+        for (int i = 0; i < lines.size(); i++) {
+            lines.set(i, (i == 0 ? FINDINGS : " ".repeat(FINDINGS.length())) + lines.get(i));
         }
         return lines;
     }
 
     private static String lineOf(String label, FindingId id, String text) {
-        return String.format(Locale.ROOT, "  %-8s %-11s  %s", label, id, text);
+        return String.format(Locale.ROOT, "%-8s %-11s  %s", label, id, text);
     }
 
     private String remarksOn(Finding finding) {
         String runs = Quantities.count(finding.runs(), "run");
-        if (finding.id.equals(finding.id.withAnyEvidence())) {
+        if (finding.id.isWildcard()) {
             runs += " with any message, so this finding also covers a new bug at that check";
         }
         if (finding.severity == Severity.ACCEPTED) {

@@ -27,6 +27,7 @@ final class Coverage {
     private final Map<String, Boolean> scriptedLines = new TreeMap<>();
 
     private OperationCounts operations = OperationCounts.NONE;
+    private boolean hasAbandonedOperation;
     private boolean requiresFaults;
     private boolean hasRequestedKinds;
 
@@ -70,6 +71,7 @@ final class Coverage {
         Simulator.of(sim)
                 .scriptedLines()
                 .forEach((line, isReached) -> scriptedLines.merge(line, isReached, Boolean::logicalOr));
+        hasAbandonedOperation |= Simulator.of(sim).alarms().hasAbandonedOperation();
         requiresFaults |= sim.requiresFaults();
         if (sim.hasMachines()) {
             fileSystems.add(sim.diskModel().label());
@@ -94,7 +96,7 @@ final class Coverage {
 
     /** Returns whether clients attempted operations, and all of them failed. */
     boolean lacksCompletedOperations() {
-        return operations.failed() > 0 && operations.completed() == 0;
+        return (operations.failed() > 0 || hasAbandonedOperation) && operations.completed() == 0;
     }
 
     /** Returns the requested kinds of faults that had no effect in any seed. */

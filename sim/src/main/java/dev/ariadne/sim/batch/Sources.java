@@ -65,10 +65,13 @@ final class Sources {
                 run -> (isDense || !run.isDense())
                         && (!run.searchesDataRaces() || options.isOn(SimOption.DATA_RACES, true)));
         Shard shard = options.shard();
+        // A series of short jobs would otherwise run the leading seeds and nothing else.
+        boolean sweepsEarly = batch.time.isLimited && resumed.isResumed();
         sweep = new SweepRuns(
                 seeds,
                 new Sweep(selection.from(), shard.index() - 1, shard.count(), resumed),
-                batch.acceptance::acceptsFailureOf);
+                batch.acceptance::acceptsFailureOf,
+                sweepsEarly);
 
         List<Scheduler.Source> all = new ArrayList<>(List.of(saved));
         if (batch.runner.isUsersTest()) {
@@ -77,8 +80,7 @@ final class Sources {
         if (crashes != null) {
             all.add(crashes);
         } else {
-            // A series of short jobs would otherwise run the leading seeds and nothing else.
-            int leading = batch.time.isLimited && resumed.isResumed() ? 1 : RandomFaults.LEADING;
+            int leading = sweepsEarly ? 1 : RandomFaults.LEADING;
             all.add(new RandomFaults(seeds, selection.regressions().size(), sweeps ? leading : 0));
             all.addAll(sweeps ? List.of(sweep, threads) : List.of(threads));
             Optional.ofNullable(guided).ifPresent(all::add);

@@ -31,8 +31,7 @@ public final class Acceptance {
     private final String test;
     private final boolean acceptsAll;
 
-    /** For each entry, whether it covers only the occurrences after a fault. The same symptom without any fault is probably another bug. */
-    private final Map<FindingId, Boolean> entries = new LinkedHashMap<>();
+    private final Map<FindingId, Set<Qualifier>> entries = new LinkedHashMap<>();
 
     public static Acceptance ofSearch(Runner runner, Options options) {
         return new Acceptance(runner, options, runner.isUsersTest() && options.isOn(SimOption.ACCEPT, false));
@@ -74,11 +73,25 @@ public final class Acceptance {
         return type != FailureType.HANG && !type.isLimitOfSimulator() && !FailureKind.isMisuse(occurrence.failure());
     }
 
+    /** Returns whether the entry for a finding has a qualifier. */
+    public boolean has(FindingId id, Qualifier qualifier) {
+        return entries.getOrDefault(entryFor(id).orElse(id), Set.of()).contains(qualifier);
+    }
+
+    private boolean isListed(FindingId id, boolean followsFault) {
+        return entryFor(id).isPresent() && (followsFault || !has(id, Qualifier.AFTER_FAULTS));
+    }
+
     public boolean accepts(Occurrence occurrence) {
-        boolean isListed = entryFor(occurrence.id())
-                .filter(entry -> occurrence.followsFault() || !entries.getOrDefault(entry, false))
-                .isPresent();
-        return (acceptsAll || isListed) && isPossible(occurrence);
+        return (acceptsAll || isListed(occurrence.id(), occurrence.followsFault())) && isPossible(occurrence);
+    }
+
+    /** Returns whether a run has reached the end of the test, or a finding that may end every run. */
+    public boolean isComplete(RunResult run) {
+        return run.hasPassed()
+                || (!isEmpty()
+                        && Occurrence.failuresOf(run).stream()
+                                .anyMatch(each -> has(each.id(), Qualifier.ENDS_EVERY_RUN)));
     }
 
     public boolean acceptsFailureOf(RunResult run) {
@@ -96,6 +109,10 @@ public final class Acceptance {
         for (Occurrence occurrence : Occurrence.allOf(run)) {
             if (!accepts(occurrence)) {
                 occurrence.knob().ifPresent(knob -> knobs.replace(knob, Alarms.ACCEPTED, Alarms.REJECTED));
+                occurrence
+                        .knobOfStrictWarning()
+                        .filter(any -> acceptsFailureOf(run))
+                        .ifPresent(knob -> knobs.put(knob, Alarms.REJECTED));
             } else if (occurrence.passed() != null) {
                 occurrence.knob().ifPresent(knob -> knobs.replace(knob, "true", Alarms.ACCEPTED));
             } else {
@@ -116,12 +133,24 @@ public final class Acceptance {
     /** Returns the knob with which a run would continue past its failure, if it can. */
     static Optional<String> knobOf(RunResult failed, FindingId id) {
         return failed instanceof Ended ended
-                ? Simulator.of(ended.sim()).alarms().newFinding(id.equals(id.withAnyEvidence()))
+                ? Simulator.of(ended.sim()).alarms().newFinding(id.isWildcard())
                 : Optional.empty();
     }
 
-    /** Writes the accepted findings to the file if {@code -Dsim.accept} is set, and returns the number of new entries. */
-    public long save(List<Finding> accepted) {
+    /** Returns whether {@code -Dsim.accept} could save a finding only by writing a wildcard, which would also cover new bugs. */
+    boolean needsWildcard(Finding accepted) {
+        return accepted.id.isWildcard() && !isListed(accepted.id, accepted.alwaysFollowsFault());
+    }
+
+    /** Returns the line of the file that would accept a finding. */
+    String lineFor(Finding finding) {
+        Set<Qualifier> qualifiers = finding.alwaysFollowsFault() ? Set.of(Qualifier.AFTER_FAULTS) : Set.of();
+        return AcceptedFile.FINDING + " "
+                + AcceptedFile.entryOf(test, finding.id, qualifiers).test();
+    }
+
+    /** Writes findings to the file if {@code -Dsim.accept} is set, and returns the number of new entries. */
+    long save(List<Finding> accepted) {
         if (!acceptsAll || accepted.isEmpty()) {
             return 0;
         }

@@ -1,7 +1,9 @@
 package dev.ariadne.sim.finding;
 
+import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import com.google.common.collect.Maps;
 import dev.ariadne.sim.run.FindingId;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.settings.BadSettingException;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +31,6 @@ public final class AcceptedFile {
     public static final String NAME = "ariadne-accepted.txt";
     public static final String FINDING = "finding";
 
-    private static final String AFTER_FAULTS = " after-faults";
     private static final String HEADER = """
             # The known problems of this project's tests under Ariadne. -Dsim.accept updates this file.
             # flaky: the test may fail on some runs. not-simulated: a plain JVM decides. no-verdict: the test is skipped.
@@ -37,7 +39,8 @@ public final class AcceptedFile {
     private static final String COMMENT = "(?:\\s+#\\s*(.*))?";
     private static final List<Pattern> LINES = List.of(
             Pattern.compile("(flaky|not-simulated|no-verdict)\\s+([^\\s#]+#\\S+)" + COMMENT),
-            Pattern.compile("(finding)\\s+(\\S+\\s+" + FindingId.FORMAT + "(?:\\s+after-faults)?)" + COMMENT));
+            Pattern.compile("(finding)\\s+(\\S+\\s+" + FindingId.FORMAT + "(?:\\s+(?:"
+                    + Joiner.on('|').join(Qualifier.values()) + "))*)" + COMMENT));
     private static final int COMMENT_LENGTH_MAX = 160;
 
     /** @param test for a finding, the test is followed by the finding's ID */
@@ -76,7 +79,8 @@ public final class AcceptedFile {
                         file + ", line " + (index + 1) + ": '" + Abbreviation.middle(text, 80)
                                 + "' is not a valid entry. "
                                 + (text.startsWith(FINDING)
-                                        ? "Write the test and the finding's ID, as in 'finding CartTest.adds 3fa2c1-9b0e'."
+                                        ? "Write the test and the finding's ID, as in 'finding CartTest.adds 3fa2c1-9b0e'. Only these words may follow: "
+                                                + Joiner.on(", ").join(Qualifier.values()) + "."
                                         : "Write flaky, not-simulated or no-verdict, and then a test such as com.acme.CartTest#adds."));
             }
         }
@@ -128,22 +132,43 @@ public final class AcceptedFile {
         entries.putIfAbsent(entry, Abbreviation.middle(comment.replaceAll("[\\s\\v]+", " "), COMMENT_LENGTH_MAX));
     }
 
+    /** An entry that exists keeps its comment, and the qualifiers that the team has added. */
     void addFinding(String test, FindingId id, boolean needsFault, String comment) {
-        Entry always = new Entry(FINDING, test + " " + id);
-        Entry afterFaults = new Entry(FINDING, always.test + AFTER_FAULTS);
-        String earlier = entries.remove(afterFaults);
-        add(needsFault && !entries.containsKey(always) ? afterFaults : always, earlier == null ? comment : earlier);
+        Entry earlier = entriesOf(test).get(id);
+        Set<Qualifier> qualifiers = earlier == null ? EnumSet.of(Qualifier.AFTER_FAULTS) : qualifiersOf(earlier);
+        if (!needsFault) {
+            qualifiers.remove(Qualifier.AFTER_FAULTS);
+        }
+        String kept = earlier == null ? null : entries.remove(earlier);
+        if (kept == null) {
+            add(entryOf(test, id, qualifiers), comment);
+        } else {
+            entries.put(entryOf(test, id, qualifiers), kept);
+        }
     }
 
-    /** Returns the findings of a test, and for each whether it is accepted only after a fault. */
-    Map<FindingId, Boolean> findingsOf(String test) {
-        Map<FindingId, Boolean> findings = new LinkedHashMap<>();
+    static Entry entryOf(String test, FindingId id, Set<Qualifier> qualifiers) {
+        return new Entry(FINDING, Joiner.on(' ').join(test, id, qualifiers.toArray()));
+    }
+
+    Map<FindingId, Set<Qualifier>> findingsOf(String test) {
+        return Maps.transformValues(entriesOf(test), AcceptedFile::qualifiersOf);
+    }
+
+    private Map<FindingId, Entry> entriesOf(String test) {
+        Map<FindingId, Entry> findings = new LinkedHashMap<>();
         for (Entry entry : entries.keySet()) {
             List<String> words = Splitter.on(' ').splitToList(entry.test);
             if (entry.category.equals(FINDING) && words.get(0).equals(test)) {
-                findings.putIfAbsent(FindingId.parse(words.get(1)).orElseThrow(), entry.test.endsWith(AFTER_FAULTS));
+                findings.putIfAbsent(FindingId.parse(words.get(1)).orElseThrow(), entry);
             }
         }
         return findings;
+    }
+
+    private static Set<Qualifier> qualifiersOf(Entry entry) {
+        Set<Qualifier> qualifiers = EnumSet.allOf(Qualifier.class);
+        qualifiers.removeIf(each -> !entry.test.contains(" " + each));
+        return qualifiers;
     }
 }

@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.run.FailureKind;
 import dev.ariadne.sim.run.FindingId;
 import dev.ariadne.sim.run.RunResult;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Receives every result of a search, and keeps the list of its findings. */
 public final class Findings {
@@ -118,6 +120,34 @@ public final class Findings {
         Set<FindingId> others = new LinkedHashSet<>(Sets.union(all.keySet(), acceptance.entries()));
         others.remove(finding.id);
         return others;
+    }
+
+    /** Saves the findings that {@code -Dsim.accept} can accept, and returns the number of new entries. */
+    public long saveAccepted() {
+        return acceptance.save(of(Severity.ACCEPTED).stream()
+                .filter(finding -> !finding.id.isWildcard() && !isUnsaved(finding))
+                .toList());
+    }
+
+    /** Returns whether {@code -Dsim.accept} omits a finding, because its check has too many different messages. */
+    public boolean isUnsaved(Finding finding) {
+        return finding.severity == Severity.ACCEPTED
+                && (finding.id.isWildcard() || !acceptance.entries().contains(finding.id))
+                && missingWildcards().anyMatch(wildcard -> wildcard.id.equals(finding.id.withAnyEvidence()));
+    }
+
+    private Stream<Finding> missingWildcards() {
+        return inOrderOfRuns(Severity.ACCEPTED).stream().filter(acceptance::needsWildcard);
+    }
+
+    /** Returns a line for each check whose findings {@code -Dsim.accept} omits. */
+    public List<String> describeUnsaved() {
+        return missingWildcards()
+                .map(finding -> "-Dsim.accept cannot accept \"" + FailureKind.headline(finding.first.failure())
+                        + "\", because its message varies too much. Remove the varying words from the message, or write '"
+                        + acceptance.lineFor(finding) + "' in " + AcceptedFile.NAME
+                        + ". That line covers any message of this check, even that of a new bug.")
+                .toList();
     }
 
     /** Returns the accepted findings that no run has shown. */

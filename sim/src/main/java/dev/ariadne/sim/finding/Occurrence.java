@@ -75,7 +75,16 @@ public record Occurrence(FindingId id, SeedFailure failure, Alarms.@Nullable Obs
 
     /** Returns the knob that has let the run continue past this occurrence. */
     Optional<String> knob() {
-        return Optional.ofNullable(passed).map(Alarms.Observation::knob);
+        return Optional.ofNullable(passed)
+                .filter(each -> each.warning() == null)
+                .map(Alarms.Observation::knob);
+    }
+
+    /** Returns the knob of a warning that would have failed its strict run, if that run had no other failure. */
+    Optional<String> knobOfStrictWarning() {
+        return Optional.ofNullable(passed)
+                .filter(each -> each.warning() != null)
+                .map(Alarms.Observation::knob);
     }
 
     /** Returns the headline and the message in one line. */

@@ -69,7 +69,10 @@ public final class ParallelRuns<R> {
         /** Receives the result of a run. Returns false to discard all later runs. */
         boolean finished(long index, R result);
 
-        /** Returns the number of known runs that {@link #finished} has not yet processed. Only those runs start, and the runs end if there are none. */
+        /**
+         * Returns how many runs the listener has planned but not yet received. A thread starts a run only if it is planned, and all threads stop when
+         * this method returns zero.
+         */
         default int pendingRuns() {
             return Integer.MAX_VALUE;
         }

@@ -71,7 +71,7 @@ public final class Machines {
         this.supervisor = supervisor;
         this.network = network;
         checks = new Checks(world::now);
-        alarms = new Alarms(checks, Map.of());
+        alarms = new Alarms(checks, Map.of(), () -> true);
         monitors = new Monitors(world.draws("thread.notify"), true);
         relay = new Relay(world, schedule);
         scriptedFaults = new ScriptedFaults(world);

@@ -19,6 +19,8 @@ public enum Choice {
     PLAIN_HTTP("plain-http"),
     /** The requests for one entity race, instead of meeting faults. */
     REQUEST_RACES("request-races"),
+    /** The run omits the alarms that only restate another finding, and locates a hang in the task that is stuck. */
+    MERGED_FINDINGS("merged-findings"),
     /** The final power loss precedes the first final check. */
     POWER_LOSS_FIRST("power-loss-first");
 
@@ -47,7 +49,7 @@ public enum Choice {
     private boolean isDefaultIn(Branch run) {
         long seed = run.given().seed();
         return switch (this) {
-            case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP -> run.picksSettings();
+            case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP, MERGED_FINDINGS -> run.picksSettings();
             case IDLE_INSPECTION -> Math.floorMod(seed, IDLE_ONE_IN) == FIRST_IDLE_SEED;
             case REQUEST_RACES -> false;
             case POWER_LOSS_FIRST -> seed % 2 != 0;

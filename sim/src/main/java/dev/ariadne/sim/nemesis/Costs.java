@@ -44,7 +44,7 @@ public record Costs(
         return ownBoot() >= COSTLY_BOOT;
     }
 
-    /** Returns whether the boot costs so much that a run may lighten the default load of a window, and lengthen the default window. */
+    /** Returns whether the boot is expensive compared with a fault window. A run may then use a lighter load and a longer window than the defaults. */
     public boolean outweighs(FaultSpace.Timing window) {
         return ownBoot() >= (window.isUnlimited() ? COSTLY_BOOT : VERY_COSTLY_BOOT);
     }

@@ -122,6 +122,10 @@ public record FindingId(String place, String evidence) {
         return new FindingId(place, "*");
     }
 
+    public boolean isWildcard() {
+        return equals(withAnyEvidence());
+    }
+
     @Override
     public String toString() {
         return place + "-" + evidence;

@@ -2,6 +2,7 @@ package dev.ariadne.sim.run;
 
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.agent.Jdwp;
+import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.harness.ParallelRuns;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.run.RunResult.Ended;
@@ -111,12 +112,20 @@ public final class Search implements ParallelRuns.Listener<Ended> {
         for (int revisions = 0; ; revisions++) {
             Ended run = play(branch, traces.get());
             Optional<Branch> revised = revision.apply(branch, run);
-            if (revised.isEmpty() || (!run.hasPassed() && (revisions >= REVISIONS_MAX || !wantsMoreRuns()))) {
+            if (revised.isEmpty()
+                    || (mayOmit(revised.get(), branch, run) && (revisions >= REVISIONS_MAX || !wantsMoreRuns()))) {
                 return run;
             }
             branch = revised.get();
             ParallelRuns.timeLimitRenewal().run();
         }
+    }
+
+    /** Returns whether a revision only continues past an accepted failure. Any other revision may expose a new finding that the run already has. */
+    public static boolean mayOmit(Branch revised, Branch original, RunResult run) {
+        return !run.hasPassed()
+                && Alarms.rejectedIn(revised.given().knobs())
+                        .equals(Alarms.rejectedIn(original.given().knobs()));
     }
 
     private Ended play(Branch branch, Trace trace) {

@@ -66,7 +66,7 @@ final class ErrorRule {
         long recoveryNanos = Math.max(Recovery.LIMIT.toNanos(), load.workload.recoveryLimit.toNanos());
         if (hasForcedTimeout || hasFaultSince(call.start() - recoveryNanos)) {
             return;
-        } else if (hasFaultSince(0)) {
+        } else if (hasFaultSince(0) && harness.alarms().mergesFindings()) {
             lateFailures.add(failure);
         } else {
             unexplained(failure, "No fault can explain that.");
@@ -144,8 +144,8 @@ final class ErrorRule {
 
     /** Checks the duration of an operation that has just ended. */
     void ended(Call call, Duration limit, @Nullable Throwable thrown) {
-        if (!overdue.remove(call.id())
-                && elapsed(call) - heldDuring(call) - excused(call) > limit.toNanos() + TIMER_SLACK) {
+        boolean isReported = overdue.remove(call.id()) && harness.alarms().mergesFindings();
+        if (!isReported && elapsed(call) - heldDuring(call) - excused(call) > limit.toNanos() + TIMER_SLACK) {
             harness.alarms()
                     .suspect(
                             GenericCheck.TIME_LIMIT,

@@ -189,7 +189,8 @@ final class Recovery {
         } else if (oldest.isPresent() && now - oldest.get().start() >= ENDLESS.toNanos()) {
             raiseEndless(load, oldest.get(), since);
         } else {
-            load.isBroken = harness.alarms().fails(GenericCheck.RECOVERY);
+            load.isBroken = harness.alarms().fails(GenericCheck.RECOVERY)
+                    && harness.alarms().mergesFindings();
             Share recent = recent();
             OptionalLong usual = usualPerMille(load, harness);
             String detail = "The workload " + load.workload.name + " has not recovered " + since + ": "

@@ -117,7 +117,7 @@ class FailureReportTest {
                 .containsExactly(shown.replace("Minimal faults (2 of 5):", "Faults:")
                         .replaceAll("\n +without it: .*", "")
                         .replaceFirst("\nSeeds: .*", "")
-                        .replaceFirst("(?s)\n\nFindings:.*", ""));
+                        .replaceFirst("(?s)\nFindings:.*", ""));
     }
 
     @Test
@@ -127,7 +127,7 @@ class FailureReportTest {
         assertThat(messages("ends_unless_it_is_paused", "seed=1", "faults=2@1"))
                 .containsExactly(shown.replace("Minimal faults (1 of 2):", "Faults:")
                         .replaceFirst("\nSeeds: .*", "")
-                        .replaceFirst("(?s)\n\nFindings:.*", ""));
+                        .replaceFirst("(?s)\nFindings:.*", ""));
     }
 
     @Test

@@ -92,7 +92,7 @@ class SimTestTest {
         assertThat(replay.substring(replay.indexOf("Check")))
                 .isEqualTo(batch.substring(batch.indexOf("Check"))
                         .replaceFirst("Seeds: .*\n", "")
-                        .replaceFirst("(?s)\n\nFindings:.*", ""));
+                        .replaceFirst("(?s)\nFindings:.*", ""));
     }
 
     @Test

@@ -19,15 +19,24 @@ public final class SweepRuns implements Scheduler.Source {
     /** The other sources keep the full load, so they could take most of a job before a sweep with a light load has completed its first stage. */
     private static final int LIGHT_FIRST_STAGE_WEIGHT = 12;
 
+    /** A sweep that begins early has this weight for its first runs. Up to two of them record the steps, and the next one injects faults. */
+    private static final int EARLY_WEIGHT = 1_000;
+
+    private static final int EARLY_RUNS = 3;
+
     private final SeedSupply seeds;
     private final Sweep sweep;
     private final Predicate<RunResult> isAccepted;
+    private final boolean beginsEarly;
+    private int proposedRuns;
+    private volatile boolean isUrgent;
     private boolean hasResult;
     private boolean isLight;
     private boolean hasWindows;
     private boolean hasMachines;
 
-    public SweepRuns(SeedSupply seeds, Sweep sweep, Predicate<RunResult> isAccepted) {
+    public SweepRuns(SeedSupply seeds, Sweep sweep, Predicate<RunResult> isAccepted, boolean beginsEarly) {
+        this.beginsEarly = beginsEarly;
         this.seeds = seeds;
         this.sweep = sweep;
         this.isAccepted = isAccepted;
@@ -44,6 +53,8 @@ public final class SweepRuns implements Scheduler.Source {
     public double weight() {
         if (sweep.hasTriedAll()) {
             return 1;
+        } else if (isUrgent && proposedRuns < EARLY_RUNS) {
+            return EARLY_WEIGHT;
         }
         return isLight && sweep.isInFirstStage() ? LIGHT_FIRST_STAGE_WEIGHT : FIRST_ROUND_WEIGHT;
     }
@@ -62,7 +73,10 @@ public final class SweepRuns implements Scheduler.Source {
     public Optional<Branch> next() {
         Optional<Branch> run =
                 hasWindows && seeds.hasNext() ? sweep.next(seeds.peek()).map(Branch.class::cast) : Optional.empty();
-        run.ifPresent(any -> seeds.take());
+        if (run.isPresent()) {
+            seeds.take();
+            proposedRuns++;
+        }
         return run;
     }
 
@@ -77,7 +91,18 @@ public final class SweepRuns implements Scheduler.Source {
                     || Simulator.of(ended.sim()).alarms().hasOnlyKnownFindings()
                     || isAccepted.test(run));
             sweep.ended(branch, run instanceof Skipped ? survey.skipped() : survey);
+            isUrgent = beginsEarly && awaitsFirstTrials();
         }
+    }
+
+    /** Returns whether the test suits a sweep that has not yet advanced in this job. */
+    public boolean awaitsFirstTrials() {
+        return hasWindows && sweep.awaitsFirstTrials();
+    }
+
+    /** Returns whether other work should wait until the sweep has advanced. Any thread may call this method. */
+    public boolean isUrgent() {
+        return isUrgent;
     }
 
     /** Returns whether the sweep has faults left that it has never tried. */
