@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.kafka.Kafka;
 import dev.ariadne.sim.nemesis.Faults;
@@ -24,6 +25,8 @@ class KafkaLiveTest {
     @SimTest(seeds = 1, hangSeconds = 300)
     void acknowledged_records_survive_a_power_loss(Sim sim) {
         Kafka kafka = Kafka.on(sim, "kafka").topic("orders", 2);
+        sim.awaitReady();
+        assertThat(tables(sim)).containsExactly("orders[]");
         sim.client("producer", () -> {
             try (var producer = producer(kafka.bootstrapServers())) {
                 producer.send(new ProducerRecord<>("orders", 1, "key", "second"))
@@ -33,11 +36,14 @@ class KafkaLiveTest {
             }
         });
         sim.run();
+        List<String> before = tables(sim);
+        assertThat(before).containsExactly("orders[{key=key, value=first}, {key=key, value=second}, {key=key}]");
 
         kafka.broker(1).powerOff();
         kafka.broker(1).start();
 
         assertThat(kafka.values("orders")).containsExactly("first", "second", null);
+        assertThat(tables(sim)).isEqualTo(before);
     }
 
     @SimTest(seeds = 1, hangSeconds = 300)
@@ -87,6 +93,13 @@ class KafkaLiveTest {
         });
 
         assertThat(kafka.values("orders")).containsExactly("acknowledged");
+        assertThat(tables(sim)).containsExactly("orders[{value=acknowledged}]");
+    }
+
+    private static List<String> tables(Sim sim) {
+        return Simulator.of(sim).stores().get("kafka").tables().stream()
+                .map(table -> table.name() + table.rows())
+                .toList();
     }
 
     private static KafkaProducer<String, String> producer(String bootstrapServers) {

@@ -151,4 +151,14 @@ class ClusterTest {
         assertThat(db.queryColumn("show work_mem")).containsExactly("7MB");
         assertThat(db.url()).isEqualTo("jdbc:postgresql://db/app?targetServerType=primary");
     }
+
+    @SimTest(seeds = 1)
+    void check_of_effects_reads_the_new_primary_after_a_failover(Sim sim) {
+        Postgres db = Postgres.withStandby(sim, "db", Schema.sql("create table sale (id int)"));
+        db.execute("insert into sale values (1)");
+        assertThat(StoreTest.tables(sim, "db1")).containsExactly("sale[]{}[{id=1}]");
+        db.failover();
+        db.execute("delete from sale; insert into sale values (2)");
+        assertThat(StoreTest.tables(sim, "db1")).containsExactly("sale[]{}[{id=2}]");
+    }
 }

@@ -4,6 +4,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
+import dev.ariadne.sim.observe.WrongData;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
@@ -54,6 +55,11 @@ public final class DisputedValues {
 
     /** Returns the disputed values of a run's failure. The names of machines are not values. */
     public static DisputedValues of(Chronicle chronicle) {
+        Optional<WrongData> wrong = wrongData(chronicle);
+        if (wrong.isPresent()) {
+            List<String> identifiers = wrong.get().identifiers();
+            return new DisputedValues(identifiers.stream(), String.join("\n", identifiers));
+        }
         Set<String> machines = new LinkedHashSet<>();
         chronicle.activities().stream()
                 .mapToInt(Activity::machine)
@@ -64,6 +70,15 @@ public final class DisputedValues {
         String detail = message.replaceFirst("(?s)\nLast log lines of .*", "");
         DisputedValues all = in(detail);
         return new DisputedValues(all.values.stream().filter(value -> !machines.contains(value)), all.relevantText);
+    }
+
+    /** Returns the difference with which the check of effects has failed a run. */
+    static Optional<WrongData> wrongData(Chronicle chronicle) {
+        return chronicle
+                .violation()
+                .flatMap(end -> chronicle.attachments(WrongData.class).stream()
+                        .filter(wrong -> wrong.detail().equals(end.failedCheck().detail()))
+                        .findFirst());
     }
 
     public static DisputedValues in(String message) {

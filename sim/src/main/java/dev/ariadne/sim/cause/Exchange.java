@@ -3,6 +3,7 @@ package dev.ariadne.sim.cause;
 import com.google.common.collect.Lists;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Activity.Kind;
+import dev.ariadne.sim.world.Chronicle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,21 +54,25 @@ final class Exchange {
         return request.peer();
     }
 
-    private void addToRequest(Activity write) {
+    private void addToRequest(Activity write, String separator) {
         request = requestBytes == 0 ? write : request;
-        requestText += requestText.length() < TEXT_MAX ? write.text() : "";
+        requestText = append(requestText, separator, write);
         requestBytes += write.bytes();
     }
 
-    private void addToResponse(Activity write) {
+    private void addToResponse(Activity write, String separator) {
         response = response == null ? write : response;
-        responseText += responseText.length() < TEXT_MAX ? write.text() : "";
+        responseText = append(responseText, separator, write);
+    }
+
+    private static String append(String text, String separator, Activity write) {
+        return text.length() >= TEXT_MAX ? text : text + (text.isEmpty() ? "" : separator) + write.text();
     }
 
     /** Returns the exchanges between different machines, in the order in which they began. */
-    static List<Exchange> allOf(List<Activity> activities) {
-        Matcher matcher = new Matcher();
-        for (Activity activity : activities) {
+    static List<Exchange> allOf(Chronicle run) {
+        Matcher matcher = new Matcher(run);
+        for (Activity activity : run.activities()) {
             if (activity.kind() == Kind.TIMEOUT && activity.peer() == 0) {
                 matcher.futureTimedOut(activity);
             } else if (activity.peer() != 0 && activity.peer() != activity.machine()) {
@@ -92,6 +97,17 @@ final class Exchange {
         private final Map<Long, TreeMap<Long, Exchange>> connections = new TreeMap<>();
 
         private final Map<Long, Exchange> lastDelivered = new TreeMap<>();
+
+        private final Chronicle run;
+
+        Matcher(Chronicle run) {
+            this.run = run;
+        }
+
+        /** A decoded text consists of whole messages, whereas raw data can end anywhere. */
+        private String separator(Activity write) {
+            return run.isDecoded(write) ? "; " : "";
+        }
 
         private Exchange begin(Activity request) {
             Exchange exchange = new Exchange(request);
@@ -122,7 +138,7 @@ final class Exchange {
             } else if (activity.kind() == Kind.RESPONSE) {
                 Exchange read = lastDelivered.get(activity.id());
                 if (read != null) {
-                    read.addToResponse(activity);
+                    read.addToResponse(activity, separator(activity));
                 }
             }
         }
@@ -134,7 +150,7 @@ final class Exchange {
                     current = begin(activity);
                     connection.put(activity.position(), current);
                 }
-                current.addToRequest(activity);
+                current.addToRequest(activity, separator(activity));
             } else if (activity.kind() == Kind.RECEIVE) {
                 current.isAnswered = true;
             } else if (!current.isAnswered && current.end == null) {
@@ -178,7 +194,7 @@ final class Exchange {
                         && exchange.delivery != null
                         && exchange.response == null
                         && exchange.delivery.target().equals(activity.target())) {
-                    exchange.addToResponse(activity);
+                    exchange.addToResponse(activity, "");
                     return;
                 } else if (isAtClient && !isSent && exchange.responseText.equals(activity.text())) {
                     exchange.isAnswered = true;
@@ -186,7 +202,7 @@ final class Exchange {
                 }
             }
             if (isSent) {
-                begin(activity).addToRequest(activity);
+                begin(activity).addToRequest(activity, "");
             }
         }
     }

@@ -176,6 +176,8 @@ public final class Investigation {
     /** Returns the sections about the events before the failure. */
     private List<Section> history(Throwable failure, Optional<ThreadState> failingThread, Optional<Cause> confirmed) {
         List<Section> sections = new ArrayList<>(new OperationHistory(run).sections(failure, failingThread));
+        sections.addAll(WrongCommits.sections(
+                run, confirmed.or(() -> anomaly).map(Cause::table).isEmpty()));
         if (!(failure instanceof Alarm)) { // the message of a generic check disputes no data
             ValueTrail.of(run, confirmed).ifPresent(sections::add);
         }

@@ -15,7 +15,7 @@ final class RunQueries {
     final Disruptions disruptions;
     final DisputedValues disputed;
     final Places places;
-    private final Chronicle chronicle;
+    final Chronicle chronicle;
     private final List<Activity> activities;
     private final String failure;
 

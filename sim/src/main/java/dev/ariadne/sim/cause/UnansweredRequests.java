@@ -27,7 +27,7 @@ final class UnansweredRequests {
 
     private UnansweredRequests(RunQueries run) {
         this.run = run;
-        exchanges = Exchange.allOf(run.activities());
+        exchanges = Exchange.allOf(run.chronicle);
     }
 
     static List<Cause> find(RunQueries run) {
@@ -122,7 +122,10 @@ final class UnansweredRequests {
                             .equals(first.request.origin().line())) {
                 similar = later;
             }
-            if (later.request.origin().equals(first.request.origin())) {
+            if (later.request
+                    .origin()
+                    .withoutCallers()
+                    .equals(first.request.origin().withoutCallers())) {
                 break; // the thread has moved on, so a later request with the same content is a new one
             }
         }

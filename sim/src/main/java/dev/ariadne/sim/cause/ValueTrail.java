@@ -76,7 +76,7 @@ final class ValueTrail {
         Places places = new Places(run);
         Disruptions disruptions = new Disruptions(run);
         Map<Activity, Exchange> exchanges = new LinkedHashMap<>();
-        Exchange.allOf(run.activities()).forEach(exchange -> exchanges.put(exchange.request, exchange));
+        Exchange.allOf(run).forEach(exchange -> exchanges.put(exchange.request, exchange));
         List<String> lines = new ArrayList<>();
         for (Activity step : steps) {
             lines.add(Lines.timed(

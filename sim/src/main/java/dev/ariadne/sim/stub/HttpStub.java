@@ -6,14 +6,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.collect.ImmutableMap;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.ariadne.sim.cause.CommitLog;
 import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.IntermittentFault;
 import dev.ariadne.sim.nemesis.MachineFault;
+import dev.ariadne.sim.stack.IpAddress;
 import dev.ariadne.sim.text.BinaryText;
 import dev.ariadne.sim.thread.SimThread;
+import dev.ariadne.sim.world.Activity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -139,8 +142,15 @@ public final class HttpStub {
             URI target = exchange.getRequestURI();
             String key = keyHeader == null ? null : exchange.getRequestHeaders().getFirst(keyHeader);
             byte[] request = exchange.getRequestBody().readAllBytes();
+            InetSocketAddress client = exchange.getRemoteAddress();
+            long connection = Activity.connectionId(
+                    IpAddress.of(client.getAddress()).host(),
+                    client.getPort(),
+                    machine.id(),
+                    exchange.getLocalAddress().getPort());
             // Neither another thread nor a crash can interrupt this step.
-            Response response = SimThread.simulate(() -> process(method, target, key, BinaryText.of(request)));
+            Response response =
+                    SimThread.simulate(() -> process(connection, method, target, key, BinaryText.of(request)));
             byte[] body = response.body.getBytes(UTF_8);
             boolean hasBody =
                     body.length > 0 && !method.equals("HEAD") && response.status != 204 && response.status != 304;
@@ -157,7 +167,7 @@ public final class HttpStub {
         }
     }
 
-    private Response process(String method, URI target, @Nullable String key, String body) {
+    private Response process(long connection, String method, URI target, @Nullable String key, String body) {
         Response response = declaredResponse(method, target.getPath());
         if (READS.contains(method) || response.status >= 400) {
             return response;
@@ -170,7 +180,19 @@ public final class HttpStub {
             }
         }
         requests.add(ImmutableMap.of("method", method, "path", path, "body", body, "response", response.body));
-        return errorAfterActing.strikes() ? new Response(503, "") : response;
+        Response sent = errorAfterActing.strikes() ? new Response(503, "") : response;
+        String text = method + " " + path + " " + body;
+        var request = new CommitLog.Request(
+                connection,
+                Long.MAX_VALUE,
+                sim.world().now(),
+                text,
+                Integer.toString(sent.status),
+                text + " " + key + " " + response.body,
+                true);
+        sim.world().trace().attach((CommitLog)
+                () -> List.of(new CommitLog.Commit(List.of(request), CommitLog.Outcome.ACTED)));
+        return sent;
     }
 
     private Response declaredResponse(String method, String path) {

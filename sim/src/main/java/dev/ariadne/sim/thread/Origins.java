@@ -6,13 +6,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Finds the user's code in the stacks of one process. */
 final class Origins {
     private static final int FRAMES_MAX = 4;
+    private static final int CALLERS_MAX = 2;
+
+    /** The drivers, pools, mappers, HTTP clients and frameworks between a service and its sockets. A shaded jar can add a prefix to these packages. */
+    private static final Pattern FRAMEWORK = Pattern.compile("""
+            (?x) (^|\\.) ( org\\.(postgresql|mariadb|hibernate|springframework|jooq|jdbi|skife|mybatis|jboss|glassfish|jetbrains\\.exposed)
+              | org\\.apache\\.(commons|ibatis|openjpa|tomcat|catalina|coyote|http|hc) | org\\.eclipse\\.(persistence|jetty)
+              | com\\.(mysql|zaxxer|mchange|querydsl|arjuna|atomikos|p6spy|baomidou|codahale|alibaba\\.druid|google\\.(common|inject))
+              | io\\.(agroal|ebean\\w*|r2dbc|netty|vertx|quarkus|micronaut|micrometer|dropwizard)
+              | okhttp3 | okio | retrofit2 ) \\.
+            | ^(jakarta|javax|kotlinx?|scala|reactor|feign)\\.""");
 
     private final Predicate<String> isUserClass;
     private final Map<String, Boolean> userClasses = new HashMap<>();
+    private final Map<String, Boolean> frameworkClasses = new HashMap<>();
 
     /** Interns lists of frames, so that the many activities of one source line share one list. */
     private final Map<List<StackTraceElement>, List<StackTraceElement>> known = new HashMap<>();
@@ -38,7 +50,25 @@ final class Origins {
         }
         List<StackTraceElement> frames = known.computeIfAbsent(user.isEmpty() ? library : user, List::copyOf);
         StackTraceElement called = user.isEmpty() || library.isEmpty() ? null : library.get(0);
-        return new Origin(thread.name(), frames, false, called);
+        return new Origin(thread.name(), frames, false, called, known.computeIfAbsent(callers(stack), List::copyOf));
+    }
+
+    /** Returns the innermost frames outside frameworks and generated proxies. If they are all in libraries, it adds the nearest frame of the user. */
+    List<StackTraceElement> callers(StackTraceElement[] stack) {
+        List<StackTraceElement> callers = new ArrayList<>();
+        boolean hasUser = false;
+        for (int i = 0; i < stack.length && !(hasUser && callers.size() >= CALLERS_MAX); i++) {
+            String type = stack[i].getClassName();
+            if (isOfProgram(stack[i])
+                    && stack[i].getLineNumber() > 0
+                    && !frameworkClasses.computeIfAbsent(
+                            type, name -> FRAMEWORK.matcher(name).find())
+                    && (callers.size() < CALLERS_MAX || isUser(type))) {
+                callers.add(stack[i]);
+                hasUser |= isUser(type);
+            }
+        }
+        return callers;
     }
 
     private static boolean isOfProgram(StackTraceElement frame) {

@@ -94,7 +94,12 @@ final class ThreadObserver {
     Origin onBehalfOf(Origin own) {
         return lastUserCode == null
                 ? own
-                : new Origin(own.thread(), lastUserCode.origin().frames(), true);
+                : new Origin(
+                        own.thread(),
+                        lastUserCode.origin().frames(),
+                        true,
+                        null,
+                        lastUserCode.origin().callers());
     }
 
     /** Returns the latest known place in the user's code, usually after sampling the stack. Must run on the thread. */

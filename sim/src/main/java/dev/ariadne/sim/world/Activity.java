@@ -157,6 +157,11 @@ public record Activity(
         }
     }
 
+    /** Returns the {@link #id} of a TCP connection between two machines. */
+    public static long connectionId(int client, int clientPort, int server, int serverPort) {
+        return ((long) client << 16 | clientPort) << 32 | ((long) server << 16 | serverPort);
+    }
+
     public boolean isEndOfStream() {
         return kind == Kind.DISCONNECT && text.equals(END_OF_STREAM);
     }

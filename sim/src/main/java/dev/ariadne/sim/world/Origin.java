@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param isIndirect whether the frames come from the code that last gave the thread work instead of from the thread's current stack, for
  *     example when an event loop writes a queued message
  * @param library the innermost frame of a library that the user's code called, or null if the user's code called the JDK directly
+ * @param callers the innermost frames outside the well-known drivers, pools and frameworks, even if one jar contains all of them; may be empty
  */
 @Internal
 public record Origin(
         String thread,
         List<StackTraceElement> frames,
         boolean isIndirect,
-        @Nullable StackTraceElement library) {
+        @Nullable StackTraceElement library,
+        List<StackTraceElement> callers) {
     /** The origin of an activity that no thread performed, such as a power loss. */
     public static final Origin NONE = new Origin("", List.of(), false);
 
@@ -26,8 +28,17 @@ public record Origin(
         frames = List.copyOf(frames);
     }
 
+    public Origin(
+            String thread, List<StackTraceElement> frames, boolean isIndirect, @Nullable StackTraceElement library) {
+        this(thread, frames, isIndirect, library, frames);
+    }
+
     public Origin(String thread, List<StackTraceElement> frames, boolean isIndirect) {
         this(thread, frames, isIndirect, null);
+    }
+
+    public Origin withoutCallers() {
+        return new Origin(thread, frames, isIndirect, library, List.of());
     }
 
     /** Returns the source line, such as {@code NoteServer.java:31}, or an empty string if it is unknown. */

@@ -17,6 +17,9 @@ public interface ProtocolDecoder {
     /** Like {@link #request}, for the next bytes from the server. */
     String response(byte[] data, int length);
 
+    /** Declares that this decoder is at the server's end of the connection with the given {@link Activity#id}. */
+    default void accepted(long connection) {}
+
     /** Returns whether the bytes of the latest {@link #response} may acknowledge a change that other clients can see. */
     default boolean mayHaveCommitted() {
         return true;

@@ -49,8 +49,11 @@ public class ClientConnection {
         this.addresses = addresses;
         client = IpAddress.of(addresses.client.getAddress()).host();
         acceptedAt = world.now();
-        id = ((long) client << 16 | addresses.client.getPort()) << 32
-                | ((long) server << 16 | addresses.server.getPort());
+        id = Activity.connectionId(client, addresses.client.getPort(), server, addresses.server.getPort());
+    }
+
+    public long id() {
+        return id;
     }
 
     public Addresses addresses() {

@@ -2,6 +2,8 @@ package dev.ariadne.sim.linux.server;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.machine.JavaProgram;
+import dev.ariadne.sim.machine.Launch;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.machine.TestClasses;
 import java.time.Duration;
@@ -9,20 +11,25 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** A program that creates the schema of a database. */
-public record MigrationProgram(ClassLoader classes, String mainClass, List<String> arguments) {
+public record MigrationProgram(ClassLoader classes, Launch launch) {
     private static final Duration MIGRATION_TIME_MAX = Duration.ofMinutes(10);
     private static final int LOG_LINES = 12;
 
     public static MigrationProgram of(Class<?> mainClass, String... arguments) {
+        ClassLoader classes = TestClasses.origin(mainClass.getClassLoader());
         return new MigrationProgram(
-                TestClasses.origin(mainClass.getClassLoader()), mainClass.getName(), List.of(arguments));
+                classes, new Launch(JavaProgram.of(mainClass.getName(), classes), List.of(arguments)));
+    }
+
+    public static MigrationProgram of(JavaProgram program, String... arguments) {
+        return new MigrationProgram(TestClasses.defaultOrigin(), new Launch(program, List.of(arguments)));
     }
 
     /** Runs the program in a simulation that has the server "db", and fails the run unless the program succeeds. */
     public void run(Sim sim) {
         sim.awaitReady();
         Machine program = Simulator.of(sim).machine("migration", classes);
-        program.main(mainClass, arguments.toArray(String[]::new));
+        launch.startOn(program);
         Simulator.of(sim).runUntil(() -> program.exitStatus().isPresent(), MIGRATION_TIME_MAX);
         if (program.exitStatus().orElse(-1) != 0) {
             String outcome = program.isUp()
@@ -32,7 +39,7 @@ public record MigrationProgram(ClassLoader classes, String mainClass, List<Strin
                     .lines()
                     .filter(line -> !line.matches("\\s+(at|\\.\\.\\.) .*"))
                     .toList();
-            throw sim.fail(mainClass
+            throw sim.fail(launch
                     + outcome
                     + lines.stream()
                             .skip(Math.max(0, lines.size() - LOG_LINES))

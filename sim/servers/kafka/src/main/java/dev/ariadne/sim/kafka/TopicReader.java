@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +36,11 @@ final class TopicReader {
     private final Class<?> partitionType = classes.loadClass(PACKAGE + "common.TopicPartition");
     private final Object consumer;
 
-    private TopicReader(String bootstrapServers, String isolationLevel) throws ReflectiveOperationException {
+    private TopicReader(String bootstrapServers, String isolationLevel, Map<String, String> others)
+            throws ReflectiveOperationException {
         String deserializer = PACKAGE + "common.serialization.ByteArrayDeserializer";
-        Map<String, String> settings = Map.of(
+        Map<String, String> settings = new TreeMap<>(others);
+        settings.putAll(Map.of(
                 "bootstrap.servers",
                 bootstrapServers,
                 "key.deserializer",
@@ -49,8 +52,15 @@ final class TopicReader {
                 "auto.offset.reset",
                 "earliest",
                 "allow.auto.create.topics",
-                "false");
+                "false"));
         consumer = consumerType.getConstructor(Map.class).newInstance(settings);
+    }
+
+    /** Returns a reader for repeated use. A fetch that waits at the broker would delay its next request. */
+    static TopicReader withoutLongPolls(String bootstrapServers, String isolationLevel)
+            throws ReflectiveOperationException {
+        return new TopicReader(
+                bootstrapServers, isolationLevel, Map.of("fetch.max.wait.ms", "20", "enable.metrics.push", "false"));
     }
 
     /** Runs this program on a new machine, and returns the values that it has read. */
@@ -74,8 +84,8 @@ final class TopicReader {
     /** The arguments are the bootstrap servers and the topic. */
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException, InterruptedException {
         // Under read_committed, a partition would appear to end where its oldest open transaction begins.
-        Map<Object, Long> ends = new TopicReader(arguments[0], "read_uncommitted").endOffsets(arguments[1]);
-        Files.write(Path.of(FILE), new TopicReader(arguments[0], "read_committed").lines(ends));
+        Map<Object, Long> ends = new TopicReader(arguments[0], "read_uncommitted", Map.of()).endOffsets(arguments[1]);
+        Files.write(Path.of(FILE), new TopicReader(arguments[0], "read_committed", Map.of()).lines(ends));
         MachineHooks.out(System.out).println(DONE);
         TimeUnit.DAYS.sleep(1); // until the test kills it, because a server that exits is restarted
     }
@@ -89,11 +99,46 @@ final class TopicReader {
         }
         Map<Object, Long> ends = new LinkedHashMap<>();
         for (int index = 0; index < partitions; index++) {
-            Object partition =
-                    partitionType.getConstructor(String.class, int.class).newInstance(topic, index);
+            Object partition = partition(topic, index);
             ends.put(partition, endOffset(partition));
         }
         return ends;
+    }
+
+    /** Returns the end offsets of all topics except the broker's own. */
+    Map<String, Map<Object, Long>> allEndOffsets() throws ReflectiveOperationException {
+        Map<?, ?> listed = (Map<?, ?>) consumerType.getMethod("listTopics").invoke(consumer);
+        Map<String, Map<Object, Long>> topics = new TreeMap<>();
+        for (Map.Entry<?, ?> topic : listed.entrySet()) {
+            String name = topic.getKey().toString();
+            for (int index = 0; !name.startsWith("__") && index < ((List<?>) topic.getValue()).size(); index++) {
+                topics.computeIfAbsent(name, any -> new LinkedHashMap<>()).put(partition(name, index), 0L);
+            }
+        }
+        List<Object> all = topics.values().stream()
+                .flatMap(topic -> topic.keySet().stream())
+                .toList();
+        call("assign", Collection.class, all); // keeps the metadata between calls
+        Map<?, ?> ends = (Map<?, ?>) call("endOffsets", Collection.class, all);
+        topics.values()
+                .forEach(topic ->
+                        topic.replaceAll((partition, any) -> (Long) Objects.requireNonNull(ends.get(partition))));
+        return topics;
+    }
+
+    /** Returns the next records of a partition from an offset on. */
+    Iterable<?> poll(Object partition, long offset) throws ReflectiveOperationException {
+        call("assign", Collection.class, List.of(partition));
+        consumerType.getMethod("seek", partitionType, long.class).invoke(consumer, partition, offset);
+        return (Iterable<?>) call("poll", Duration.class, Duration.ofSeconds(1));
+    }
+
+    long position(Object partition) throws ReflectiveOperationException {
+        return (Long) call("position", partitionType, partition);
+    }
+
+    private Object partition(String topic, int index) throws ReflectiveOperationException {
+        return partitionType.getConstructor(String.class, int.class).newInstance(topic, index);
     }
 
     private long endOffset(Object partition) throws ReflectiveOperationException {
@@ -114,7 +159,7 @@ final class TopicReader {
                         .println("Waiting for the open transaction at offset " + stable + " of " + partition
                                 + " to end, or to reach its transaction.timeout.ms.");
             }
-            while ((Long) call("position", partitionType, partition) < end) {
+            while (position(partition) < end) {
                 for (Object record : (Iterable<?>) call("poll", Duration.class, Duration.ofSeconds(1))) {
                     byte[] value = (byte[]) record.getClass().getMethod("value").invoke(record);
                     lines.add(value == null ? TOMBSTONE : Base64.getEncoder().encodeToString(value));

@@ -34,6 +34,7 @@ public final class MySql {
     private MySql(Sim sim, String name, DiskImage data) {
         server = new MySqlServer(sim, name, Product.MYSQL, data);
         setting("tls_version", ""); // lets the report show the statements
+        Simulator.of(sim).addStore(name, server.store(new MySqlServer.Login(TEST_USER, "", "app", false)));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.mysql;
 
+import dev.ariadne.sim.effects.DataStore;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.linux.Linux;
 import dev.ariadne.sim.linux.server.Console;
@@ -40,7 +41,7 @@ public final class MySqlServer {
                 .readyOnLog("ready for connections");
         data.installOn(machine);
         console = new Console(sim, name + "-console");
-        sim.world().trace().decode(machine.id(), MySql.PORT, () -> new StatementDecoder(triggers));
+        sim.world().trace().decode(machine.id(), MySql.PORT, () -> new StatementDecoder(triggers, sim.world()));
         lines = new ArrayList<>(product.settings());
         addOption("socket=/tmp/mysql.sock");
         addOption("skip_name_resolve=ON");
@@ -49,6 +50,11 @@ public final class MySqlServer {
     /** Declares that unknown statements have prepared the server's data, so that it may have triggers. */
     public void assumeTriggers() {
         triggers.assume();
+    }
+
+    /** Returns the tables that an account can read. Those outside the login's database have their database in their names. */
+    public DataStore store(Login login) {
+        return new MySqlStore(console, machine, login);
     }
 
     /** Adds a line to the server's section of {@code my.cnf}. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +34,12 @@ final class QueryClient {
 
     /** Sends requests in one session, and returns the rows of the last result. */
     static List<List<@Nullable String>> run(String host, Login login, List<byte[]> requests) throws IOException {
-        try (Socket socket = new Socket(host, MySql.PORT)) {
-            QueryClient client = new QueryClient(socket);
-            client.logIn(login);
+        return inSession(host, login, client -> {
             List<List<@Nullable String>> rows = List.of();
             for (byte[] sql : requests) {
                 try {
-                    rows = client.run(sql);
+                    List<Response> results = client.results(sql);
+                    rows = results.isEmpty() ? List.of() : results.get(results.size() - 1).rows;
                 } catch (IOException e) {
                     throw requests.size() == 1
                             ? e
@@ -47,8 +47,21 @@ final class QueryClient {
                                     e.getMessage() + ", in \"" + Texts.clip(new String(sql, UTF_8), 200) + "\"", e);
                 }
             }
-            client.send(0, new byte[] {Packets.COM_QUIT});
             return rows;
+        });
+    }
+
+    interface Session<T> {
+        T run(QueryClient client) throws IOException;
+    }
+
+    static <T> T inSession(String host, Login login, Session<T> session) throws IOException {
+        try (Socket socket = new Socket(host, MySql.PORT)) {
+            QueryClient client = new QueryClient(socket);
+            client.logIn(login);
+            T result = session.run(client);
+            client.send(0, new byte[] {Packets.COM_QUIT});
+            return result;
         }
     }
 
@@ -82,14 +95,19 @@ final class QueryClient {
         return packet;
     }
 
-    private List<List<@Nullable String>> run(byte[] sql) throws IOException {
+    /** Runs statements, and returns the responses that have columns. */
+    List<Response> results(String sql) throws IOException {
+        return results(sql.getBytes(UTF_8));
+    }
+
+    private List<Response> results(byte[] sql) throws IOException {
         send(
                 0,
                 ByteBuffer.allocate(1 + sql.length)
                         .put((byte) Packets.COM_QUERY)
                         .put(sql)
                         .array());
-        List<List<@Nullable String>> rows = List.of();
+        List<Response> results = new ArrayList<>();
         for (boolean hasMore = true; hasMore; ) {
             Response response = new Response(FLAGS, false);
             ByteBuffer packet;
@@ -97,10 +115,12 @@ final class QueryClient {
                 packet = readAccepted();
                 requireOnePacket(packet.remaining());
             } while (!response.add(packet));
-            rows = response.columns.isEmpty() ? rows : response.rows;
+            if (!response.columns.isEmpty()) {
+                results.add(response);
+            }
             hasMore = response.hasMore;
         }
-        return rows;
+        return results;
     }
 
     private void send(int sequence, byte[] payload) throws IOException {

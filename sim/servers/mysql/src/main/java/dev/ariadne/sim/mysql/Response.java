@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses the server's response to one statement. */
 final class Response {
     private static final int SERVER_STATUS_IN_TRANS = 1;
+    private static final int SERVER_STATUS_AUTOCOMMIT = 2;
     private static final int SERVER_MORE_RESULTS_EXISTS = 8;
 
     /** The values of a result in the text format. */
@@ -22,6 +23,7 @@ final class Response {
 
     long affectedRows;
     boolean isInTransaction;
+    boolean isAutocommit;
 
     /** Whether the response to a further statement of the same request follows. */
     boolean hasMore;
@@ -91,6 +93,7 @@ final class Response {
         }
         int status = packet.getChar();
         isInTransaction = (status & SERVER_STATUS_IN_TRANS) != 0;
+        isAutocommit = (status & SERVER_STATUS_AUTOCOMMIT) != 0;
         hasMore = (status & SERVER_MORE_RESULTS_EXISTS) != 0;
     }
 

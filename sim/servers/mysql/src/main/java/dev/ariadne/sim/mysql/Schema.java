@@ -2,6 +2,7 @@ package dev.ariadne.sim.mysql;
 
 import dev.ariadne.sim.linux.server.MigrationProgram;
 import dev.ariadne.sim.linux.server.Texts;
+import dev.ariadne.sim.machine.JavaProgram;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -37,5 +38,10 @@ public final class Schema {
      */
     public static Schema migration(Class<?> mainClass, String... arguments) {
         return new Schema(List.of(), List.of(MigrationProgram.of(mainClass, arguments)));
+    }
+
+    /** Like {@link #migration(Class, String...)}, for a jar or another program with its own class path. */
+    public static Schema migration(JavaProgram program, String... arguments) {
+        return new Schema(List.of(), List.of(MigrationProgram.of(program, arguments)));
     }
 }

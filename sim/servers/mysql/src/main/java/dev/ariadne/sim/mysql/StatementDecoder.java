@@ -1,8 +1,12 @@
 package dev.ariadne.sim.mysql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.ariadne.sim.linux.server.FrameDecoder;
+import dev.ariadne.sim.world.World;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +18,19 @@ final class StatementDecoder extends FrameDecoder {
     private @Nullable Response response;
 
     private final CommitDetector commits;
+    private final World world;
+    private @Nullable SessionLog log;
 
-    StatementDecoder(Triggers triggers) {
+    StatementDecoder(Triggers triggers, World world) {
         super(Packets::buffer);
         commits = new CommitDetector(triggers);
+        this.world = world;
+    }
+
+    @Override
+    public void accepted(long connection) {
+        log = new SessionLog(connection, world::now);
+        world.trace().attach(log);
     }
 
     @Override
@@ -41,7 +54,7 @@ final class StatementDecoder extends FrameDecoder {
                     commits.assumeWrite();
                     return "(statement with attributes)";
                 }
-                return executing(Packets.text(packet, packet.remaining()));
+                return executing(Packets.text(packet, packet.remaining()), packet);
             }
             case Packets.COM_STMT_PREPARE -> {
                 preparing = Packets.text(packet, packet.remaining());
@@ -49,7 +62,7 @@ final class StatementDecoder extends FrameDecoder {
             }
             case Packets.COM_STMT_EXECUTE -> {
                 response = new Response(clientFlags, true);
-                return executing(prepared.getOrDefault(packet.getInt(), "(unknown prepared statement)"));
+                return executing(prepared.getOrDefault(packet.getInt(), "(unknown prepared statement)"), packet);
             }
             default -> {
                 return "";
@@ -57,7 +70,12 @@ final class StatementDecoder extends FrameDecoder {
         }
     }
 
-    private String executing(String sql) {
+    private String executing(String sql, ByteBuffer parameters) {
+        if (log != null) {
+            byte[] bytes = new byte[parameters.remaining()];
+            parameters.get(bytes);
+            log.request(sql, new String(bytes, UTF_8) + " " + HexFormat.of().formatHex(bytes));
+        }
         commits.request(sql);
         return sql;
     }
@@ -73,6 +91,9 @@ final class StatementDecoder extends FrameDecoder {
             }
             response = current.hasMore ? current.next() : null;
             commits.response(current);
+            if (log != null) {
+                log.response(current);
+            }
             return current.describe();
         } else if (packet.hasRemaining() && Packets.peek(packet) == Packets.ERROR) {
             return Packets.error(packet);

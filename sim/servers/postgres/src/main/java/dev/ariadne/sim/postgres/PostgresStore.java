@@ -26,6 +26,7 @@ final class PostgresStore implements DataStore {
 
     /** See {@link SqlTable#of}. A domain has the category and the output function of its base type. */
     private static final String CATALOG = """
+            set local enable_seqscan = off;
             with tables as (
                 select c.oid, concat(nullif(nspname, 'public') || '.', relname) as name,
                     format('%s %I.%I t', case relkind when 'r' then 'only' end, nspname, relname) as source

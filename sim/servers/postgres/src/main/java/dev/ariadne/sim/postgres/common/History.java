@@ -1,5 +1,6 @@
 package dev.ariadne.sim.postgres.common;
 
+import dev.ariadne.sim.cause.CommitLog;
 import dev.ariadne.sim.linux.net.ClientConnection;
 import dev.ariadne.sim.world.Activity;
 import dev.ariadne.sim.world.Chronicle;
@@ -13,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The transactions of a traced run, for the analyses of a failure. */
-public final class History {
+public final class History implements CommitLog {
     private record Ended(ClientConnection client, List<Statement> statements, boolean isCommitted, long position) {}
 
     /** The statements of the prepared transactions by identifier. A run without a trace keeps them too, because a fault depends on them. */
@@ -39,6 +40,7 @@ public final class History {
         trace.attach(new LostUpdates(history));
         trace.attach(new LostCommits(history, server));
         trace.attach(new DualWrites(history, server));
+        trace.attach(history);
         return history;
     }
 
@@ -53,6 +55,39 @@ public final class History {
         if (isOn) {
             ended.add(new Ended(client, statements, isCommitted, position));
         }
+    }
+
+    @Override
+    public List<Commit> commits() {
+        return ended.stream()
+                .filter(Ended::isCommitted)
+                .map(next -> new Commit(
+                        withoutUndone(next.statements).stream()
+                                .map(statement -> request(next, statement))
+                                .toList(),
+                        Outcome.COMMITTED))
+                .toList();
+    }
+
+    /** Omits all statements from the first savepoint to the last rollback, because they may have been undone. */
+    private static List<Statement> withoutUndone(List<Statement> statements) {
+        List<String> tags = statements.stream().map(statement -> statement.tag).toList();
+        int end = tags.lastIndexOf("ROLLBACK") + 1;
+        List<Statement> kept = new ArrayList<>(statements);
+        kept.subList(Math.max(0, tags.subList(0, end).indexOf("SAVEPOINT")), end)
+                .clear();
+        return kept;
+    }
+
+    private Request request(Ended transaction, Statement statement) {
+        return new Request(
+                senders.getOrDefault(statement, transaction.client).id(),
+                statement.position,
+                statement.receivedAt,
+                statement.text(),
+                statement.result(),
+                statement.data(),
+                statement.hasWritten());
     }
 
     /** Returns the committed transactions in the order of their commits, with the source line of each statement. */

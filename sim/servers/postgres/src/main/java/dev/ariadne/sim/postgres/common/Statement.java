@@ -2,11 +2,13 @@ package dev.ariadne.sim.postgres.common;
 
 import dev.ariadne.sim.linux.server.SqlWords;
 import dev.ariadne.sim.linux.server.Texts;
+import dev.ariadne.sim.text.BinaryText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One execution of a statement, and its result so far. */
@@ -148,6 +150,14 @@ public final class Statement {
             end = token.end();
         }
         return Texts.clip(text.toString(), TEXT_MAX);
+    }
+
+    /** Returns the whole statement, its parameters, and its result if that is a single row. Binary values also appear as text. */
+    String data() {
+        return Stream.concat(parameters.stream(), rowCount == 1 ? rows.get(0).stream() : Stream.empty())
+                .map(value -> value.text()
+                        + (value.isBinary() && value.bytes() != null ? " " + BinaryText.of(value.bytes()) : ""))
+                .collect(Collectors.joining(" ", sql + " ", ""));
     }
 
     /** Returns the result on one line, such as {@code 1 row: id=1, balance=100}, {@code UPDATE 1} or the error. */

@@ -1,0 +1,33 @@
+package dev.ariadne.sim.thread;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class OriginsTest {
+    private static final StackTraceElement[] STACK = Stream.of(
+                    "org.postgresql.core.PGStream",
+                    "shop.shaded.com.zaxxer.hikari.pool.ProxyConnection",
+                    "org.hibernate.internal.SessionImpl",
+                    "shop.Payments$$Proxy",
+                    "shop.Payments",
+                    "shop.Api",
+                    "shop.Filter",
+                    "shop.Main")
+            .map(type -> new StackTraceElement(type, "run", "File.java", type.endsWith("$$Proxy") ? -1 : 1))
+            .toArray(StackTraceElement[]::new);
+
+    private static List<String> callers(String userPrefix) {
+        return new Origins(type -> type.startsWith(userPrefix))
+                .callers(STACK).stream().map(StackTraceElement::getClassName).toList();
+    }
+
+    @Test
+    void callers_are_in_the_service_however_it_is_packaged() {
+        assertThat(callers("")).as("one jar with all libraries").containsExactly("shop.Payments", "shop.Api");
+        assertThat(callers("launcher.")).containsExactly("shop.Payments", "shop.Api");
+        assertThat(callers("shop.Main")).containsExactly("shop.Payments", "shop.Api", "shop.Main");
+    }
+}
