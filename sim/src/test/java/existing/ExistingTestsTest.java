@@ -20,9 +20,9 @@ import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.TagFilter;
 
 /** Runs the {@link Examples} as a build tool would with {@code -Dsim.all}. */
+@Tag("live")
 class ExistingTestsTest {
     @Test
-    @Tag("live") // a plain JVM confirms the failed assumption
     void tests_run_once_under_their_own_names() throws IOException {
         assertThat(run(Examples.Passing.class, "sim.all=true"))
                 .containsOnly(
@@ -94,7 +94,6 @@ class ExistingTestsTest {
     }
 
     @Test
-    @Tag("live")
     void timing_assumption_is_reported_with_the_delay_that_breaks_it() {
         assertThat(only(run(Examples.Impatient.class, "sim.all=true"))).isEqualTo("SUCCESSFUL");
 
@@ -116,7 +115,6 @@ class ExistingTestsTest {
     }
 
     @Test
-    @Tag("live")
     void spurious_wake_ups_are_tried_only_after_the_other_searches() {
         assertThat(only(run(Examples.Unguarded.class, "sim.all=true"))).isEqualTo("SUCCESSFUL");
 
@@ -126,7 +124,6 @@ class ExistingTestsTest {
     }
 
     @Test
-    @Tag("live")
     void connect_before_the_bind_is_named_although_the_client_prints_a_failed_assertion() {
         assertThat(only(run(Examples.EarlyClient.class, "sim.all=reproduce")))
                 .containsPattern(

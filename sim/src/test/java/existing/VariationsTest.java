@@ -24,6 +24,7 @@ import org.junit.platform.engine.FilterResult;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /** Checks that tests share a process as they do on a JVM, and that a search varies and names their order and their conditions. */
+@Tag("live")
 class VariationsTest {
     private static final String FIXED = " sim.zone=UTC sim.locale=en-US sim.date=2026-06-15T12:00:00Z";
 
@@ -50,7 +51,6 @@ class VariationsTest {
     }
 
     @Test
-    @Tag("live")
     void search_names_the_polluting_test_and_its_line_replays() {
         Map<String, String> results = run(
                 List.of(Dependent.Victim.class, Dependent.Polluter.class, Dependent.Steps.class),
@@ -64,7 +64,6 @@ class VariationsTest {
     }
 
     @Test
-    @Tag("live")
     void search_names_the_test_that_another_one_needs() {
         assertThat(run(List.of(Dependent.Polluter.class, Dependent.NeedsPolluter.class), "sim.all=hunt" + FIXED)
                         .get("expects_feet()"))
@@ -72,7 +71,6 @@ class VariationsTest {
     }
 
     @Test
-    @Tag("live")
     void methods_without_a_declared_order_are_tried_in_both_orders() {
         assertThat(run(Dependent.Unordered.class, "sim.all=hunt" + FIXED).get("first_user()"))
                 .startsWith("FAILED The test fails after Dependent$Unordered.second_user");
@@ -94,7 +92,6 @@ class VariationsTest {
     }
 
     @Test
-    @Tag("live")
     void reproduce_reports_each_cause() throws IOException {
         assertThat(only(run(Dependent.TwoCauses.class, "sim.all=reproduce" + FIXED)))
                 .startsWith("FAILED The test fails in the time zone America/Chicago")
@@ -104,7 +101,6 @@ class VariationsTest {
     }
 
     @Test
-    @Tag("live")
     void midnight_falls_between_two_readings_of_the_clock() {
         String report = only(run(Dependent.Midnight.class, "sim.all=reproduce" + FIXED));
 
@@ -131,7 +127,6 @@ class VariationsTest {
     }
 
     @Test
-    @Tag("live")
     void failure_with_a_given_locale_is_not_excused_by_the_plain_jvm() {
         PostDiscoveryFilter filter =
                 test -> FilterResult.includedIf(test.getDisplayName().contains("dotted"));

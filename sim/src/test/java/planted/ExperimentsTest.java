@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import searching.Launches;
 
 /** Checks that experiments explain the failures of {@link UnpatternedBugs}, and that shrinking keeps only the fault that matters. */
+@Tag("live")
 class ExperimentsTest {
     private static final Launches BUGS = new Launches(UnpatternedBugs.class);
 
@@ -21,7 +22,6 @@ class ExperimentsTest {
     }
 
     @Test
-    @Tag("live")
     void crash_between_two_writes_gets_its_window_and_replays_with_the_same_cause() {
         String report = BUGS.report("crash_between_two_writes", "failures=1");
 
@@ -33,14 +33,12 @@ class ExperimentsTest {
     }
 
     @Test
-    @Tag("live")
     void harmless_lost_state_is_not_blamed_for_a_leaked_permit() {
         assertThat(BUGS.report("permit_leaked_by_an_exception", "failures=1"))
                 .containsSubsequence("Only in the failing run", line("call with a permit"), "No cause was confirmed");
     }
 
     @Test
-    @Tag("live")
     void call_that_a_disk_fault_changed_without_an_exception_is_the_first_difference() {
         assertThat(BUGS.report("ignored_short_write", "failures=1"))
                 .containsSubsequence("First difference", line("short write"), "No cause was confirmed");

@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Only an untraced run lets simulated threads run the next events themselves. A replay is traced, and must still be the same run. */
+@Tag("live")
 class TracedFaultsTest {
     @ParameterizedTest
     @EnumSource(

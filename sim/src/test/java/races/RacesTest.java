@@ -13,6 +13,7 @@ import planted.SourceLines;
 import searching.Launches;
 
 /** Checks that the search finds each race of {@link RaceSamples}, and that the report names its source lines. */
+@Tag("live")
 class RacesTest {
     private static final Launches SAMPLES = new Launches(RaceSamples.class);
 
@@ -63,7 +64,6 @@ class RacesTest {
     }
 
     @Test
-    @Tag("live")
     void same_field_of_another_object_is_not_part_of_the_race() {
         assertThat(firstLine("same_field_of_another_object"))
                 .startsWith("Race on balance")
@@ -71,7 +71,6 @@ class RacesTest {
     }
 
     @Test
-    @Tag("live")
     void two_reads_of_a_flag_are_not_a_race() {
         assertThat(firstLine("registration_after_the_check"))
                 .contains("calls open.clear at " + line("close all"), "calls open.add at " + line("register"));
@@ -89,7 +88,6 @@ class RacesTest {
     }
 
     @Test
-    @Tag("live")
     void further_runs_find_a_race_inside_the_jdk_and_its_plan_replays() {
         String report = SAMPLES.report("shared_format", "failures=1");
 
@@ -106,7 +104,6 @@ class RacesTest {
                 .contains("Spurious wake-up on app", line("wait") + " returned");
     }
 
-    @Tag("live")
     @ParameterizedTest
     @CsvSource({
         "check_then_act_on_a_synchronized_list, calls names.add, add once",
@@ -119,14 +116,12 @@ class RacesTest {
                 .contains("Likely cause:\n  Race", step + " at " + line(mark) + ".");
     }
 
-    @Tag("live")
     @ParameterizedTest
     @CsvSource({"await_without_a_loop, await", "park_without_a_loop, park"})
     void conditions_and_parks_also_wake_up_spuriously(String test, String mark) {
         assertThat(SAMPLES.report(test, "failures=1")).contains("Spurious wake-up on app", line(mark) + " returned");
     }
 
-    @Tag("live")
     @Test
     void deadlock_shows_the_switch_that_led_to_it() {
         String report = SAMPLES.report("locks_in_opposite_order", "failures=1");

@@ -20,11 +20,13 @@ import java.time.Duration;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replays and verifies the plan of a failure after edits of its program, which loses money if it is killed between two writes. */
+@Tag("live")
 class EditedCodeTest {
     private static final String TILL = """
             import java.io.*;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks guidance, the exhaustive crash test and the analyses of failures through JUnit. */
+@Tag("live")
 class SearchTest {
     private static final String HASH = "Trace: .* hash (\\w{16})";
     private static final String PLAN = "-Dsim.plan=(\\S+\\.plan)";
@@ -49,7 +50,6 @@ class SearchTest {
     }
 
     @Test
-    @Tag("live")
     void guided_search_includes_the_sweep() {
         assertThat(machines.failures("rotates_a_file", "sweep=false")).isEmpty();
         String report =

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import searching.Launches;
 
 /** Checks the bugs that the default search finds, the limits that it respects, and the coverage that it reports. */
+@Tag("live")
 class SweepTest {
     private static final Path FILES = Path.of("target", "sim", "SweepSamples.correct");
 
@@ -47,7 +48,6 @@ class SweepTest {
                 .contains(find("(hash \\w+)", report));
     }
 
-    @Tag("live")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -67,24 +67,20 @@ class SweepTest {
     }
 
     @Test
-    @Tag("live")
     void process_without_steps_crashes_at_its_disk_calls() {
         assertFoundOnlyBySweep("replaces_a_file_without_steps");
     }
 
     @Test
-    @Tag("live")
     void one_outage_lasts_longer_than_five_minutes() {
         assertFoundOnlyBySweep("tolerates_five_minutes");
     }
 
     @Test
-    @Tag("live")
     void outage_just_above_a_timeout_of_the_program_is_tried() {
         assertFoundOnlyBySweep("fails_just_above_its_timeout");
     }
 
-    @Tag("live")
     @ParameterizedTest
     @ValueSource(strings = {"declares_its_longest_outage", "declares_its_window"})
     void explicit_limit_is_not_exceeded(String method) throws IOException {
@@ -98,14 +94,12 @@ class SweepTest {
     }
 
     @Test
-    @Tag("live")
     void outage_that_the_budget_cuts_short_gets_a_warning() throws IOException {
         assertThat(samples.failures("requests_outages_longer_than_the_budget")).isEmpty();
         assertThat(samples.summary("requests_outages_longer_than_the_budget")).contains("An outage was cut short");
     }
 
     @Test
-    @Tag("live")
     void abandoned_request_arrives_after_newer_ones() {
         assertThat(report("overwritten_by_an_abandoned_request", "shrink=60"))
                 .containsPattern("one message from writer to register arrives .* late")
@@ -113,7 +107,6 @@ class SweepTest {
     }
 
     @Test
-    @Tag("live")
     void earlier_leader_returns_while_its_successor_is_away() {
         assertThat(report("earlier_leader_returns", "shrink=60"))
                 .contains(
@@ -125,7 +118,6 @@ class SweepTest {
     }
 
     @Test
-    @Tag("live")
     void step_that_only_a_fault_reaches_gets_a_further_fault() {
         assertFoundOnlyBySweep("crashes_in_its_recovery");
     }
@@ -149,7 +141,6 @@ class SweepTest {
     }
 
     @Test
-    @Tag("live")
     void complete_sweep_does_not_depend_on_the_number_of_threads_and_shards_divide_it() throws IOException {
         assertThat(samples.failures("correct", "threads=1", "seeds=60")).isEmpty();
         String summary = samples.summary("correct");
@@ -198,7 +189,6 @@ class SweepTest {
     }
 
     @Test
-    @Tag("live")
     void batch_with_a_time_limit_searches_for_data_races_even_after_a_failure() {
         assertThat(samples.failures("loses_an_update_of_a_plain_field", "time=60m", "shrink=0"))
                 .satisfiesExactly(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ValueNumbersTest {
@@ -23,6 +24,7 @@ class ValueNumbersTest {
 
     /** A table that compared all pairs would need two billion comparisons. */
     @Test
+    @Tag("live")
     void many_values_with_one_hash_are_numbered_quickly() {
         List<Object> values = new ArrayList<>();
         for (int i = 0; i < 1 << 16; i++) {

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The test decides when the senders run. The fake server replies to each request with its attempt number. */
@@ -68,6 +69,7 @@ class BatchingCallsTest {
 
     @Test
     @OnMachine
+    @Tag("live")
     void at_most_two_batches_are_in_flight() {
         meanwhile.add(() -> {
             ask(2, GET, LONG);

@@ -27,11 +27,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two clusters were created with the same addresses, one after the other. */
 @OnMachine
+@Tag("live")
 class EarlierClusterTest {
     @TempDir
     private Path temporary;

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Node 1 leads. Its link to node 3 delivers messages in order, and needs many ticks for a large one. */
@@ -128,6 +129,7 @@ class RaftNodeSlowLinkTest {
     }
 
     @Test
+    @Tag("live")
     void follower_that_stores_nothing_retains_only_a_bounded_log() {
         missEntries(12);
         cluster.lost = SnapshotChunk.class::isInstance;

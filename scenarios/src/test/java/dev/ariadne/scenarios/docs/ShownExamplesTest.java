@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the Java, Clojure and command-line examples in CONTRIBUTING.md, docs/linearizability.md, docs/transactions.md and
  * docs/faults.md.
  */
+@Tag("live")
 class ShownExamplesTest {
     private static final String COMMAND = "$ ./ariadne ";
 

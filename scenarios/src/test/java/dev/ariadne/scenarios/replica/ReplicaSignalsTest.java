@@ -16,8 +16,10 @@ import dev.ariadne.sim.junit.SimTest;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /** Checks that a degraded replica does not look healthy, either to its operator or to its leader. */
+@Tag("live")
 class ReplicaSignalsTest {
     @SimTest(seeds = 1)
     void leader_is_not_ready_while_its_followers_cannot_write(Sim sim) {

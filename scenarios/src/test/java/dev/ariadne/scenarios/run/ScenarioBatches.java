@@ -9,6 +9,8 @@ import dev.ariadne.scenarios.cli.support.Arguments;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.oracle.Count;
+import dev.ariadne.scenarios.production.ProductionScenario;
+import dev.ariadne.scenarios.production.RequestCoverage;
 import dev.ariadne.sim.batch.SeedBatch;
 import dev.ariadne.sim.batch.TestParts;
 import dev.ariadne.sim.option.SimOption;
@@ -17,6 +19,7 @@ import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.run.Statistics;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.world.Trace;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -61,8 +64,13 @@ final class ScenarioBatches {
         return of(scenario, corpus, Stream.empty());
     }
 
+    /** Returns the corpus of a production scenario as tests, followed by the test that it sends every request. */
+    Stream<DynamicTest> withEveryRequest(String name, SeedCorpus corpus) throws IOException {
+        return Stream.concat(onMachines(new ProductionScenario(name), corpus), reaches(name, RequestCoverage.of(name)));
+    }
+
     /** Returns a test that the corpus of a scenario, which must have run before it, has reached all given conditions. Other seeds have no such test. */
-    Stream<DynamicTest> reaches(String scenario, List<String> required) {
+    private Stream<DynamicTest> reaches(String scenario, List<String> required) {
         Options options = new Options(option -> Optional.ofNullable(System.getProperty(option)));
         if (selectsOtherRuns(options) || options.get(SimOption.SHARD).isPresent()) {
             return Stream.empty();
@@ -190,8 +198,27 @@ final class ScenarioBatches {
         conditions.summary().ifPresent(lines::add);
         lines.add("Replayed plans and seeds: " + plans
                 + ". Run more seeds with ./ariadne fuzz node, or ./ariadne fuzz swarm.");
-        new OutputFolder("scenarios", TARGET.resolve("fuzz-summary"), TOP)
-                .write("scenarios.txt", String.join("\n", lines));
+        write("scenarios.txt", lines);
+    }
+
+    /** Writes a line about one scenario, which the build prints after the summary of the others. */
+    void writeSummaryOf(String scenario) {
+        Statistics totals = results.get(scenario);
+        if (totals != null) {
+            String line = String.format(
+                    Locale.ROOT,
+                    "The scenario %s passed %,d further seeds with %,d faults.",
+                    scenario,
+                    totals.runs(),
+                    totals.effectiveFaultCount());
+            write(
+                    "single-" + scenario + ".txt",
+                    List.of(line + conditions.summary().map(" "::concat).orElse("")));
+        }
+    }
+
+    private static void write(String file, List<String> lines) {
+        new OutputFolder("scenarios", TARGET.resolve("fuzz-summary"), TOP).write(file, String.join("\n", lines));
     }
 
     private static String row(String name, Collection<Statistics> batches) {

@@ -4,7 +4,6 @@ import dev.ariadne.scenarios.catalog.Scenario;
 import dev.ariadne.scenarios.lab.corpus.SeedCorpus;
 import dev.ariadne.scenarios.node.NodeScenario;
 import dev.ariadne.scenarios.production.ProductionScenario;
-import dev.ariadne.scenarios.production.RequestCoverage;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.stream.Stream;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs the corpus in each build. {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more. */
+/** Runs the corpus in each build, together with {@link StoreScenarioTest}. {@link LongScenarioTest} and {@link LongNodeScenarioTest} run more. */
 @Tag("fuzz")
 class ScenarioTest {
 
@@ -27,19 +26,8 @@ class ScenarioTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> production() throws IOException {
-        return withEveryRequest(ProductionScenario.STORE_NAME);
-    }
-
-    @TestFactory
     Stream<DynamicTest> production_replica() throws IOException {
-        return withEveryRequest(ProductionScenario.REPLICA_NAME);
-    }
-
-    private static Stream<DynamicTest> withEveryRequest(String name) throws IOException {
-        return Stream.concat(
-                BATCHES.onMachines(new ProductionScenario(name), CORPUS),
-                BATCHES.reaches(name, RequestCoverage.of(name)));
+        return BATCHES.withEveryRequest(ProductionScenario.REPLICA_NAME, CORPUS);
     }
 
     @TestFactory

@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Audits the mutable static state of the running JDK against the declarations of per-process fields. */
+@Tag("live")
 class StaticStateAuditTest {
     private static final Rules RULES = Agent.rules();
     private static final StaticSlots SLOTS = StaticSlots.of(RULES);

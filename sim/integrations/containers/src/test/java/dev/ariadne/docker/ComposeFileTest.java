@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs on a machine, because the simulated daemon exists only there. No test starts a server. */
 @OnMachine
+@Tag("live")
 class ComposeFileTest {
     @Test
     void services_follow_their_dependencies_and_profiles() throws IOException {
@@ -79,7 +80,6 @@ class ComposeFileTest {
     }
 
     @Test
-    @Tag("live")
     void any_use_of_docker_keeps_a_test_off_the_plain_jvm() {
         TestMachine test = TestMachine.current().orElseThrow();
         assertThat(test.usesDocker()).isFalse();
