@@ -7,6 +7,7 @@ import dev.ariadne.sim.effects.Specification.Effect;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.stream.Stream;
 
 /** Compares the data at one moment with the results that the operations so far permit. */
@@ -56,10 +57,11 @@ final class Comparison {
         List<Effect> matches = permitted.stream().filter(each -> each.owned().equals(actual)).toList();
         if (!matches.isEmpty()) {
             compareReferences(operation, rows, matches);
-            sums.addOneOf(commonOf(matches.stream()));
+            compareResponses(operation, matches);
+            sums.addOneOf(operation.isPriming ? List.of(Counts.NONE) : commonOf(matches.stream()));
             return;
         }
-        Compensation compensation = new Compensation(specification, operation, actual);
+        Compensation compensation = new Compensation(specification, operation, rows);
         List<Effect> bases = compensation.bases();
         if (!bases.isEmpty()) {
             excuses.put(compensation.describe(), operation.id);
@@ -79,6 +81,25 @@ final class Comparison {
             partial.addAll(List.of(before, specification.after(attempt.step, 1).common().times(2).minus(before)));
         }
         sums.addAnythingBetween(partial);
+    }
+
+    /** The data is right, but the responses can still have misled the client. */
+    private void compareResponses(Operation operation, List<Effect> matches) {
+        for (int step : operation.stepsOfTail()) {
+            String name = specification.settings.requests().get(step).name();
+            List<Attempt> sent = operation.copiesOf(step);
+            LongSummaryStatistics serial = matches.stream()
+                    .flatMap(each -> Stream.ofNullable(each.trial()))
+                    .mapToLong(trial -> trial.operation.copiesOf(step).stream().filter(Attempt::isAcknowledged).count())
+                    .summaryStatistics();
+            if (serial.getCount() == 0) {
+                return;
+            } else if (sent.stream().filter(Attempt::isAcknowledged).count() > serial.getMax()) {
+                excuses.put("Two concurrent copies of " + name + " both succeeded, although a repetition is rejected. The data is that of one copy", operation.id);
+            } else if (sent.stream().filter(each -> each.outcome != Operation.Outcome.REJECTED).count() < serial.getMin()) {
+                excuses.put(name + " took effect, although the service rejected it", operation.id);
+            }
+        }
     }
 
     private void compareReferences(Operation operation, List<Snapshot.Owned> rows, List<Effect> matches) {

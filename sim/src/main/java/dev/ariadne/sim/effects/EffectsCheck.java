@@ -21,6 +21,7 @@ public final class EffectsCheck {
 
     private final Service service;
     private final Observer observer;
+    private final List<Operation> priming;
     private final Specification specification;
 
     /**
@@ -38,7 +39,7 @@ public final class EffectsCheck {
     public EffectsCheck(Settings settings, Service service, Supplier<Learned> learning) {
         this.service = service;
         observer = new Observer(settings, service);
-        observer.prime();
+        priming = observer.prime();
         Learned learned = learning.get();
         service.idle(learned.commonWait);
         Masks masks = learned.masks.copy();
@@ -66,7 +67,8 @@ public final class EffectsCheck {
      *
      * @param spare the simulated time that may be spent on data that is already right
      */
-    public Result finish(List<Operation> operations, Duration spare) {
+    public Result finish(List<Operation> ofLoad, Duration spare) {
+        List<Operation> operations = Stream.concat(ofLoad.stream(), priming.stream()).toList();
         long idleEvents = service.events() / IDLE_EVENTS_ONE_IN;
         retry(operations.stream().filter(each -> !each.isRace && (each.tail.size() < 2 || !isSettled(each.tail.get(each.tail.size() - 1)))));
         long lastEvent = service.events() + idleEvents;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
@@ -37,6 +38,11 @@ public record EffectsSummary(
         List<OfRequest> requests = new ArrayList<>();
         Map<String, String> notCompared = new TreeMap<>();
         List<String> limits = new ArrayList<>(List.of("The run without faults waited " + learned.watched.toSeconds() + " s for background work. Later effects are not checked."));
+        limits.add("The order, the headers and identical copies of messages are not compared.");
+        Trial.byOrder(learned.trials, any -> true).stream()
+                .filter(group -> group.stream().map(trial -> specification.effectOf(trial).all()).distinct().count() > 1)
+                .forEach(group -> limits.add("The result of this order depends on timing, and each of its results is accepted: "
+                        + group.get(0).order.stream().map(step -> settings.requests().get(step).name()).collect(Collectors.joining(", "))));
         List<Orders.Race> races = Orders.races(settings.requests());
         for (int step : Orders.upTo(settings.requests().size())) {
             Request request = settings.requests().get(step);

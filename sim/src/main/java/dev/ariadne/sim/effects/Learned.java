@@ -2,6 +2,8 @@ package dev.ariadne.sim.effects;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeMultiset;
@@ -38,7 +40,6 @@ public final class Learned {
     /** The tables whose rows change after the response. */
     final Set<String> lateTables = new TreeSet<>();
 
-    final Set<String> externalTables = new TreeSet<>();
     List<Row> sharedRows = List.of();
 
     /** The rows of the first operations, at once and after the background work. */
@@ -80,6 +81,13 @@ public final class Learned {
                 "The effects of %s cannot be learned, because its requests change no data that can be compared in %s. Put {id} into the data, or add its store with observing.",
                 settings.workload(),
                 String.join(" or ", settings.stores().keySet()));
+        // A single write overtakes no background work, so a rare result of it is a bug, and must not become the specification.
+        for (List<Trial> group : Trial.byOrder(trials, any -> true)) {
+            if (group.get(0).order.stream().filter(step -> settings.requests().get(step).isWrite()).count() == 1) {
+                Multiset<Counts> results = HashMultiset.create(Lists.transform(group, trial -> specification.effectOf(trial).all()));
+                trials.removeIf(trial -> group.contains(trial) && results.entrySet().stream().anyMatch(other -> other.getCount() > results.count(specification.effectOf(trial).all())));
+            }
+        }
     }
 
     private void classify(Settings settings, List<List<Trial>> groups, String place, boolean hasChangedMeanwhile) {
@@ -87,7 +95,9 @@ public final class Learned {
         List<Counts> changes = trials.stream().map(change).filter(each -> !each.isEmpty()).toList();
         boolean isRegular = !changes.isEmpty() && agree(groups, change);
         boolean isRare = changes.size() * RARE_CHANGES_ONE_IN < trials.size();
-        if (isRegular && !(isRare && hasChangedMeanwhile)) {
+        if (Vocabulary.SEQUENCE.matches(place) && changes.stream().flatMap(Counts::rows).allMatch(Row::isNumber)) {
+            skipped.put(place, "its name suggests that it allocates keys");
+        } else if (isRegular && !(isRare && hasChangedMeanwhile)) {
             return; // a restart that changes this data is a finding
         } else if (hasChangedMeanwhile) {
             skipped.put(place, IN_BACKGROUND);
@@ -98,7 +108,7 @@ public final class Learned {
         } else if (agree(groups, change.andThen(each -> each.map(Learned::asTotal)))) {
             summed.add(place);
         } else {
-            throw impossible(settings, Set.of(place), "is shared, and equal operations change it by different amounts. Use constant amounts or a row for each operation");
+            throw impossible(settings, Set.of(place), "is shared, and equal operations change it by different amounts. Use constant amounts, or raise recoveringWithin above the delay of any later change");
         }
     }
 

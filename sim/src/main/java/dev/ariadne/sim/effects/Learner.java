@@ -23,6 +23,7 @@ public final class Learner {
     private static final long IDLE_EVENTS_MAX = 30_000;
 
     private static final Duration IDLE_MIN = Duration.ofSeconds(16);
+    private static final Duration POLLING_PERIOD_MAX = Duration.ofSeconds(15);
     private static final Duration WAIT_MIN = Duration.ofMillis(125);
 
     /** Beyond this many events, the learner does not begin again with longer waits. */
@@ -64,10 +65,10 @@ public final class Learner {
         while (!runPasses()) {
             learned.commonWait = learned.commonWait.multipliedBy(4).plusSeconds(1);
             if (learned.commonWait.compareTo(settings.recoveryLimit().multipliedBy(4)) > 0 || service.events() > REPETITION_EVENTS_MAX) {
-                throw Learned.impossible(settings, latePlaces(), "changes long after the requests, so no change can be attributed to its request. Put {id} into its rows");
+                throw Learned.impossible(settings, latePlaces().isEmpty() ? changedByRequests : latePlaces(), "changes long after the requests, so no change can be attributed to its request. Put {id} into its rows");
             }
         }
-        learned.externalTables.addAll(observer.reader.externalTables);
+        observer.prime(); // fails if the trials have used up a stock
         learned.complete(settings, changedMeanwhile);
         if (learned.trials.stream().anyMatch(trial -> trial.common.rows().anyMatch(Row::isNumber))) {
             checkLongSeries();
@@ -83,13 +84,18 @@ public final class Learner {
         Map<String, Duration> lastChanges = new TreeMap<>();
         long firstEvent = service.events();
         Duration age = Duration.ZERO;
-        while (continuesIdling(age, firstEvent)) {
+        // Only a second interval shows whether a change was a late effect, or background work that never ends.
+        Set<String> previous = Set.of();
+        Set<String> latest = Set.of();
+        while (continuesIdling(age, firstEvent) || (!previous.containsAll(latest) && age.compareTo(settings.recoveryLimit().multipliedBy(2)) < 0)) {
             age = age.plus(idleAfter(age));
             Snapshot now = observer.snapshot();
             Counts ofOwners = compared(now.allOwned().minus(last.allOwned()));
             learned.delay = ofOwners.isEmpty() ? learned.delay : age;
             learned.lateTables.addAll(ofOwners.tables());
-            for (String place : compared(now.common().minus(last.common())).places()) {
+            previous = latest;
+            latest = compared(now.common().minus(last.common())).places();
+            for (String place : latest) {
                 lastChanges.put(place, age);
             }
             last = now;
@@ -137,6 +143,12 @@ public final class Learner {
             return false;
         }
         Specification sofar = new Specification(settings, learned, new Masks().learn(Trial.byOrder(learned.trials, any -> true)));
+        // A poller may have run early by chance, so that the effects of one trial have arrived during the next one.
+        boolean isIrregular = Trial.byOrder(learned.trials, pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH).stream()
+                .anyMatch(group -> group.stream().map(trial -> sofar.effectOf(trial).common()).distinct().count() > 1);
+        if (isIrregular && !learned.commonWait.equals(WAIT_MIN) && learned.commonWait.compareTo(POLLING_PERIOD_MAX) < 0) {
+            return false;
+        }
         List<List<Integer>> orders = Lists.reverse(Orders.all(settings.requests(), sofar::accumulates));
 
         // A restart shows the values that depend on the process. The new process may have to wait for a lease of the old one.
@@ -202,6 +214,7 @@ public final class Learner {
 
     /** A shared number can follow the trials at first, and then reach a limit or another rate. */
     private void checkLongSeries() {
+        idle(learned.commonWait);
         List<Operation> series = new ArrayList<>();
         long lastEvent = service.events() + SERIES_EVENTS_MAX;
         boolean hasFailed = false;

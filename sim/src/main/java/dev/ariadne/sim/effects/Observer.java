@@ -3,6 +3,7 @@ package dev.ariadne.sim.effects;
 import static com.google.common.base.Preconditions.checkState;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ final class Observer {
     final StoreReader reader;
     private final Settings settings;
     private final Service service;
+    private boolean hasSucceeded;
     SharedRows sharedRows = new SharedRows(List.of(), Map.of(), List.of());
 
     /** Treats the current rows as shared. */
@@ -40,25 +42,30 @@ final class Observer {
         }
     }
 
-    /** Runs two operations up to each write. They create the rows that all operations use, such as a tag, which then have no single owner. */
-    void prime() {
+    /** Runs two operations up to each write, and returns the second ones. They create the rows that all operations use, such as a tag, which then have no single owner. */
+    List<Operation> prime() {
+        List<Operation> seconds = new ArrayList<>();
         List<Request> requests = settings.requests();
         for (int length = 1; length <= requests.size(); length++) {
             if (requests.get(length - 1).isWrite() || length == requests.size()) {
                 complete(length);
-                complete(length);
+                seconds.add(complete(length));
             }
         }
+        hasSucceeded = true;
+        return seconds;
     }
 
-    private void complete(int length) {
+    private Operation complete(int length) {
         for (int attempt = 1; ; attempt++) {
-            Optional<String> failure = service.advance(service.newOperation(), Orders.upTo(length));
+            Operation operation = service.newOperation();
+            operation.isPriming = true;
+            Optional<String> failure = service.advance(operation, Orders.upTo(length));
             if (failure.isEmpty()) {
-                return;
+                return operation;
             }
-            checkState(attempt < ATTEMPTS / 5, "The effects of %s cannot be checked, because its operation fails without faults: %s",
-                    settings.workload(), failure.get());
+            checkState(attempt < ATTEMPTS / 5, "The effects of %s cannot be checked, because its operation fails without faults%s: %s",
+ settings.workload(), hasSucceeded ? ", although it succeeded at first. If it has used up a stock or a quota, raise that limit" : "", failure.get());
             service.idle(Duration.ofSeconds(attempt));
         }
     }

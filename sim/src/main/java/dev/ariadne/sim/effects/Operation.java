@@ -24,6 +24,9 @@ public final class Operation {
     /** Whether the first two attempts of the tail have overlapped. */
     public boolean isRace;
 
+    /** Whether the operation precedes the shared rows, so that only its own rows can be compared. */
+    boolean isPriming;
+
     /** The result of an attempt. Only an attempt that was not sent certainly has no effect. */
     public enum Outcome {
         ACKNOWLEDGED,

@@ -18,6 +18,7 @@ public record Settings(
         List<Request> requests,
         Map<String, DataStore> stores,
         Map<String, String> constants,
+        List<String> machines,
         List<String> ignored,
         List<String> compensated,
         Duration recoveryLimit) {}

@@ -25,14 +25,20 @@ final class Snapshot {
     private final SharedRows sharedRows;
     private final ListMultimap<String, StoredRow> owned = LinkedListMultimap.create();
 
+    private final ListMultimap<String, StoredRow> claimed = LinkedListMultimap.create();
+
     /** The owner of the row that has each key, or an empty string for a row without an owner. */
     private final Map<String, String> ownersOfKeys = new HashMap<>();
 
     final List<StoredRow> shared;
     final List<StoredRow> unowned;
 
-    /** A row of an operation, and the same row with placeholders for its IDs and generated keys. */
-    record Owned(StoredRow stored, Row renamed) {}
+    /**
+     * A row of an operation, and the same row with placeholders for its IDs and generated keys.
+     *
+     * @param isClaim whether this is a shared row that names the operation, such as a seat that it has taken. Only that fact is compared.
+     */
+    record Owned(StoredRow stored, Row renamed, boolean isClaim) {}
 
     Snapshot(StoreReader reader, SharedRows sharedRows) {
         this.reader = reader;
@@ -47,6 +53,9 @@ final class Snapshot {
         while (hasAssigned) {
             hasAssigned = assign(row -> only(linksOf(row).map(link -> ownersOfKeys.getOrDefault(link, ""))), users)
                     || assign(row -> only(linksOf(row).map(users::get).filter(ids -> ids.size() == 1).flatMap(Set::stream)), users);
+        }
+        for (StoredRow row : shared) {
+            only(Stream.concat(row.operations.stream(), linksOf(row).map(link -> ownersOfKeys.getOrDefault(link, "")))).forEach(id -> claimed.put(id, row));
         }
     }
 
@@ -79,7 +88,9 @@ final class Snapshot {
     }
 
     List<Owned> rowsOf(Operation operation) {
-        return owned.get(operation.id).stream().map(row -> new Owned(row, rename(row, operation.id))).toList();
+        return Stream.concat(
+                owned.get(operation.id).stream().map(row -> new Owned(row, rename(row, operation.id), /* isClaim= */ false)),
+                claimed.get(operation.id).stream().map(row -> new Owned(row, Row.whole(row.table, Map.of("taken by", "{id}")), /* isClaim= */ true))).toList();
     }
 
     Counts allOwned() {

@@ -1,7 +1,9 @@
 package dev.ariadne.sim.effects;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.Multiset;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.TreeMultimap;
 import dev.ariadne.sim.effects.Operation.Attempt;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Says which effects an operation may have. One run uses an object of this class. */
 final class Specification {
+    /** A shared row that only names its last writer is claimed by one trial before the restart, and by one after it. */
+    private static final int CLAIMING_TRIALS_MIN = 12;
+
     final Settings settings;
     final Learned learned;
     final Masks masks;
@@ -26,6 +31,7 @@ final class Specification {
     private final Map<List<?>, List<Effect>> permitted = new HashMap<>();
     private final Map<String, Boolean> errorLogs = new HashMap<>();
     private final Set<String> ownedTables = new TreeSet<>();
+    private final Multiset<String> claimedTables = HashMultiset.create();
     private final Set<String> writtenTables = new TreeSet<>();
     private final SetMultimap<Integer, String> results = TreeMultimap.create();
 
@@ -46,7 +52,7 @@ final class Specification {
         this.masks = masks;
         byOrder = Multimaps.index(learned.trials, trial -> trial.order);
         for (Trial trial : learned.trials) {
-            trial.rows.forEach(row -> ownedTables.add(row.stored().table));
+            trial.rows.forEach(row -> (row.isClaim() ? claimedTables : ownedTables).add(row.stored().table));
             writtenTables.addAll(trial.common.tables());
             trial.operation.attempts().forEach(attempt -> results.put(attempt.step, attempt.result));
         }
@@ -87,7 +93,7 @@ final class Specification {
     /** The row of a process that has handled only one operation seems to belong to that operation. */
     boolean isCompared(Snapshot.Owned row) {
         String table = row.stored().table;
-        return ownedTables.contains(table) || !(isErrorLog(table) || learned.skipped.containsKey(table));
+        return row.isClaim() ? claimedTables.count(table) >= CLAIMING_TRIALS_MIN : ownedTables.contains(table) || !(isErrorLog(table) || learned.skipped.containsKey(table));
     }
 
     Counts maskOwned(List<Snapshot.Owned> rows) {

@@ -1,6 +1,8 @@
 package dev.ariadne.sim.effects;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.BiMap;
+import com.google.common.collect.HashBiMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
@@ -17,6 +19,8 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the rows of all stores, and finds the IDs and the keys in them. It parses each version of a row once. */
 final class StoreReader {
@@ -25,48 +29,54 @@ final class StoreReader {
     private final Settings settings;
     private final Pattern id;
 
-    /** The ID of the operation to which each value of the placeholder for UUIDs belongs. */
-    final Map<String, String> operationsByUuid = new HashMap<>();
+    /** Matches the name of one of several equal servers, any of which may do the work after a failover. */
+    private final Pattern instance;
 
-    final Set<String> externalTables = new TreeSet<>();
+    /** The ID of the operation to which each value of the placeholder for UUIDs belongs. */
+    final BiMap<String, String> operationsByUuid = HashBiMap.create();
+
     final Set<String> usedIgnores = new TreeSet<>();
     private final Map<String, Map<Map<String, String>, StoredRow>> parsed = new HashMap<>();
 
     StoreReader(Settings settings) {
         this.settings = settings;
         // A service may change the case and the separators of an ID, for example in the slug of a title.
-        id = Pattern.compile("(?i)" + settings.workload().replaceAll("[^\\p{L}\\d]+", "[\\\\W_]{0,3}") + "[\\W_]?(\\d{5})");
+        id = Pattern.compile("(?i)" + settings.workload().replaceAll("[^\\p{L}\\d]+", "[\\\\W_]{0,3}") + "[\\W_]?(\\d{5})(?!\\d|\\p{XDigit}{3}-\\p{XDigit}{4}-)");
+        instance = Pattern.compile(settings.machines().stream()
+                .filter(name -> name.matches(".*\\d"))
+                .map(name -> "|" + Pattern.quote(name))
+                .collect(Collectors.joining("", "\\b(?:(?!)", ")\\b")));
     }
 
     List<StoredRow> read() {
         List<StoredRow> rows = new ArrayList<>();
-        Set<String> taken = new HashSet<>();
+        Map<String, Table> all = new LinkedHashMap<>();
+        List<Map<String, Table>> stores = new ArrayList<>();
         settings.stores().forEach((store, source) -> {
             Map<String, Table> tables = new LinkedHashMap<>();
             for (Table table : isIgnored(store + ":*") ? List.<Table>of() : source.tables()) {
-                tables.put(taken.add(table.name()) ? table.name() : store + ":" + table.name(), table);
+                tables.put(all.containsKey(table.name()) ? store + ":" + table.name() : table.name(), table);
             }
-            Map<String, Optional<String>> guesses = new HashMap<>();
-            tables.forEach((name, table) -> {
-                Function<String, Optional<String>> target = column -> declaredTarget(name, column, tables)
-                        .or(() -> guesses.computeIfAbsent(column, any -> guessTarget(column, tables)));
-                rows.addAll(isIgnored(name) ? List.of() : rowsOf(name, table, target));
-            });
+            all.putAll(tables);
+            stores.add(tables);
         });
+        Map<String, Optional<String>> guesses = new HashMap<>();
+        stores.forEach(tables -> tables.forEach((name, table) -> {
+            Function<String, Optional<String>> target = column -> declaredTarget(name, column, tables)
+                    .or(() -> guesses.computeIfAbsent(column, any -> guessTarget(column, all)));
+            rows.addAll(isIgnored(name) ? List.of() : rowsOf(name, table, target));
+        }));
         return rows;
     }
 
     private List<StoredRow> rowsOf(String name, Table table, Function<String, Optional<String>> target) {
-        if (table.isExternal()) {
-            externalTables.add(name);
-        }
         Map<Map<String, String>, StoredRow> known = parsed.computeIfAbsent(name, any -> new HashMap<>());
         Set<Map<String, String>> seen = new HashSet<>();
         Set<StoredRow> used = new HashSet<>();
         List<StoredRow> rows = new ArrayList<>();
         for (Map<String, String> stored : table.rows()) {
             StoredRow row = known.computeIfAbsent(stored, any -> parse(name, table, stored, target));
-            if (!table.countsCopiesOnce() || (used.add(row) && seen.add(withoutAttempts(row)))) {
+            if (table.kind != Table.Kind.MESSAGES || (used.add(row) && seen.add(withoutAttempts(row)))) {
                 rows.add(row);
             }
         }
@@ -79,9 +89,9 @@ final class StoreReader {
     }
 
     private StoredRow parse(String name, Table table, Map<String, String> stored, Function<String, Optional<String>> target) {
-        StoredRow row = new StoredRow(name, table.key(), stored, column -> isIgnored(name + "." + column));
+        StoredRow row = new StoredRow(name, table, stored, column -> isIgnored(name + "." + column));
         row.cells.forEach((column, value) -> {
-            id.matcher(column + " " + value).results().forEach(found -> row.operations.add(idOf(found)));
+            Stream.of(column, value).flatMap(text -> id.matcher(text).results()).map(this::idOf).filter(operationsByUuid::containsValue).forEach(row.operations::add);
             List<String> links = StoredRow.linksIn(value);
             links.forEach(link -> Optional.ofNullable(operationsByUuid.get(link)).ifPresent(row.operations::add));
             row.links.putAll(column, links);
@@ -99,8 +109,8 @@ final class StoreReader {
     private static Optional<String> declaredTarget(String name, String column, Map<String, Table> tables) {
         Table table = Objects.requireNonNull(tables.get(name));
         String parent = table.references().get(column);
-        return tables.entrySet().stream()
-                .filter(each -> parent != null && each.getValue().name().equals(parent) && each.getValue().key().size() == 1)
+        return (parent == null ? Map.<String, Table>of() : tables).entrySet().stream()
+                .filter(each -> each.getValue().name().equals(parent) && each.getValue().key().size() == 1)
                 .findFirst()
                 .flatMap(each -> each.getKey().equals(name)
                         ? Optional.of(name)
@@ -128,7 +138,8 @@ final class StoreReader {
     }
 
     String renameIds(String text, String owner) {
-        return id.matcher(text).replaceAll(found -> idOf(found).equals(owner) ? "{id}" : "{another ID}");
+        return id.matcher(instance.matcher(text).replaceAll("<instance>"))
+.replaceAll(found -> idOf(found).equals(owner) ? "{id}" : operationsByUuid.containsValue(idOf(found)) ? "{another ID}" : "$0");
     }
 
     private boolean isIgnored(String name) {

@@ -40,6 +40,7 @@ final class StoredRow {
     private static final Gson JSON = new GsonBuilder().setStrictness(Strictness.STRICT).create();
 
     final String table;
+    final Table.Kind kind;
     final Map<String, String> cells = new LinkedHashMap<>();
 
     /** Stays the same when the row is updated. A row without a primary key is recognized by everything except its amounts. */
@@ -55,12 +56,13 @@ final class StoredRow {
     String key = "";
 
     /** @param isIgnored selects the columns and JSON members that the test ignores */
-    StoredRow(String table, List<String> keyColumns, Map<String, String> stored, Predicate<String> isIgnored) {
+    StoredRow(String table, Table source, Map<String, String> stored, Predicate<String> isIgnored) {
         this.table = table;
+        kind = source.kind;
         stored.forEach((column, value) -> add(column, value, isIgnored));
-        identity = keyColumns.isEmpty()
+        identity = source.key().isEmpty()
                 ? Maps.filterEntries(cells, cell -> !isAmount(cell.getKey(), cell.getValue())).toString()
-                : keyColumns.stream().map(stored::get).collect(Collectors.joining(", "));
+                : source.key().stream().map(stored::get).collect(Collectors.joining(", "));
     }
 
     static boolean isAmount(String column, String value) {

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 public final class Table {
     private final String name;
     private final List<Map<String, String>> rows;
-    private final Kind kind;
+    final Kind kind;
     private final List<String> key;
     private final Map<String, String> references;
 
-    private enum Kind {
+    enum Kind {
         ROWS,
         MESSAGES,
         REQUESTS
@@ -91,14 +91,5 @@ public final class Table {
     /** Returns the referenced table of each foreign key column. */
     public Map<String, String> references() {
         return references;
-    }
-
-    /** Returns whether the rows have left the service, so that it can neither change nor delete them. */
-    boolean isExternal() {
-        return kind != Kind.ROWS;
-    }
-
-    boolean countsCopiesOnce() {
-        return kind == Kind.MESSAGES;
     }
 }

@@ -73,7 +73,7 @@ public final class HttpStub {
         simulator.addInfrastructure(machine, () -> {});
         simulator.addStore(
                 name,
-                () -> List.of(isIdempotent ? Table.ofMessages(name, requests) : Table.ofRequests(name, requests)));
+                () -> List.of(Table.ofRequests(name, requests)));
     }
 
     /** Adds a stub that programs reach at {@code http://name}. It starts when simulated time next passes. */

@@ -45,7 +45,7 @@ final class CheckedLoad {
         stores.putAll(workload.stores);
         checkState(!stores.isEmpty(),
                 "The workload %s checks its effects, but the test has no PostgreSQL, MySQL, Kafka or HttpStub. Add its store with observing.", workload.name);
-        Settings settings = new Settings(workload.name, load.requests(), stores, load.sender().constants(), workload.ignored, workload.compensated, workload.recoveryLimit);
+        Settings settings = new Settings(workload.name, load.requests(), stores, load.sender().constants(), load.harness.machines().stream().map(Machine::name).toList(), workload.ignored, workload.compensated, workload.recoveryLimit);
         LoadService service = new LoadService(load, restartable);
         EffectsReference reference = load.harness.effectsReference();
         if (reference instanceof EffectsReference.Learning learning && learning.workload().equals(workload.name)) {
@@ -90,6 +90,11 @@ final class CheckedLoad {
     /** Returns whether to retry a failed operation at once. That retry can overlap with the first attempt, unlike the one after the faults. */
     boolean retriesAtOnce(String id) {
         return Objects.requireNonNull(operations.get(id)).tail.size() == 1 && load.harness.faultsAreActive() && draws.chance(0.5);
+    }
+
+    /** An assertion may rightly fail for a repeated request, but only if it also does so without faults. */
+    boolean excusesAssertionOf(Operation operation) {
+        return operation.tail.size() > 1 && operation.tail.stream().anyMatch(attempt -> !attempt.isAcknowledged() && check.isKnown(attempt));
     }
 
     void race() {

@@ -68,7 +68,13 @@ final class LoadService implements Service {
         try {
             RunningProcess.runOperation(operation.id, () -> attempt(operation, step));
             return Optional.empty();
-        } catch (Exception | AssertionError e) {
+        } catch (AssertionError e) {
+            boolean counts = SimThread.simulate(() -> load.effects.filter(checked -> !checked.excusesAssertionOf(operation)).isPresent());
+            if (counts && load.isTestAssertion(e) && !RunningProcess.stepsOver(e)) {
+                throw e;
+            }
+            return Optional.of(e.toString());
+        } catch (Exception e) {
             return Optional.of(e.toString());
         }
     }
@@ -96,8 +102,11 @@ final class LoadService implements Service {
         for (int i = 0; i < tasks.length; i++) {
             Task task = tasks[i];
             Services.startThread(load.workload.machine, load.workload.name + "-request-" + (i + 1), () -> {
-                task.run();
-                running--;
+                try {
+task.run();
+} finally {
+running--;
+}
             });
         }
         if (!harness.poll(Recovery.ENDLESS, () -> running == 0 || !load.isOpen())) {

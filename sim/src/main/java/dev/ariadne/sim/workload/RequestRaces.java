@@ -48,6 +48,7 @@ final class RequestRaces {
     /** Runs all races on the test's thread, and returns their operations. */
     List<Operation> run() {
         countStatements();
+        load.harness.schedule().restart();
         List<Orders.Race> races = Orders.races(load.requests());
         for (Orders.Race race : races) {
             int rounds = Math.max(ROUNDS_MIN, TOTAL_MIN / races.size());
@@ -82,8 +83,8 @@ final class RequestRaces {
         int ofFirst = statementsOfStep.getOrDefault(steps.get(0), 1);
         int ofSecond = statementsOfStep.getOrDefault(steps.get(1), 1);
         long hold = Math.min(HOLD_MAX, HOLD_MIN + HOLD_PER_STATEMENT * Math.max(ofFirst, ofSecond));
-        isGateOpen = turn == 0;
-        if (turn == 0) {
+        isGateOpen = turn == 0 || ofFirst == 1; // only the thread schedule can vary a request without statements
+        if (isGateOpen) {
             boolean hasJitter = operations.size() % 2 == 0;
             delayStatements(any -> hasJitter && draws.nextInt(JITTER_ONE_IN) == 0 ? draws.nextLong(2 * HOLD_PER_STATEMENT) : 0);
         } else {
@@ -119,7 +120,7 @@ final class RequestRaces {
         statements = 0;
         load.harness.machines().stream()
                 .flatMap(machine -> RunningProcess.of(machine).stream())
-                .filter(process -> !process.isInfrastructure())
+                .filter(RunningProcess::isUnderTest)
                 .forEach(process -> process.delayRequests(() -> delay.applyAsLong(++statements)));
     }
 }

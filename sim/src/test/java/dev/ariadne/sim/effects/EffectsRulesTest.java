@@ -170,6 +170,67 @@ class EffectsRulesTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 1, 20, 0", "1, 0, 20, 1", "2, 1, 20, 1", "1, 2, 20, 1", "0, 1, 20, 1", "1, 1, 2000, 1"})
+    void each_charge_of_an_abandoned_request_needs_one_equal_refund(int charges, int refunds, int amount, int found) {
+        assertThat(differences(app -> app.handlers.add(operation -> {
+            if (app.has("trip", operation.id)) {
+                return 409;
+            }
+            app.insert("trip", "name", operation.id, "status", app.isHit ? "FAILED" : "BOOKED");
+            app.insert("topic", "key", operation.id, "type", app.isHit ? "TripFailed" : "TripBooked");
+            IntStream.range(0, app.isHit ? charges : 1).forEach(i -> app.insert("provider", "path", "/charges", "trip", operation.id, "amount", 20));
+            IntStream.range(0, app.isHit ? refunds : 0).forEach(i -> app.insert("provider", "path", "/refunds", "trip", operation.id, "amount", amount));
+            return app.isHit ? 500 : 200;
+        }))).hasSize(found);
+    }
+
+    @Test
+    void outbox_that_abandons_an_event_is_not_a_compensation() {
+        assertFinds("POST /0 left too few rows in topic and wrong values in outbox", (app, strikes) -> app.handle(id -> {
+            boolean fails = strikes.getAsBoolean();
+            app.insert("orders", "name", id);
+            var row = app.insert("outbox", "name", id, "status", "NEW");
+            app.after(1, () -> {
+                row.put("status", fails ? "FAILED" : "SENT");
+                if (!fails) {
+                    app.insert("topic", "key", id);
+                }
+            });
+        }));
+    }
+
+    @Test
+    void text_that_resembles_an_id_has_no_owner() {
+        assertFinds("POST /0 left extra rows in payment", (app, strikes) -> app.handle(id -> {
+            app.insert("provider", "path", "/user/" + app.insert("account", "name", id).get("id"));
+            IntStream.range(0, strikes.getAsBoolean() ? 2 : 1).forEach(i -> app.insert("payment", "customer", "USER-00007"));
+        }));
+    }
+
+    @Test
+    void rare_loss_without_faults_does_not_become_the_specification() {
+        assertFinds("POST /0 left too few rows in topic", (app, strikes) -> app.handle(id -> {
+            app.insert("orders", "name", id);
+            if (!id.equals("user-10016") && !strikes.getAsBoolean()) {
+                app.insert("topic", "key", id);
+            }
+        }));
+    }
+
+    @Test
+    void shared_seat_that_is_sold_twice_is_found_despite_gaps_in_a_sequence() {
+        assertFinds("POST /0 left too few rows in seat", (app, strikes) -> {
+            var seats = IntStream.range(0, 700).mapToObj(i -> app.insert("seat", "id", i)).toList();
+            var sequence = app.insert("hibernate_sequence", "balance", 0);
+            int[] sold = {0};
+            app.handle(id -> {
+                add(sequence, app.isHit ? 2 : 1);
+                seats.get(strikes.getAsBoolean() ? sold[0] : ++sold[0]).put("holder", id);
+            });
+        });
+    }
+
     @Test
     void everything_that_is_not_compared_is_listed() {
         EffectsCheck.Result result = FakeService.check(app -> {

@@ -16,6 +16,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** A service with tables in memory and a clock of its own, so that a test of the rules needs no simulation. */
 final class FakeService implements Service {
@@ -68,7 +70,7 @@ final class FakeService implements Service {
                     default -> Table.of(name, tables.get(name)).withKey("id");
                 })
                 .toList();
-        return new Settings("user", requests, Map.of("db", store), Map.of(), ignored, compensated, Duration.ofSeconds(400));
+        return new Settings("user", requests, Map.of("db", store), Map.of(), List.of("app1", "app2"), ignored, compensated, Duration.ofSeconds(400));
     }
 
     /** Adds a request that always returns 200. */
@@ -111,7 +113,7 @@ final class FakeService implements Service {
 
     @Override
     public Map<String, String> idsByUuid() {
-        return Map.of();
+        return IntStream.rangeClosed(10_001, 10_000 + operations).boxed().collect(Collectors.toMap(String::valueOf, number -> "user-" + number));
     }
 
     @Override
