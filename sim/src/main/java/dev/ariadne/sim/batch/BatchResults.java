@@ -126,7 +126,9 @@ public final class BatchResults {
         coverage.addSchedule(branch, run);
         if (sim != null && !(run instanceof Skipped)) {
             tolerated.add(RunId.of(run), sim);
-            Simulator.of(sim).effects().forEach(summary -> effects.add(summary, () -> RunId.of(run).argument(runner)));
+            Simulator.of(sim)
+                    .effects()
+                    .forEach(summary -> effects.add(summary, () -> RunId.of(run).argument(runner)));
         }
         if (isAdditional && failure.isEmpty()) {
             return failure;
@@ -135,7 +137,9 @@ public final class BatchResults {
         completeRuns += findings.acceptance.isComplete(run) ? 1 : 0;
         seedsRun += isAdditional ? 0 : 1;
         if (failure.isPresent() && run.given() != null) {
-            String ofOthers = branch.isDense() || branch.hasRaces() || branch.searchesDataRaces() ? " of the search for races" : WITH_PLAN;
+            String ofOthers = branch.isDense() || branch.hasRaces() || branch.searchesDataRaces()
+                    ? " of the search for races"
+                    : WITH_PLAN;
             failedSources.add(branch instanceof Branch.Swept ? " of the sweep" : ofOthers);
         }
         statistics.add(run, failure.isPresent());

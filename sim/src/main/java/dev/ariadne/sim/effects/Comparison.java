@@ -41,7 +41,9 @@ final class Comparison {
         operations.forEach(this::compare);
         excess = sums.excess();
         if (sums.isIncomplete) {
-            excuses.put("Too many requests had an unknown result, so each shared number was only checked against its bounds", "no owner");
+            excuses.put(
+                    "Too many requests had an unknown result, so each shared number was only checked against its bounds",
+                    "no owner");
         }
     }
 
@@ -54,7 +56,8 @@ final class Comparison {
         excuseErrorLogs(rows.stream().map(row -> row.stored().table), operation.id);
         Counts actual = specification.maskOwned(rows);
         List<Effect> permitted = specification.permittedFor(operation);
-        List<Effect> matches = permitted.stream().filter(each -> each.owned().equals(actual)).toList();
+        List<Effect> matches =
+                permitted.stream().filter(each -> each.owned().equals(actual)).toList();
         if (!matches.isEmpty()) {
             compareReferences(operation, rows, matches);
             compareResponses(operation, matches);
@@ -67,18 +70,26 @@ final class Comparison {
             excuses.put(compensation.describe(), operation.id);
             sums.addOneOf(commonOf(bases.stream()));
             return;
-        } else if (permitted.stream().anyMatch(each -> !each.owned().equals(each.owned().positive()))) {
-            excuses.put("A request that changes a row each time was sent more than " + Orders.COPIES_MAX + " times", operation.id);
+        } else if (permitted.stream()
+                .anyMatch(each -> !each.owned().equals(each.owned().positive()))) {
+            excuses.put(
+                    "A request that changes a row each time was sent more than " + Orders.COPIES_MAX + " times",
+                    operation.id);
         } else {
             // If no order acknowledges both requests of a race, the report shows the result of the first one.
-            List<Effect> shown = permitted.isEmpty() ? List.of(specification.after(operation.attempts().get(operation.attempts().size() - 1).step, 1)) : permitted;
+            List<Effect> shown = permitted.isEmpty()
+                    ? List.of(specification.after(
+                            operation.attempts().get(operation.attempts().size() - 1).step, 1))
+                    : permitted;
             mismatches.add(new Mismatch(operation, closest(shown.stream().map(Effect::owned), actual), actual));
         }
         // The wrong part of this operation's common data would only restate its finding.
         List<Counts> partial = new ArrayList<>(commonOf(permitted.stream()));
         for (Attempt attempt : operation.attempts()) {
             Counts before = specification.after(attempt.step, 0).common();
-            partial.addAll(List.of(before, specification.after(attempt.step, 1).common().times(2).minus(before)));
+            partial.addAll(List.of(
+                    before,
+                    specification.after(attempt.step, 1).common().times(2).minus(before)));
         }
         sums.addAnythingBetween(partial);
     }
@@ -90,13 +101,21 @@ final class Comparison {
             List<Attempt> sent = operation.copiesOf(step);
             LongSummaryStatistics serial = matches.stream()
                     .flatMap(each -> Stream.ofNullable(each.trial()))
-                    .mapToLong(trial -> trial.operation.copiesOf(step).stream().filter(Attempt::isAcknowledged).count())
+                    .mapToLong(trial -> trial.operation.copiesOf(step).stream()
+                            .filter(Attempt::isAcknowledged)
+                            .count())
                     .summaryStatistics();
             if (serial.getCount() == 0) {
                 return;
             } else if (sent.stream().filter(Attempt::isAcknowledged).count() > serial.getMax()) {
-                excuses.put("Two concurrent copies of " + name + " both succeeded, although a repetition is rejected. The data is that of one copy", operation.id);
-            } else if (sent.stream().filter(each -> each.outcome != Operation.Outcome.REJECTED).count() < serial.getMin()) {
+                excuses.put(
+                        "Two concurrent copies of " + name
+                                + " both succeeded, although a repetition is rejected. The data is that of one copy",
+                        operation.id);
+            } else if (sent.stream()
+                            .filter(each -> each.outcome != Operation.Outcome.REJECTED)
+                            .count()
+                    < serial.getMin()) {
                 excuses.put(name + " took effect, although the service rejected it", operation.id);
             }
         }
@@ -113,7 +132,10 @@ final class Comparison {
     }
 
     private static Counts closest(Stream<Counts> candidates, Counts actual) {
-        return candidates.distinct().min(Comparator.comparingInt(each -> new RowDiff(each, actual).distance())).orElseThrow();
+        return candidates
+                .distinct()
+                .min(Comparator.comparingInt(each -> new RowDiff(each, actual).distance()))
+                .orElseThrow();
     }
 
     private static List<Counts> commonOf(Stream<Effect> effects) {
@@ -121,7 +143,11 @@ final class Comparison {
     }
 
     private void excuseErrorLogs(Stream<String> tables, String id) {
-        tables.distinct().filter(specification::isErrorLog).forEach(table ->
-                excuses.put("The table " + table + " got rows, but it looks like a log of errors, and gets none without faults", id));
+        tables.distinct()
+                .filter(specification::isErrorLog)
+                .forEach(table -> excuses.put(
+                        "The table " + table
+                                + " got rows, but it looks like a log of errors, and gets none without faults",
+                        id));
     }
 }

@@ -28,20 +28,28 @@ final class Compensation {
         this.operation = operation;
         this.rows = rows;
         actual = specification.maskOwned(rows);
-        step = Streams.findLast(operation.attempts().stream().map(each -> each.step).filter(each -> !specification.changeOf(each).isEmpty())).orElse(0);
+        step = Streams.findLast(operation.attempts().stream()
+                        .map(each -> each.step)
+                        .filter(each -> !specification.changeOf(each).isEmpty()))
+                .orElse(0);
         usual = specification.changeOf(step).filter(Row::isWhole).positive();
     }
 
     /** Returns the results on top of which the operation has only the remains of an undone attempt. */
     List<Effect> bases() {
-        List<Attempt> attempts = operation.attempts().stream().filter(each -> each.step == step).toList();
+        List<Attempt> attempts =
+                operation.attempts().stream().filter(each -> each.step == step).toList();
         List<Effect> bases = new ArrayList<>();
         if (!attempts.stream().allMatch(Attempt::isAcknowledged)) {
             bases.addAll(specification.permittedFor(operation));
         }
         // An acknowledged request may still fail only if the service completes it in the background.
-        boolean isDeferred = actual.rows().anyMatch(row -> statusOf(row).isPresent() && specification.learned.lateTables.contains(row.table()));
-        if (!operation.isRace && (isDeferred || attempts.stream().allMatch(each -> !each.isAcknowledged() || each.result.equals("returned 202")))) {
+        boolean isDeferred = actual.rows()
+                .anyMatch(row -> statusOf(row).isPresent() && specification.learned.lateTables.contains(row.table()));
+        if (!operation.isRace
+                && (isDeferred
+                        || attempts.stream()
+                                .allMatch(each -> !each.isAcknowledged() || each.result.equals("returned 202")))) {
             bases.addAll(specification.effectsOf(Orders.upTo(step)));
         }
         return bases.stream().filter(this::isUndoneAfter).toList();
@@ -49,25 +57,48 @@ final class Compensation {
 
     private boolean isUndoneAfter(Effect base) {
         List<Row> extra = actual.minus(base.owned()).copies().toList();
-        List<Row> marked = extra.stream().filter(row -> statusOf(row).isPresent()).toList();
-        List<Row> others = extra.stream().filter(row -> !marked.contains(row) || isExternal(row)).toList();
-        boolean keepsEarlierRows = base.owned().minus(actual).copies().allMatch(earlier -> !isUsual(earlier) && marked.stream()
-                .anyMatch(row -> row.table().equals(earlier.table()) && !differsInNumber(row, earlier)));
+        List<Row> marked =
+                extra.stream().filter(row -> statusOf(row).isPresent()).toList();
+        List<Row> others = extra.stream()
+                .filter(row -> !marked.contains(row) || isExternal(row))
+                .toList();
+        boolean keepsEarlierRows = base.owned()
+                .minus(actual)
+                .copies()
+                .allMatch(earlier -> !isUsual(earlier)
+                        && marked.stream()
+                                .anyMatch(
+                                        row -> row.table().equals(earlier.table()) && !differsInNumber(row, earlier)));
         List<Row> internal = others.stream().filter(row -> !isExternal(row)).toList();
-        List<Row> messages = others.stream().filter(row -> kindOf(row) == Table.Kind.MESSAGES).toList();
-        List<Row> calls = others.stream().filter(row -> kindOf(row) == Table.Kind.REQUESTS).toList();
+        List<Row> messages = others.stream()
+                .filter(row -> kindOf(row) == Table.Kind.MESSAGES)
+                .toList();
+        List<Row> calls = others.stream()
+                .filter(row -> kindOf(row) == Table.Kind.REQUESTS)
+                .toList();
         return !marked.isEmpty()
                 && keepsEarlierRows
                 && (messages.isEmpty() || !messages.stream().allMatch(this::isUsual))
-                && Multimaps.asMap(Multimaps.index(calls, Row::table)).values().stream().allMatch(this::cancelOut)
-                && cancelOut(internal.stream().filter(row -> amountOf(row).isPresent() && !isRecord(row)).toList())
-                && internal.stream().allMatch(row -> !isUsual(row) || isRecord(row) || amountOf(row).isPresent() || isPartOf(row, marked));
+                && Multimaps.asMap(Multimaps.index(calls, Row::table)).values().stream()
+                        .allMatch(this::cancelOut)
+                && cancelOut(internal.stream()
+                        .filter(row -> amountOf(row).isPresent() && !isRecord(row))
+                        .toList())
+                && internal.stream()
+                        .allMatch(row ->
+                                !isUsual(row) || isRecord(row) || amountOf(row).isPresent() || isPartOf(row, marked));
     }
 
     /** Returns whether each usual row has its own unusual row that undoes it. Only a cancellation without an amount may lack its counterpart. */
     private boolean cancelOut(List<Row> some) {
-        List<Optional<BigDecimal>> offsets = new ArrayList<>(some.stream().filter(row -> !isUsual(row)).map(Compensation::amountOf).toList());
-        return some.stream().filter(this::isUsual).allMatch(done -> offsets.remove(amountOf(done)) || offsets.remove(Optional.<BigDecimal>empty()))
+        List<Optional<BigDecimal>> offsets = new ArrayList<>(some.stream()
+                .filter(row -> !isUsual(row))
+                .map(Compensation::amountOf)
+                .toList());
+        return some.stream()
+                        .filter(this::isUsual)
+                        .allMatch(
+                                done -> offsets.remove(amountOf(done)) || offsets.remove(Optional.<BigDecimal>empty()))
                 && offsets.stream().allMatch(Optional::isEmpty);
     }
 
@@ -84,12 +115,18 @@ final class Compensation {
 
     /** Returns whether a row refers to a marked row, as the items of a cancelled order do. */
     private boolean isPartOf(Row child, List<Row> marked) {
-        return storedAs(child).anyMatch(stored -> marked.stream().flatMap(this::storedAs)
-                .anyMatch(parent -> stored.links.containsValue(parent.key) || (!StoredRow.IS_NUMBER.test(parent.identity) && stored.cells.containsValue(parent.identity))));
+        return storedAs(child)
+                .anyMatch(stored -> marked.stream()
+                        .flatMap(this::storedAs)
+                        .anyMatch(parent -> stored.links.containsValue(parent.key)
+                                || (!StoredRow.IS_NUMBER.test(parent.identity)
+                                        && stored.cells.containsValue(parent.identity))));
     }
 
     private Stream<StoredRow> storedAs(Row masked) {
-        return rows.stream().filter(row -> specification.masks.apply(row.renamed()).equals(masked)).map(Snapshot.Owned::stored);
+        return rows.stream()
+                .filter(row -> specification.masks.apply(row.renamed()).equals(masked))
+                .map(Snapshot.Owned::stored);
     }
 
     private static boolean differsInNumber(Row one, Row other) {
@@ -115,14 +152,20 @@ final class Compensation {
                 .filter(cell -> specification.settings.compensated().contains(cell.getValue())
                         || (cell.getValue().matches("[A-Za-z_-]+") && Vocabulary.COMPENSATED.matches(cell.getValue())))
                 .filter(cell -> operation.attempts().stream()
-                        .flatMap(each -> specification.changeOf(each.step).positive().rows())
-                        .noneMatch(each -> each.table().equals(row.table()) && cell.getValue().equals(each.cells().get(cell.getKey()))))
+                        .flatMap(each ->
+                                specification.changeOf(each.step).positive().rows())
+                        .noneMatch(each -> each.table().equals(row.table())
+                                && cell.getValue().equals(each.cells().get(cell.getKey()))))
                 .map(cell -> row.table() + "." + cell.getKey() + " is " + cell.getValue())
                 .findFirst();
     }
 
     String describe() {
-        return "The service abandoned " + specification.settings.requests().get(step).name() + " and restored its amounts: "
-                + actual.rows().flatMap(row -> statusOf(row).stream()).findFirst().orElseThrow();
+        return "The service abandoned "
+                + specification.settings.requests().get(step).name() + " and restored its amounts: "
+                + actual.rows()
+                        .flatMap(row -> statusOf(row).stream())
+                        .findFirst()
+                        .orElseThrow();
     }
 }

@@ -38,7 +38,8 @@ record Counts(Map<Row, BigDecimal> entries) {
 
     /** Returns each row as often as it is counted. */
     Stream<Row> copies() {
-        return terms().flatMap(term -> Collections.nCopies(Math.max(0, term.getValue().intValue()), term.getKey()).stream());
+        return terms().flatMap(
+                        term -> Collections.nCopies(Math.max(0, term.getValue().intValue()), term.getKey()).stream());
     }
 
     BigDecimal get(Row row) {

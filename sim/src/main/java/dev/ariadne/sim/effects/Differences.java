@@ -34,11 +34,15 @@ final class Differences {
     }
 
     List<Difference> all() {
-        Stream<Case> ofOwners = comparison.mismatches.stream().map(each -> caseOf(each.operation(), new RowDiff(each.expected(), each.actual()), ""));
-        Stream<Case> ofCommon = Stream.of(comparison.excess.filter(Row::isWhole), comparison.excess.filter(row -> !row.isWhole()))
+        Stream<Case> ofOwners = comparison.mismatches.stream()
+                .map(each -> caseOf(each.operation(), new RowDiff(each.expected(), each.actual()), ""));
+        Stream<Case> ofCommon = Stream.of(
+                        comparison.excess.filter(Row::isWhole), comparison.excess.filter(row -> !row.isWhole()))
                 .filter(excess -> !excess.isEmpty())
                 .map(this::caseOf);
-        return Multimaps.asMap(Multimaps.index(Stream.concat(ofOwners, ofCommon).toList(), this::headline)).values().stream()
+        return Multimaps.asMap(Multimaps.index(Stream.concat(ofOwners, ofCommon).toList(), this::headline))
+                .values()
+                .stream()
                 .map(this::describe)
                 .toList();
     }
@@ -48,7 +52,8 @@ final class Differences {
         if (excess.rows().noneMatch(Row::isWhole)) {
             return caseOf(null, diff, "All operations share these rows. The table shows their total change.");
         }
-        // An orphan still has the key of its deleted parent. Rows that other operations leave too identify no operation.
+        // An orphan still has the key of its deleted parent. Rows that other operations leave too identify no
+        // operation.
         Set<String> keys = comparison.snapshot.unowned.stream()
                 .filter(row -> {
                     Row masked = specification.masks.apply(comparison.snapshot.rename(row));
@@ -57,10 +62,15 @@ final class Differences {
                 .flatMap(row -> row.links.values().stream())
                 .collect(Collectors.toSet());
         Operation owner = operations.stream()
-                .filter(each -> each.saved.values().stream().flatMap(value -> StoredRow.linksIn(value).stream()).anyMatch(keys::contains))
+                .filter(each -> each.saved.values().stream()
+                        .flatMap(value -> StoredRow.linksIn(value).stream())
+                        .anyMatch(keys::contains))
                 .findFirst()
                 .orElse(null);
-        return caseOf(owner, diff, "These rows have no owner: they contain no operation's ID, and are linked to no row that does.");
+        return caseOf(
+                owner,
+                diff,
+                "These rows have no owner: they contain no operation's ID, and are linked to no row that does.");
     }
 
     /** Names a race, or else the requests that write the wrong tables. A failed request among those is the only one. */
@@ -69,10 +79,13 @@ final class Differences {
                 ? Orders.upTo(specification.settings.requests().size())
                 : Operation.stepsOf(operation.attempts()).stream().distinct().toList();
         List<Integer> writers = sent.stream()
-                .filter(step -> !Collections.disjoint(specification.changeOf(step).tables(), diff.tables(RowDiff.Kind.values())))
+                .filter(step -> !Collections.disjoint(
+                        specification.changeOf(step).tables(), diff.tables(RowDiff.Kind.values())))
                 .toList();
         List<Integer> tail = operation == null ? List.of() : operation.stepsOfTail();
-        boolean namesTail = operation != null && !tail.isEmpty() && (operation.isRace || writers.isEmpty() || writers.containsAll(tail));
+        boolean namesTail = operation != null
+                && !tail.isEmpty()
+                && (operation.isRace || writers.isEmpty() || writers.containsAll(tail));
         return new Case(operation, namesTail ? tail : writers.isEmpty() ? sent : writers, diff, remark);
     }
 
@@ -84,9 +97,14 @@ final class Differences {
         List<String> names = Lists.transform(found.steps, this::nameOf);
         String subject = !found.isRace()
                 ? String.join(" or ", names)
-                : names.size() == 1 ? "Two concurrent copies of " + names.get(0) : "A race between " + String.join(" and ", names);
-        return Ascii.toUpperCase(subject.substring(0, 1)) + subject.substring(1)
-                + (found.diff.lines.isEmpty() ? " had responses that no serial order has" : " left " + found.diff.summary());
+                : names.size() == 1
+                        ? "Two concurrent copies of " + names.get(0)
+                        : "A race between " + String.join(" and ", names);
+        return Ascii.toUpperCase(subject.substring(0, 1))
+                + subject.substring(1)
+                + (found.diff.lines.isEmpty()
+                        ? " had responses that no serial order has"
+                        : " left " + found.diff.summary());
     }
 
     private Difference describe(List<Case> group) {
@@ -96,39 +114,66 @@ final class Differences {
         if (operation == null) {
             lines.add(headline(first) + ".");
         } else {
-            lines.add(headline(first) + " (" + operation.id + (group.size() == 1 ? "" : ", and " + Quantities.count(group.size() - 1, "more operation")) + ").");
+            lines.add(headline(first) + " (" + operation.id
+                    + (group.size() == 1 ? "" : ", and " + Quantities.count(group.size() - 1, "more operation"))
+                    + ").");
             lines.add(historyOf(operation));
         }
-        lines.addAll(first.diff.lines.isEmpty() ? List.of() : first.diff.sideBySide("closest serial order", "this run"));
+        lines.addAll(
+                first.diff.lines.isEmpty() ? List.of() : first.diff.sideBySide("closest serial order", "this run"));
         lines.add(first.remark);
         Set<String> tables = first.diff.tables(RowDiff.Kind.values());
         if (!tables.isEmpty() && tables.stream().allMatch(this::looksLikeHistory)) {
             lines.add("If this data only records what has happened, add " + Learned.settingFor(tables) + ".");
         }
         lines.removeIf(String::isEmpty);
-        List<String> keys = operation == null ? List.of() : comparison.snapshot.rowsOf(operation).stream().map(row -> row.stored().key).distinct().toList();
-        return new Difference(first.steps.get(0), headline(first), new WrongData(
-                String.join("\n", lines),
-                List.copyOf(first.diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED)),
-                List.copyOf(first.diff.tables(RowDiff.Kind.MISSING)),
-                operation == null ? List.of() : identifiersOf(operation, keys),
-                keys.stream().filter(key -> key.contains("=")).map(key -> key.substring(key.indexOf('=') + 1)).toList(),
-                operation == null ? 0 : operation.attempts().stream().filter(each -> first.steps.contains(each.step)).findFirst().orElseThrow().startNanos));
+        List<String> keys = operation == null
+                ? List.of()
+                : comparison.snapshot.rowsOf(operation).stream()
+                        .map(row -> row.stored().key)
+                        .distinct()
+                        .toList();
+        return new Difference(
+                first.steps.get(0),
+                headline(first),
+                new WrongData(
+                        String.join("\n", lines),
+                        List.copyOf(first.diff.tables(RowDiff.Kind.EXTRA, RowDiff.Kind.CHANGED)),
+                        List.copyOf(first.diff.tables(RowDiff.Kind.MISSING)),
+                        operation == null ? List.of() : identifiersOf(operation, keys),
+                        keys.stream()
+                                .filter(key -> key.contains("="))
+                                .map(key -> key.substring(key.indexOf('=') + 1))
+                                .toList(),
+                        operation == null
+                                ? 0
+                                : operation.attempts().stream()
+                                        .filter(each -> first.steps.contains(each.step))
+                                        .findFirst()
+                                        .orElseThrow()
+                                        .startNanos));
     }
 
     private static List<String> identifiersOf(Operation operation, List<String> keys) {
         return Stream.concat(
                         Stream.of(operation.id, operation.id.replace("-", "")),
-                        Stream.concat(keys.stream(), operation.saved.values().stream()).flatMap(value -> StoredRow.linksIn(value).stream()))
+                        Stream.concat(keys.stream(), operation.saved.values().stream())
+                                .flatMap(value -> StoredRow.linksIn(value).stream()))
                 .distinct()
                 .toList();
     }
 
     /** A history has a telling name, or it is the only table that grows when a request that writes several tables is repeated. */
     private boolean looksLikeHistory(String table) {
-        return Vocabulary.HISTORY.matches(table) || Orders.upTo(specification.settings.requests().size()).stream()
-                .anyMatch(step -> specification.changeOf(step).tables().size() > 1
-                        && specification.after(step, 2).all().minus(specification.after(step, 1).all()).tables().equals(Set.of(table)));
+        return Vocabulary.HISTORY.matches(table)
+                || Orders.upTo(specification.settings.requests().size()).stream()
+                        .anyMatch(step -> specification.changeOf(step).tables().size() > 1
+                                && specification
+                                        .after(step, 2)
+                                        .all()
+                                        .minus(specification.after(step, 1).all())
+                                        .tables()
+                                        .equals(Set.of(table)));
     }
 
     private String historyOf(Operation operation) {
@@ -141,6 +186,9 @@ final class Differences {
             String retry = operation.stepsOfTail().size() == 1 ? "a retry" : "a retry of " + nameOf(attempt.step);
             parts.add((i < (operation.isRace ? 2 : 1) ? nameOf(attempt.step) : retry) + " " + attempt.result);
         }
-        return "Responses: " + Stream.concat(parts.stream().limit(2), parts.stream().skip(2).distinct()).collect(Collectors.joining("; ")) + ".";
+        return "Responses: "
+                + Stream.concat(parts.stream().limit(2), parts.stream().skip(2).distinct())
+                        .collect(Collectors.joining("; "))
+                + ".";
     }
 }

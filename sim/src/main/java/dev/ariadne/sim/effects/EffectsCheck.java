@@ -68,9 +68,12 @@ public final class EffectsCheck {
      * @param spare the simulated time that may be spent on data that is already right
      */
     public Result finish(List<Operation> ofLoad, Duration spare) {
-        List<Operation> operations = Stream.concat(ofLoad.stream(), priming.stream()).toList();
+        List<Operation> operations =
+                Stream.concat(ofLoad.stream(), priming.stream()).toList();
         long idleEvents = service.events() / IDLE_EVENTS_ONE_IN;
-        retry(operations.stream().filter(each -> !each.isRace && (each.tail.size() < 2 || !isSettled(each.tail.get(each.tail.size() - 1)))));
+        retry(operations.stream()
+                .filter(each ->
+                        !each.isRace && (each.tail.size() < 2 || !isSettled(each.tail.get(each.tail.size() - 1)))));
         long lastEvent = service.events() + idleEvents;
         Duration limit = specification.settings.recoveryLimit();
         Duration waited = Duration.ZERO;
@@ -82,9 +85,18 @@ public final class EffectsCheck {
 
         Comparison comparison = awaitCleanData(operations, limit.minus(waited));
         // A lease may have blocked the earlier retries, and the loser of a race has had none.
-        Stream<Operation> suspects = comparison.excess.isEmpty() ? comparison.mismatches.stream().map(Comparison.Mismatch::operation) : operations.stream();
+        Stream<Operation> suspects = comparison.excess.isEmpty()
+                ? comparison.mismatches.stream().map(Comparison.Mismatch::operation)
+                : operations.stream();
         if (retry(suspects)) {
-            comparison = awaitCleanData(operations, specification.learned.delay.plus(specification.learned.commonWait).multipliedBy(4).plusSeconds(10));
+            comparison = awaitCleanData(
+                    operations,
+                    specification
+                            .learned
+                            .delay
+                            .plus(specification.learned.commonWait)
+                            .multipliedBy(4)
+                            .plusSeconds(10));
         }
         return resultOf(comparison, operations);
     }
@@ -121,15 +133,19 @@ public final class EffectsCheck {
         Map<Integer, String> doubts = new TreeMap<>();
         for (Operation operation : operations) {
             for (Attempt attempt : operation.tail) {
-                String event = specification.settings.requests().get(attempt.step).name() + " " + attempt.result;
+                String event =
+                        specification.settings.requests().get(attempt.step).name() + " " + attempt.result;
                 boolean isLast = attempt.equals(operation.tail.get(operation.tail.size() - 1));
                 if (attempt.isAcknowledged() && !isKnown(attempt)) {
-                    doubts.putIfAbsent(attempt.step, event + " for " + operation.id + ", but without faults it always "
-                            + String.join(" or ", specification.resultsOf(attempt.step)) + ".");
+                    doubts.putIfAbsent(
+                            attempt.step,
+                            event + " for " + operation.id + ", but without faults it always "
+                                    + String.join(" or ", specification.resultsOf(attempt.step)) + ".");
                 } else if (operation.isRace && !isKnown(attempt)) {
                     comparison.excuses.put("In a race, " + event, operation.id);
                 } else if (!operation.isRace && isLast && !isSettled(attempt)) {
-                    comparison.excuses.put("The last retry of " + event + ", so it need not have taken effect", operation.id);
+                    comparison.excuses.put(
+                            "The last retry of " + event + ", so it need not have taken effect", operation.id);
                 }
             }
         }

@@ -30,36 +30,75 @@ public record EffectsSummary(
         int operations,
         long races) {
     /** The result and the changes of a request, and those of its repetition. */
-    public record OfRequest(String name, String result, List<String> changes, String resultAgain, List<String> changesAgain) {}
+    public record OfRequest(
+            String name, String result, List<String> changes, String resultAgain, List<String> changesAgain) {}
 
-    static EffectsSummary of(Specification specification, List<Operation> operations, ListMultimap<String, String> excuses, Set<String> usedIgnores) {
+    static EffectsSummary of(
+            Specification specification,
+            List<Operation> operations,
+            ListMultimap<String, String> excuses,
+            Set<String> usedIgnores) {
         Settings settings = specification.settings;
         Learned learned = specification.learned;
         List<OfRequest> requests = new ArrayList<>();
         Map<String, String> notCompared = new TreeMap<>();
-        List<String> limits = new ArrayList<>(List.of("The run without faults waited " + learned.watched.toSeconds() + " s for background work. Later effects are not checked."));
+        List<String> limits = new ArrayList<>(List.of("The run without faults waited " + learned.watched.toSeconds()
+                + " s for background work. Later effects are not checked."));
         limits.add("The order, the headers and identical copies of messages are not compared.");
         Trial.byOrder(learned.trials, any -> true).stream()
-                .filter(group -> group.stream().map(trial -> specification.effectOf(trial).all()).distinct().count() > 1)
-                .forEach(group -> limits.add("The result of this order depends on timing, and each of its results is accepted: "
-                        + group.get(0).order.stream().map(step -> settings.requests().get(step).name()).collect(Collectors.joining(", "))));
+                .filter(group -> group.stream()
+                                .map(trial -> specification.effectOf(trial).all())
+                                .distinct()
+                                .count()
+                        > 1)
+                .forEach(group ->
+                        limits.add("The result of this order depends on timing, and each of its results is accepted: "
+                                + group.get(0).order.stream()
+                                        .map(step ->
+                                                settings.requests().get(step).name())
+                                        .collect(Collectors.joining(", "))));
         List<Orders.Race> races = Orders.races(settings.requests());
         for (int step : Orders.upTo(settings.requests().size())) {
             Request request = settings.requests().get(step);
-            List<Attempt> attempts = specification.firstTrialOf(step, 2).operation.attempts();
-            requests.add(new OfRequest(request.name(), attempts.get(step).result, changes(specification, step, 1), attempts.get(step + 1).result, changes(specification, step, 2)));
-            specification.changeOf(step).rows().forEach(row -> Maps.filterValues(row.cells(), StoredRow.TIME::equals).keySet()
-                    .forEach(column -> notCompared.put(row.table() + "." + column, "it is a time, so only its presence is compared")));
+            List<Attempt> attempts =
+                    specification.firstTrialOf(step, 2).operation.attempts();
+            requests.add(new OfRequest(
+                    request.name(),
+                    attempts.get(step).result,
+                    changes(specification, step, 1),
+                    attempts.get(step + 1).result,
+                    changes(specification, step, 2)));
+            specification
+                    .changeOf(step)
+                    .rows()
+                    .forEach(row -> Maps.filterValues(row.cells(), StoredRow.TIME::equals)
+                            .keySet()
+                            .forEach(column -> notCompared.put(
+                                    row.table() + "." + column, "it is a time, so only its presence is compared")));
             Orders.upTo(step).stream()
-                    .filter(first -> request.isWrite() && settings.requests().get(first).isWrite()
+                    .filter(first -> request.isWrite()
+                            && settings.requests().get(first).isWrite()
                             && races.stream().noneMatch(race -> race.first() == first && race.second() == step))
-                    .forEach(first -> limits.add(request.name() + " needs a value from " + settings.requests().get(first).name() + ", so they do not race."));
+                    .forEach(first -> limits.add(request.name() + " needs a value from "
+                            + settings.requests().get(first).name() + ", so they do not race."));
         }
         notCompared.putAll(specification.masks.reasons());
-        learned.skipped.forEach((place, reason) -> notCompared.put(place + " (shared rows and rows without an owner)", reason));
-        learned.summed.forEach(place -> notCompared.put(place, "equal operations change different shared rows, so only their total is compared"));
-        settings.ignored().forEach(name -> notCompared.put(name, "the test ignores it" + (usedIgnores.contains(name) ? "" : ", but no data has this name")));
-        return new EffectsSummary(settings.workload(), requests, notCompared, excuses, limits, operations.size(), operations.stream().filter(each -> each.isRace).count());
+        learned.skipped.forEach(
+                (place, reason) -> notCompared.put(place + " (shared rows and rows without an owner)", reason));
+        learned.summed.forEach(place -> notCompared.put(
+                place, "equal operations change different shared rows, so only their total is compared"));
+        settings.ignored()
+                .forEach(name -> notCompared.put(
+                        name,
+                        "the test ignores it" + (usedIgnores.contains(name) ? "" : ", but no data has this name")));
+        return new EffectsSummary(
+                settings.workload(),
+                requests,
+                notCompared,
+                excuses,
+                limits,
+                operations.size(),
+                operations.stream().filter(each -> each.isRace).count());
     }
 
     private static List<String> changes(Specification specification, int step, int copies) {
@@ -67,9 +106,13 @@ public record EffectsSummary(
         Effect after = specification.after(step, copies);
         Counts common = after.common().minus(before.common());
         return Streams.concat(
-                        new RowDiff(before.owned(), after.owned()).lines.stream().map(line -> line.label() + " (" + line.before() + " → " + line.after() + ")"),
-                        new RowDiff(Counts.NONE, common.filter(Row::isWhole)).lines.stream().map(line -> line.label() + " (" + line.after() + ", without an owner)"),
-                        new RowDiff(Counts.NONE, common.filter(row -> !row.isWhole())).lines.stream().map(line -> line.label() + " (" + line.after() + ")"))
+                        new RowDiff(before.owned(), after.owned())
+                                .lines.stream()
+                                        .map(line -> line.label() + " (" + line.before() + " → " + line.after() + ")"),
+                        new RowDiff(Counts.NONE, common.filter(Row::isWhole))
+                                .lines.stream().map(line -> line.label() + " (" + line.after() + ", without an owner)"),
+                        new RowDiff(Counts.NONE, common.filter(row -> !row.isWhole()))
+                                .lines.stream().map(line -> line.label() + " (" + line.after() + ")"))
                 .toList();
     }
 }

@@ -44,39 +44,51 @@ final class KeyGraph {
 
     /** A saved value may be the URL of a row. */
     private static String keyIn(String value) {
-        return Objects.requireNonNull(Iterables.getLast(StoredRow.linksIn(value), value.substring(value.lastIndexOf('/') + 1)));
+        return Objects.requireNonNull(
+                Iterables.getLast(StoredRow.linksIn(value), value.substring(value.lastIndexOf('/') + 1)));
     }
 
     Counts of(Trial trial, Set<String> names) {
-        return ofTrials.computeIfAbsent(List.of(trial, Set.copyOf(names)), any -> of(trial.rows, trial.operation, names));
+        return ofTrials.computeIfAbsent(
+                List.of(trial, Set.copyOf(names)), any -> of(trial.rows, trial.operation, names));
     }
 
     /** Returns the rows, with each key replaced by the name under which it was saved, or else by a description of its row. */
     Counts of(List<Snapshot.Owned> all, Operation operation, Set<String> names) {
-        List<Snapshot.Owned> rows = all.stream().filter(specification::isCompared).toList();
+        List<Snapshot.Owned> rows =
+                all.stream().filter(specification::isCompared).toList();
         Multiset<String> uses = HashMultiset.create();
         rows.forEach(row -> comparedLinks(row).values().forEach(uses::add));
         Map<String, String> targets = new HashMap<>();
         for (Snapshot.Owned row : rows) {
             int contents = Objects.hash(specification.masks.apply(row.renamed()).cells(), uses.count(row.stored().key));
-            targets.putIfAbsent(row.stored().key, String.format("<%s row %04x>", row.stored().table, contents & 0xffff));
+            targets.putIfAbsent(
+                    row.stored().key, String.format("<%s row %04x>", row.stored().table, contents & 0xffff));
         }
         for (String name : names) {
             Set<String> prefix = prefixes.getOrDefault(name, Set.of());
             if (prefix.size() == 1) {
-                targets.replace(String.join("", prefix) + keyIn(operation.saved.getOrDefault(name, "?")), "{" + name + "}");
+                targets.replace(
+                        String.join("", prefix) + keyIn(operation.saved.getOrDefault(name, "?")), "{" + name + "}");
             }
         }
         return Counts.of(rows.stream().map(row -> {
-            Map<String, String> cells = new LinkedHashMap<>(specification.masks.apply(row.renamed()).cells());
-            comparedLinks(row).asMap().forEach((column, links) -> cells.put(
-                    column, links.stream().map(link -> targets.getOrDefault(link, "<no row>")).collect(Collectors.joining(" "))));
+            Map<String, String> cells =
+                    new LinkedHashMap<>(specification.masks.apply(row.renamed()).cells());
+            comparedLinks(row)
+                    .asMap()
+                    .forEach((column, links) -> cells.put(
+                            column,
+                            links.stream()
+                                    .map(link -> targets.getOrDefault(link, "<no row>"))
+                                    .collect(Collectors.joining(" "))));
             return Row.whole(row.stored().table, cells);
         }));
     }
 
     private SetMultimap<String, String> comparedLinks(Snapshot.Owned row) {
         Map<String, String> cells = specification.masks.apply(row.renamed()).cells();
-        return Multimaps.filterKeys(row.stored().links, column -> cells.getOrDefault(column, "").contains("<key>"));
+        return Multimaps.filterKeys(
+                row.stored().links, column -> cells.getOrDefault(column, "").contains("<key>"));
     }
 }

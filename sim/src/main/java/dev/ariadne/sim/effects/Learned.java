@@ -60,7 +60,8 @@ public final class Learned {
         List<List<Trial>> groups = Trial.byOrder(trials, pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH);
         masks.learn(groups).learn(Trial.byOrder(trials, pace -> pace == Trial.Pace.NO_PAUSE));
         Set<String> places = new TreeSet<>(changedMeanwhile);
-        trials.forEach(trial -> places.addAll(trial.common.filter(row -> !masks.isBookkeeping(row)).places()));
+        trials.forEach(trial -> places.addAll(
+                trial.common.filter(row -> !masks.isBookkeeping(row)).places()));
         places.removeAll(skipped.keySet());
         places.forEach(place -> classify(settings, groups, place, changedMeanwhile.contains(place)));
 
@@ -68,34 +69,55 @@ public final class Learned {
         Multiset<String> written = TreeMultiset.create();
         Multiset<String> varying = TreeMultiset.create();
         for (List<Trial> group : groups) {
-            List<Counts> results = group.stream().map(trial -> specification.effectOf(trial).all()).toList();
+            List<Counts> results = group.stream()
+                    .map(trial -> specification.effectOf(trial).all())
+                    .toList();
             results.stream().flatMap(each -> each.tables().stream()).distinct().forEach(written::add);
-            results.stream().flatMap(each -> each.minus(results.get(0)).tables().stream()).distinct().forEach(varying::add);
+            results.stream()
+                    .flatMap(each -> each.minus(results.get(0)).tables().stream())
+                    .distinct()
+                    .forEach(varying::add);
         }
-        Set<String> irregular = Sets.filter(varying.elementSet(), table -> varying.count(table) * VARYING_ORDERS_ONE_IN > written.count(table));
+        Set<String> irregular = Sets.filter(
+                varying.elementSet(), table -> varying.count(table) * VARYING_ORDERS_ONE_IN > written.count(table));
         if (!irregular.isEmpty()) {
-            throw impossible(settings, irregular, "gets different rows from equal operations without faults. Give each operation its own entities with {id}");
+            throw impossible(
+                    settings,
+                    irregular,
+                    "gets different rows from equal operations without faults. Give each operation its own entities with {id}");
         }
         checkState(
                 !written.isEmpty(),
                 "The effects of %s cannot be learned, because its requests change no data that can be compared in %s. Put {id} into the data, or add its store with observing.",
                 settings.workload(),
                 String.join(" or ", settings.stores().keySet()));
-        // A single write overtakes no background work, so a rare result of it is a bug, and must not become the specification.
+        // A single write overtakes no background work, so a rare result of it is a bug, and must not become the
+        // specification.
         for (List<Trial> group : Trial.byOrder(trials, any -> true)) {
-            if (group.get(0).order.stream().filter(step -> settings.requests().get(step).isWrite()).count() == 1) {
-                Multiset<Counts> results = HashMultiset.create(Lists.transform(group, trial -> specification.effectOf(trial).all()));
-                trials.removeIf(trial -> group.contains(trial) && results.entrySet().stream().anyMatch(other -> other.getCount() > results.count(specification.effectOf(trial).all())));
+            if (group.get(0).order.stream()
+                            .filter(step -> settings.requests().get(step).isWrite())
+                            .count()
+                    == 1) {
+                Multiset<Counts> results = HashMultiset.create(Lists.transform(
+                        group, trial -> specification.effectOf(trial).all()));
+                trials.removeIf(trial -> group.contains(trial)
+                        && results.entrySet().stream()
+                                .anyMatch(other -> other.getCount()
+                                        > results.count(
+                                                specification.effectOf(trial).all())));
             }
         }
     }
 
     private void classify(Settings settings, List<List<Trial>> groups, String place, boolean hasChangedMeanwhile) {
-        Function<Trial, Counts> change = trial -> trial.common.filter(row -> row.place().equals(place)).map(masks::apply);
-        List<Counts> changes = trials.stream().map(change).filter(each -> !each.isEmpty()).toList();
+        Function<Trial, Counts> change =
+                trial -> trial.common.filter(row -> row.place().equals(place)).map(masks::apply);
+        List<Counts> changes =
+                trials.stream().map(change).filter(each -> !each.isEmpty()).toList();
         boolean isRegular = !changes.isEmpty() && agree(groups, change);
         boolean isRare = changes.size() * RARE_CHANGES_ONE_IN < trials.size();
-        if (Vocabulary.SEQUENCE.matches(place) && changes.stream().flatMap(Counts::rows).allMatch(Row::isNumber)) {
+        if (Vocabulary.SEQUENCE.matches(place)
+                && changes.stream().flatMap(Counts::rows).allMatch(Row::isNumber)) {
             skipped.put(place, "its name suggests that it allocates keys");
         } else if (isRegular && !(isRare && hasChangedMeanwhile)) {
             return; // a restart that changes this data is a finding
@@ -103,17 +125,23 @@ public final class Learned {
             skipped.put(place, IN_BACKGROUND);
         } else if (changes.stream().flatMap(Counts::rows).anyMatch(Row::isWhole)) {
             return; // such rows must be as regular as those with an owner
-        } else if (isRare || Vocabulary.POSITION.matches(place) || changes.stream().flatMap(Counts::rows).noneMatch(Row::isNumber)) {
+        } else if (isRare
+                || Vocabulary.POSITION.matches(place)
+                || changes.stream().flatMap(Counts::rows).noneMatch(Row::isNumber)) {
             skipped.put(place, "its value in a shared row depends on the order of the operations");
         } else if (agree(groups, change.andThen(each -> each.map(Learned::asTotal)))) {
             summed.add(place);
         } else {
-            throw impossible(settings, Set.of(place), "is shared, and equal operations change it by different amounts. Use constant amounts, or raise recoveringWithin above the delay of any later change");
+            throw impossible(
+                    settings,
+                    Set.of(place),
+                    "is shared, and equal operations change it by different amounts. Use constant amounts, or raise recoveringWithin above the delay of any later change");
         }
     }
 
     private static boolean agree(List<List<Trial>> groups, Function<Trial, Counts> result) {
-        return groups.stream().allMatch(group -> group.stream().map(result).distinct().count() == 1);
+        return groups.stream()
+                .allMatch(group -> group.stream().map(result).distinct().count() == 1);
     }
 
     static Row asTotal(Row number) {
@@ -122,7 +150,8 @@ public final class Learned {
 
     static IllegalStateException impossible(Settings settings, Set<String> places, String reason) {
         return new IllegalStateException("The effects of " + settings.workload() + " cannot be learned, because "
-                + (places.size() == 1 ? "" : "each of ") + String.join(", ", places) + " " + reason + ", or add " + settingFor(places) + ".");
+                + (places.size() == 1 ? "" : "each of ") + String.join(", ", places) + " " + reason + ", or add "
+                + settingFor(places) + ".");
     }
 
     static String settingFor(Set<String> places) {

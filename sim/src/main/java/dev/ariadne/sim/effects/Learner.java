@@ -64,8 +64,12 @@ public final class Learner {
         learned.sharedRows = observer.sharedRows.named;
         while (!runPasses()) {
             learned.commonWait = learned.commonWait.multipliedBy(4).plusSeconds(1);
-            if (learned.commonWait.compareTo(settings.recoveryLimit().multipliedBy(4)) > 0 || service.events() > REPETITION_EVENTS_MAX) {
-                throw Learned.impossible(settings, latePlaces().isEmpty() ? changedByRequests : latePlaces(), "changes long after the requests, so no change can be attributed to its request. Put {id} into its rows");
+            if (learned.commonWait.compareTo(settings.recoveryLimit().multipliedBy(4)) > 0
+                    || service.events() > REPETITION_EVENTS_MAX) {
+                throw Learned.impossible(
+                        settings,
+                        latePlaces().isEmpty() ? changedByRequests : latePlaces(),
+                        "changes long after the requests, so no change can be attributed to its request. Put {id} into its rows");
             }
         }
         observer.prime(); // fails if the trials have used up a stock
@@ -87,7 +91,9 @@ public final class Learner {
         // Only a second interval shows whether a change was a late effect, or background work that never ends.
         Set<String> previous = Set.of();
         Set<String> latest = Set.of();
-        while (continuesIdling(age, firstEvent) || (!previous.containsAll(latest) && age.compareTo(settings.recoveryLimit().multipliedBy(2)) < 0)) {
+        while (continuesIdling(age, firstEvent)
+                || (!previous.containsAll(latest)
+                        && age.compareTo(settings.recoveryLimit().multipliedBy(2)) < 0)) {
             age = age.plus(idleAfter(age));
             Snapshot now = observer.snapshot();
             Counts ofOwners = compared(now.allOwned().minus(last.allOwned()));
@@ -115,7 +121,8 @@ public final class Learner {
 
     private boolean continuesIdling(Duration age, long firstEvent) {
         boolean isNeeded = age.compareTo(Comparators.max(IDLE_MIN, learned.delay.multipliedBy(4))) < 0;
-        return age.compareTo(settings.recoveryLimit()) < 0 && (isNeeded || service.events() - firstEvent < IDLE_EVENTS_MAX / 2);
+        return age.compareTo(settings.recoveryLimit()) < 0
+                && (isNeeded || service.events() - firstEvent < IDLE_EVENTS_MAX / 2);
     }
 
     /** Doubles the age. */
@@ -138,20 +145,31 @@ public final class Learner {
         learned.trials.clear();
         changedMeanwhile.clear();
         takeChanges();
-        runAndSettle(Orders.all(settings.requests(), step -> false), List.of(Trial.Pace.NO_PAUSE, Trial.Pace.PAUSE_BEFORE_EACH), Duration.ofSeconds(1));
+        runAndSettle(
+                Orders.all(settings.requests(), step -> false),
+                List.of(Trial.Pace.NO_PAUSE, Trial.Pace.PAUSE_BEFORE_EACH),
+                Duration.ofSeconds(1));
         if (!latePlaces().isEmpty()) {
             return false;
         }
-        Specification sofar = new Specification(settings, learned, new Masks().learn(Trial.byOrder(learned.trials, any -> true)));
+        Specification sofar =
+                new Specification(settings, learned, new Masks().learn(Trial.byOrder(learned.trials, any -> true)));
         // A poller may have run early by chance, so that the effects of one trial have arrived during the next one.
         boolean isIrregular = Trial.byOrder(learned.trials, pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH).stream()
-                .anyMatch(group -> group.stream().map(trial -> sofar.effectOf(trial).common()).distinct().count() > 1);
-        if (isIrregular && !learned.commonWait.equals(WAIT_MIN) && learned.commonWait.compareTo(POLLING_PERIOD_MAX) < 0) {
+                .anyMatch(group -> group.stream()
+                                .map(trial -> sofar.effectOf(trial).common())
+                                .distinct()
+                                .count()
+                        > 1);
+        if (isIrregular
+                && !learned.commonWait.equals(WAIT_MIN)
+                && learned.commonWait.compareTo(POLLING_PERIOD_MAX) < 0) {
             return false;
         }
         List<List<Integer>> orders = Lists.reverse(Orders.all(settings.requests(), sofar::accumulates));
 
-        // A restart shows the values that depend on the process. The new process may have to wait for a lease of the old one.
+        // A restart shows the values that depend on the process. The new process may have to wait for a lease of the
+        // old one.
         service.restart();
         service.idle(learned.watched);
         Set<String> ofRestart = compared(takeChanges()).places();
@@ -159,7 +177,12 @@ public final class Learner {
         service.idle(learned.commonWait);
         takeChanges();
         boolean isSynchronous = learned.delay.isZero() && learned.commonWait.equals(WAIT_MIN);
-        runAndSettle(orders, Stream.of(Trial.Pace.values()).filter(pace -> !isSynchronous || pace != Trial.Pace.PAUSE_BEFORE_LAST).toList(), Duration.ofSeconds(3));
+        runAndSettle(
+                orders,
+                Stream.of(Trial.Pace.values())
+                        .filter(pace -> !isSynchronous || pace != Trial.Pace.PAUSE_BEFORE_LAST)
+                        .toList(),
+                Duration.ofSeconds(3));
         boolean isComplete = latePlaces().isEmpty();
         changedMeanwhile.addAll(ofRestart);
         return isComplete;
@@ -167,7 +190,8 @@ public final class Learner {
 
     private void runAndSettle(List<List<Integer>> orders, List<Trial.Pace> paces, Duration margin) {
         int first = learned.trials.size();
-        paces.forEach(pace -> runPass(orders, pace, learned.delay.multipliedBy(2).plus(margin)));
+        paces.forEach(
+                pace -> runPass(orders, pace, learned.delay.multipliedBy(2).plus(margin)));
         idle(learned.watched);
         Snapshot end = observer.snapshot();
         learned.trials.subList(first, learned.trials.size()).forEach(trial -> trial.rows = end.rowsOf(trial.operation));
@@ -175,8 +199,11 @@ public final class Learner {
 
     /** The trials of a pass share their pauses: each sends its first requests before any sends its next ones. */
     private void runPass(List<List<Integer>> orders, Trial.Pace pace, Duration pause) {
-        boolean watchesCommon = learned.trials.isEmpty() || learned.trials.stream()
-                .anyMatch(trial -> !learned.skipped.keySet().containsAll(compared(trial.common).places()));
+        boolean watchesCommon = learned.trials.isEmpty()
+                || learned.trials.stream()
+                        .anyMatch(trial -> !learned.skipped
+                                .keySet()
+                                .containsAll(compared(trial.common).places()));
         List<Trial> trials = new ArrayList<>();
         while (trials.size() < TRIALS_MIN) {
             orders.forEach(order -> trials.add(new Trial(service.newOperation(), order, pace)));
@@ -220,14 +247,23 @@ public final class Learner {
         boolean hasFailed = false;
         while (!hasFailed && series.size() < SERIES_OPERATIONS && service.events() < lastEvent) {
             Operation next = service.newOperation();
-            hasFailed = service.advance(next, Orders.upTo(1 + series.size() % settings.requests().size())).isPresent();
+            hasFailed = service.advance(
+                            next,
+                            Orders.upTo(1 + series.size() % settings.requests().size()))
+                    .isPresent();
             series.add(next);
         }
         service.idle(learned.watched);
         Specification specification = new Specification(settings, learned, learned.masks.copy());
-        Set<String> wrong = new Comparison(specification, series, observer.snapshot(), common).excess.filter(Row::isNumber).places();
+        Set<String> wrong = new Comparison(specification, series, observer.snapshot(), common)
+                .excess
+                .filter(Row::isNumber)
+                .places();
         if (!wrong.isEmpty()) {
-            throw Learned.impossible(settings, wrong, "is not the sum of the requests' effects after " + series.size() + " operations. Raise its limit");
+            throw Learned.impossible(
+                    settings,
+                    wrong,
+                    "is not the sum of the requests' effects after " + series.size() + " operations. Raise its limit");
         }
     }
 }

@@ -85,16 +85,26 @@ final class Masks {
         Map<List<String>, List<List<List<String>>>> samples = new LinkedHashMap<>();
         for (List<Trial> group : groups) {
             List<ListMultimap<String, Row>> trials = group.stream()
-                    .<ListMultimap<String, Row>>map(trial -> Multimaps.index(trial.newRows().copies().toList(), Row::table))
+                    .<ListMultimap<String, Row>>map(
+                            trial -> Multimaps.index(trial.newRows().copies().toList(), Row::table))
                     .toList();
             trials.get(0).asMap().forEach((table, first) -> {
-                List<List<Row>> alike = trials.stream().map(each -> each.get(table)).filter(rows -> rows.size() == first.size()).toList();
-                alike.stream().flatMap(List::stream).flatMap(row -> row.cells().keySet().stream()).distinct().forEach(column ->
-                        samples.computeIfAbsent(List.of(table, column), any -> new ArrayList<>())
-                                .add(alike.stream().map(rows -> valuesOf(rows.stream(), column)).toList()));
+                List<List<Row>> alike = trials.stream()
+                        .map(each -> each.get(table))
+                        .filter(rows -> rows.size() == first.size())
+                        .toList();
+                alike.stream()
+                        .flatMap(List::stream)
+                        .flatMap(row -> row.cells().keySet().stream())
+                        .distinct()
+                        .forEach(column -> samples.computeIfAbsent(List.of(table, column), any -> new ArrayList<>())
+                                .add(alike.stream()
+                                        .map(rows -> valuesOf(rows.stream(), column))
+                                        .toList()));
             });
         }
-        samples.forEach((name, values) -> byColumn.computeIfAbsent(String.join(".", name), any -> choose(name.get(1), values)));
+        samples.forEach(
+                (name, values) -> byColumn.computeIfAbsent(String.join(".", name), any -> choose(name.get(1), values)));
         return this;
     }
 
@@ -116,10 +126,15 @@ final class Masks {
             group.forEach(values -> inAll.retainAll(wordsOf(values)));
             inAll.forEach(word -> agreeing.add(word, group.size()));
         });
-        Set<String> stable = Set.copyOf(Sets.filter(agreeing.elementSet(), word -> agreeing.count(word) >= STABLE_TRIALS_MIN));
-        boolean hasStableText = trials.stream().flatMap(List::stream).anyMatch(value -> !StoredRow.IS_NUMBER.test(value)) && !stable.isEmpty();
+        Set<String> stable =
+                Set.copyOf(Sets.filter(agreeing.elementSet(), word -> agreeing.count(word) >= STABLE_TRIALS_MIN));
+        boolean hasStableText =
+                trials.stream().flatMap(List::stream).anyMatch(value -> !StoredRow.IS_NUMBER.test(value))
+                        && !stable.isEmpty();
         return Stream.of(Level.values())
-                .filter(level -> level == Level.VARYING_WORDS ? !stable.isEmpty() : level != Level.WORDS_WITH_DIGITS || hasStableText)
+                .filter(level -> level == Level.VARYING_WORDS
+                        ? !stable.isEmpty()
+                        : level != Level.WORDS_WITH_DIGITS || hasStableText)
                 .map(level -> new Mask(level, stable))
                 .filter(mask -> groups.stream().allMatch(group -> agree(group, mask)))
                 .findFirst()
@@ -128,14 +143,19 @@ final class Masks {
 
     private static boolean agree(List<List<String>> group, Mask mask) {
         return group.stream()
-                .map(values -> values.stream().flatMap(value -> mask.apply(value).stream()).sorted().toList())
-                .distinct()
-                .count() == 1;
+                        .map(values -> values.stream()
+                                .flatMap(value -> mask.apply(value).stream())
+                                .sorted()
+                                .toList())
+                        .distinct()
+                        .count()
+                == 1;
     }
 
     private static Set<String> wordsOf(List<String> values) {
         return values.stream()
-                .flatMap(value -> Streams.mapWithIndex(WORD.matcher(value).results(), (word, position) -> position + " " + word.group()))
+                .flatMap(value -> Streams.mapWithIndex(
+                        WORD.matcher(value).results(), (word, position) -> position + " " + word.group()))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
@@ -147,12 +167,16 @@ final class Masks {
     void hideValuesOfRun(Counts learned, Counts ofRun) {
         Function<Counts, SetMultimap<String, String>> byName = rows -> {
             SetMultimap<String, String> values = TreeMultimap.create();
-            rows.map(this::apply).rows().forEach(row -> row.cells().forEach((column, value) -> values.put(row.table() + "." + column, value)));
+            rows.map(this::apply)
+                    .rows()
+                    .forEach(row ->
+                            row.cells().forEach((column, value) -> values.put(row.table() + "." + column, value)));
             return values;
         };
         SetMultimap<String, String> known = byName.apply(learned);
         byName.apply(ofRun).asMap().forEach((column, values) -> {
-            if (known.containsKey(column) && Collections.disjoint(values, known.get(column))
+            if (known.containsKey(column)
+                    && Collections.disjoint(values, known.get(column))
                     && values.stream().allMatch(value -> hasDigit(value) && !value.matches("-?\\d{1,4}(\\.\\d+)?"))) {
                 byColumn.put(column, new Mask(Level.VALUE, Set.of()));
             }
@@ -161,24 +185,34 @@ final class Masks {
     }
 
     Row apply(Row row) {
-        return !row.isWhole() ? row : masked.computeIfAbsent(row, any -> {
-            Map<String, String> cells = new LinkedHashMap<>();
-            row.cells().forEach((column, value) -> maskOf(row.table(), column).apply(value).ifPresent(kept -> cells.put(column, kept)));
-            return Row.whole(row.table(), cells);
-        });
+        return !row.isWhole()
+                ? row
+                : masked.computeIfAbsent(row, any -> {
+                    Map<String, String> cells = new LinkedHashMap<>();
+                    row.cells()
+                            .forEach((column, value) -> maskOf(row.table(), column)
+                                    .apply(value)
+                                    .ifPresent(kept -> cells.put(column, kept)));
+                    return Row.whole(row.table(), cells);
+                });
     }
 
     private Mask maskOf(String table, String column) {
         return byColumn.computeIfAbsent(
-                table + "." + column, any -> new Mask(Vocabulary.BOOKKEEPING.matchesColumn(column) ? Level.BOOKKEEPING : Level.NONE, Set.of()));
+                table + "." + column,
+                any -> new Mask(
+                        Vocabulary.BOOKKEEPING.matchesColumn(column) ? Level.BOOKKEEPING : Level.NONE, Set.of()));
     }
 
     boolean isBookkeeping(Row part) {
-        return !part.isWhole() && part.cells().keySet().stream().anyMatch(column -> maskOf(part.table(), column).level == Level.BOOKKEEPING);
+        return !part.isWhole()
+                && part.cells().keySet().stream()
+                        .anyMatch(column -> maskOf(part.table(), column).level == Level.BOOKKEEPING);
     }
 
     /** Returns the reason for each column that is not compared exactly. */
     Map<String, String> reasons() {
-        return Maps.filterValues(Maps.transformValues(byColumn, mask -> mask.level.reason), reason -> !reason.isEmpty());
+        return Maps.filterValues(
+                Maps.transformValues(byColumn, mask -> mask.level.reason), reason -> !reason.isEmpty());
     }
 }

@@ -64,8 +64,14 @@ final class Observer {
             if (failure.isEmpty()) {
                 return operation;
             }
-            checkState(attempt < ATTEMPTS / 5, "The effects of %s cannot be checked, because its operation fails without faults%s: %s",
- settings.workload(), hasSucceeded ? ", although it succeeded at first. If it has used up a stock or a quota, raise that limit" : "", failure.get());
+            checkState(
+                    attempt < ATTEMPTS / 5,
+                    "The effects of %s cannot be checked, because its operation fails without faults%s: %s",
+                    settings.workload(),
+                    hasSucceeded
+                            ? ", although it succeeded at first. If it has used up a stock or a quota, raise that limit"
+                            : "",
+                    failure.get());
             service.idle(Duration.ofSeconds(attempt));
         }
     }
@@ -73,7 +79,8 @@ final class Observer {
     /** Makes the rows without an owner shared, and returns the rows with an owner. */
     Counts share(List<Row> learned) {
         Snapshot now = snapshot();
-        sharedRows = new SharedRows(Stream.concat(now.shared.stream(), now.unowned.stream()).toList(), settings.constants(), learned);
+        sharedRows = new SharedRows(
+                Stream.concat(now.shared.stream(), now.unowned.stream()).toList(), settings.constants(), learned);
         return now.allOwned();
     }
 }

@@ -53,7 +53,8 @@ public final class Orders {
             for (List<Integer> pair : List.of(List.of(race.first, race.second), List.of(race.second, race.first))) {
                 // The loser of a race is retried once.
                 List<Integer> tail = concat(pair, pair.subList(1, accumulates.test(pair.get(1)) ? 2 : 1));
-                IntStream.rangeClosed(0, tail.size()).forEach(end -> orders.add(concat(race.prefix, tail.subList(0, end))));
+                IntStream.rangeClosed(0, tail.size())
+                        .forEach(end -> orders.add(concat(race.prefix, tail.subList(0, end))));
             }
         }
         return List.copyOf(orders);

@@ -51,7 +51,8 @@ record Row(String table, String sharedRow, Map<String, String> cells) {
     @Override
     public String toString() {
         if (!isWhole()) {
-            return place() + " of " + sharedRow + (isNumber() || cells.isEmpty() ? "" : " = " + String.join("", cells.values()));
+            return place() + " of " + sharedRow
+                    + (isNumber() || cells.isEmpty() ? "" : " = " + String.join("", cells.values()));
         }
         return cells.keySet().stream()
                 .sorted(Comparator.comparing(column -> valueOf(column).matches("<(key|time)>|\\*|")))

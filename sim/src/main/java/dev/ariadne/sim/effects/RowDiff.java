@@ -39,15 +39,24 @@ final class RowDiff {
 
     RowDiff(Counts before, Counts after) {
         Counts change = after.minus(before);
-        List<Row> added = new ArrayList<>(change.filter(Row::isWhole).positive().rows().toList());
+        List<Row> added =
+                new ArrayList<>(change.filter(Row::isWhole).positive().rows().toList());
         for (Row row : change.rows().filter(each -> !added.contains(each)).toList()) {
             Optional<Row> changed = added.stream()
-                    .filter(other -> row.isWhole() && other.table().equals(row.table()) && change.get(other).equals(change.get(row).negate()))
+                    .filter(other -> row.isWhole()
+                            && other.table().equals(row.table())
+                            && change.get(other).equals(change.get(row).negate()))
                     .min(Comparator.comparingInt(other -> other.differences(row).size()));
             changed.ifPresentOrElse(
-                    other -> row.differences(other).forEach(column -> lines.add(
-                            new Line(Kind.CHANGED, row.table(), row.table() + "." + column, row.valueOf(column), other.valueOf(column)))),
-                    () -> addCounts(row.isWhole() || row.cells().isEmpty() ? Kind.MISSING : Kind.CHANGED, row, before, after));
+                    other -> row.differences(other)
+                            .forEach(column -> lines.add(new Line(
+                                    Kind.CHANGED,
+                                    row.table(),
+                                    row.table() + "." + column,
+                                    row.valueOf(column),
+                                    other.valueOf(column)))),
+                    () -> addCounts(
+                            row.isWhole() || row.cells().isEmpty() ? Kind.MISSING : Kind.CHANGED, row, before, after));
             changed.ifPresent(added::remove);
         }
         added.forEach(row -> addCounts(Kind.EXTRA, row, before, after));
@@ -58,15 +67,22 @@ final class RowDiff {
     }
 
     private static String count(Row row, BigDecimal count) {
-        return row.isWhole() ? Quantities.count(count.longValue(), "row") : (count.signum() > 0 ? "+" : "") + count.toPlainString();
+        return row.isWhole()
+                ? Quantities.count(count.longValue(), "row")
+                : (count.signum() > 0 ? "+" : "") + count.toPlainString();
     }
 
     int distance() {
-        return lines.stream().mapToInt(line -> line.kind == Kind.CHANGED ? 1 : ROW_WEIGHT).sum();
+        return lines.stream()
+                .mapToInt(line -> line.kind == Kind.CHANGED ? 1 : ROW_WEIGHT)
+                .sum();
     }
 
     Set<String> tables(Kind... kinds) {
-        return lines.stream().filter(line -> List.of(kinds).contains(line.kind)).map(Line::table).collect(Collectors.toCollection(TreeSet::new));
+        return lines.stream()
+                .filter(line -> List.of(kinds).contains(line.kind))
+                .map(Line::table)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns a phrase such as "extra rows in charge". */
@@ -80,11 +96,13 @@ final class RowDiff {
     List<String> sideBySide(String left, String right) {
         List<Line> all = new ArrayList<>(List.of(new Line(Kind.CHANGED, "", "", left, right)));
         all.addAll(lines);
-        int labels = Math.min(LABEL_LENGTH_MAX, all.stream().mapToInt(line -> line.label.length()).max().orElseThrow());
+        int labels = Math.min(
+                LABEL_LENGTH_MAX,
+                all.stream().mapToInt(line -> line.label.length()).max().orElseThrow());
         int values = all.stream().mapToInt(line -> line.before.length()).max().orElseThrow();
         return all.stream()
-                .map(line -> "  " + Strings.padEnd(Ascii.truncate(line.label, LABEL_LENGTH_MAX, "..."), labels, ' ') + "   "
-                        + Strings.padEnd(line.before, values, ' ') + "   " + line.after)
+                .map(line -> "  " + Strings.padEnd(Ascii.truncate(line.label, LABEL_LENGTH_MAX, "..."), labels, ' ')
+                        + "   " + Strings.padEnd(line.before, values, ' ') + "   " + line.after)
                 .toList();
     }
 }

@@ -38,24 +38,33 @@ final class SharedRows {
         constants.forEach((name, value) -> StoredRow.linksIn(value).forEach(link -> namesByLink.put(link, name)));
         links.addAll(namesByLink.keySet());
         Map<String, Map<String, Row>> free = new HashMap<>();
-        learned.forEach(row -> free.computeIfAbsent(row.table(), any -> new LinkedHashMap<>()).put(row.sharedRow(), row));
+        learned.forEach(row ->
+                free.computeIfAbsent(row.table(), any -> new LinkedHashMap<>()).put(row.sharedRow(), row));
         // A row is recognized by the names of its parents, and a parent usually has fewer links than its children.
-        for (StoredRow row : rows.stream().sorted(Comparator.comparingInt(each -> each.links.size())).toList()) {
+        for (StoredRow row : rows.stream()
+                .sorted(Comparator.comparingInt(each -> each.links.size()))
+                .toList()) {
             links.addAll(row.links.values());
-            namesByIdentity.computeIfAbsent(identityOf(row), any -> name(row, free.getOrDefault(row.table, new HashMap<>())));
+            namesByIdentity.computeIfAbsent(
+                    identityOf(row), any -> name(row, free.getOrDefault(row.table, new HashMap<>())));
         }
     }
 
     private String name(StoredRow row, Map<String, Row> free) {
         Map<String, String> cells = new LinkedHashMap<>(row.cells);
-        row.links.forEach((column, link) -> cells.compute(column, (any, value) -> namesByLink.getOrDefault(link, value)));
-        String own = StoredRow.linksIn(row.identity).equals(List.of(row.key)) ? namesByLink.getOrDefault(row.key, row.identity) : row.identity;
+        row.links.forEach(
+                (column, link) -> cells.compute(column, (any, value) -> namesByLink.getOrDefault(link, value)));
+        String own = StoredRow.linksIn(row.identity).equals(List.of(row.key))
+                ? namesByLink.getOrDefault(row.key, row.identity)
+                : row.identity;
         Row probe = new Row(row.table, own.isEmpty() ? "its row" : own, cells);
         // Among equally similar rows, the order of their insertion decides.
         String name = probe.equals(free.get(probe.sharedRow()))
                 ? probe.sharedRow()
                 : free.values().stream()
-                        .min(Comparator.comparingInt(other -> 2 * probe.differences(other).size() + (other.sharedRow().equals(own) ? 0 : 1)))
+                        .min(Comparator.comparingInt(
+                                other -> 2 * probe.differences(other).size()
+                                        + (other.sharedRow().equals(own) ? 0 : 1)))
                         .orElse(probe)
                         .sharedRow();
         free.remove(name);
@@ -86,7 +95,9 @@ final class SharedRows {
         Multiset<StoredRow> after = LinkedHashMultiset.create(current);
         Set<List<String>> present = current.stream().map(SharedRows::identityOf).collect(Collectors.toSet());
         Function<Multiset<StoredRow>, Counts> total = some -> Counts.sum(some.stream()
-                .flatMap(row -> termsOf(row, present.contains(identityOf(row)) ? rename.apply(row).cells() : Map.of())));
+                .flatMap(row -> termsOf(
+                        row,
+                        present.contains(identityOf(row)) ? rename.apply(row).cells() : Map.of())));
         return total.apply(Multisets.difference(after, before)).minus(total.apply(Multisets.difference(before, after)));
     }
 
@@ -96,7 +107,9 @@ final class SharedRows {
                 Stream.of(Map.entry(new Row(row.table, name, Map.of()), BigDecimal.ONE)),
                 cells.entrySet().stream()
                         .map(cell -> StoredRow.isAmount(cell.getKey(), cell.getValue())
-                                ? Map.entry(new Row(row.table, name, Map.of(cell.getKey(), Row.NUMBER)), new BigDecimal(cell.getValue()))
+                                ? Map.entry(
+                                        new Row(row.table, name, Map.of(cell.getKey(), Row.NUMBER)),
+                                        new BigDecimal(cell.getValue()))
                                 : Map.entry(new Row(row.table, name, Map.ofEntries(cell)), BigDecimal.ONE)));
     }
 }

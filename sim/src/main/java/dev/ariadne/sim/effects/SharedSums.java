@@ -52,7 +52,9 @@ final class SharedSums {
     }
 
     private static Counts bound(List<Counts> alternatives, BinaryOperator<BigDecimal> choice) {
-        return alternatives.stream().reduce((one, other) -> one.combine(other, choice)).orElse(Counts.NONE);
+        return alternatives.stream()
+                .reduce((one, other) -> one.combine(other, choice))
+                .orElse(Counts.NONE);
     }
 
     /** Returns the part of the common data that the best choice does not explain. */
@@ -63,7 +65,8 @@ final class SharedSums {
         for (List<Counts> alternatives : Multimaps.index(choices, Set::copyOf).values()) {
             addBounds(alternatives, -1);
             Map<Counts, Double> distances = new LinkedHashMap<>();
-            rests.forEach(before -> alternatives.forEach(each -> distances.computeIfAbsent(before.minus(each), this::distance)));
+            rests.forEach(before ->
+                    alternatives.forEach(each -> distances.computeIfAbsent(before.minus(each), this::distance)));
             int exact = Collections.frequency(distances.values(), 0.0);
             isIncomplete |= exact > EXACT_MAX;
             rests = distances.entrySet().stream()

@@ -52,10 +52,16 @@ final class Snapshot {
         boolean hasAssigned = true;
         while (hasAssigned) {
             hasAssigned = assign(row -> only(linksOf(row).map(link -> ownersOfKeys.getOrDefault(link, ""))), users)
-                    || assign(row -> only(linksOf(row).map(users::get).filter(ids -> ids.size() == 1).flatMap(Set::stream)), users);
+                    || assign(
+                            row -> only(linksOf(row)
+                                    .map(users::get)
+                                    .filter(ids -> ids.size() == 1)
+                                    .flatMap(Set::stream)),
+                            users);
         }
         for (StoredRow row : shared) {
-            only(Stream.concat(row.operations.stream(), linksOf(row).map(link -> ownersOfKeys.getOrDefault(link, "")))).forEach(id -> claimed.put(id, row));
+            only(Stream.concat(row.operations.stream(), linksOf(row).map(link -> ownersOfKeys.getOrDefault(link, ""))))
+                    .forEach(id -> claimed.put(id, row));
         }
     }
 
@@ -89,8 +95,12 @@ final class Snapshot {
 
     List<Owned> rowsOf(Operation operation) {
         return Stream.concat(
-                owned.get(operation.id).stream().map(row -> new Owned(row, rename(row, operation.id), /* isClaim= */ false)),
-                claimed.get(operation.id).stream().map(row -> new Owned(row, Row.whole(row.table, Map.of("taken by", "{id}")), /* isClaim= */ true))).toList();
+                        owned.get(operation.id).stream()
+                                .map(row -> new Owned(row, rename(row, operation.id), /* isClaim= */ false)),
+                        claimed.get(operation.id).stream()
+                                .map(row -> new Owned(
+                                        row, Row.whole(row.table, Map.of("taken by", "{id}")), /* isClaim= */ true)))
+                .toList();
     }
 
     Counts allOwned() {
@@ -99,7 +109,9 @@ final class Snapshot {
 
     /** Returns the changes of the shared rows, and the rows without an owner. */
     Counts common() {
-        return sharedRows.changesIn(shared, this::rename).plus(Counts.of(unowned.stream().map(this::rename)));
+        return sharedRows
+                .changesIn(shared, this::rename)
+                .plus(Counts.of(unowned.stream().map(this::rename)));
     }
 
     Row rename(StoredRow row) {
@@ -110,8 +122,11 @@ final class Snapshot {
         Map<String, String> cells = new LinkedHashMap<>();
         row.cells.forEach((column, value) -> {
             String link = Objects.requireNonNull(Iterables.getFirst(row.links.get(column), ""));
-            boolean isShortKey = link.contains("=") && (StoredRow.IS_NUMBER.test(value) || sharedRows.namesByLink.containsKey(link));
-            cells.put(column.contains("/") ? renameText(column, owner) : column, isShortKey ? nameOf(link, owner) : renameText(value, owner));
+            boolean isShortKey =
+                    link.contains("=") && (StoredRow.IS_NUMBER.test(value) || sharedRows.namesByLink.containsKey(link));
+            cells.put(
+                    column.contains("/") ? renameText(column, owner) : column,
+                    isShortKey ? nameOf(link, owner) : renameText(value, owner));
         });
         return Row.whole(row.table, cells);
     }
@@ -119,7 +134,8 @@ final class Snapshot {
     private String renameText(String text, String owner) {
         return StoredRow.TOKEN.matcher(reader.renameIds(text, owner)).replaceAll(found -> {
             String link = StoredRow.linkOf(found.group());
-            return Matcher.quoteReplacement(isKey(link) || sharedRows.namesByLink.containsKey(link) ? nameOf(link, owner) : found.group());
+            return Matcher.quoteReplacement(
+                    isKey(link) || sharedRows.namesByLink.containsKey(link) ? nameOf(link, owner) : found.group());
         });
     }
 
@@ -127,6 +143,7 @@ final class Snapshot {
         String other = reader.operationsByUuid.getOrDefault(link, ownersOfKeys.getOrDefault(link, ""));
         boolean isForeign = !other.isEmpty() && !other.equals(owner);
         return sharedRows.namesByLink.getOrDefault(
-                link, isForeign ? "<key of another operation>" : reader.operationsByUuid.containsKey(link) ? "{uuid}" : KEY);
+                link,
+                isForeign ? "<key of another operation>" : reader.operationsByUuid.containsKey(link) ? "{uuid}" : KEY);
     }
 }

@@ -60,7 +60,8 @@ final class Specification {
     }
 
     Effect effectOf(Trial trial) {
-        return effects.computeIfAbsent(trial, any -> new Effect(maskOwned(trial.rows), maskCommon(trial.common), trial));
+        return effects.computeIfAbsent(
+                trial, any -> new Effect(maskOwned(trial.rows), maskCommon(trial.common), trial));
     }
 
     List<Effect> effectsOf(List<Integer> order) {
@@ -82,18 +83,22 @@ final class Specification {
 
     /** Returns whether the repetition of a request can have a further effect. */
     boolean accumulates(int step) {
-        return effectsOf(Orders.repeated(step, 2)).stream().anyMatch(twice -> !twice.all().equals(after(step, 1).all()));
+        return effectsOf(Orders.repeated(step, 2)).stream()
+                .anyMatch(twice -> !twice.all().equals(after(step, 1).all()));
     }
 
     /** Returns whether a row is in a table that only error handlers write, and whose name says so. */
     boolean isErrorLog(String table) {
-        return errorLogs.computeIfAbsent(table, any -> !writtenTables.contains(table) && Vocabulary.HISTORY.matches(table));
+        return errorLogs.computeIfAbsent(
+                table, any -> !writtenTables.contains(table) && Vocabulary.HISTORY.matches(table));
     }
 
     /** The row of a process that has handled only one operation seems to belong to that operation. */
     boolean isCompared(Snapshot.Owned row) {
         String table = row.stored().table;
-        return row.isClaim() ? claimedTables.count(table) >= CLAIMING_TRIALS_MIN : ownedTables.contains(table) || !(isErrorLog(table) || learned.skipped.containsKey(table));
+        return row.isClaim()
+                ? claimedTables.count(table) >= CLAIMING_TRIALS_MIN
+                : ownedTables.contains(table) || !(isErrorLog(table) || learned.skipped.containsKey(table));
     }
 
     Counts maskOwned(List<Snapshot.Owned> rows) {
@@ -115,19 +120,31 @@ final class Specification {
 
     /** Returns whether the service says that the request has taken effect: it acknowledges it, or responds as it does to a repetition. */
     boolean confirms(Attempt attempt) {
-        return attempt.isAcknowledged() || effectsOf(Orders.repeated(attempt.step, 2)).stream()
-                .map(twice -> Objects.requireNonNull(twice.trial).operation.attempts().get(attempt.step + 1))
-                .anyMatch(again -> again.outcome == attempt.outcome && again.result.equals(attempt.result));
+        return attempt.isAcknowledged()
+                || effectsOf(Orders.repeated(attempt.step, 2)).stream()
+                        .map(twice -> Objects.requireNonNull(twice.trial)
+                                .operation
+                                .attempts()
+                                .get(attempt.step + 1))
+                        .anyMatch(again -> again.outcome == attempt.outcome && again.result.equals(attempt.result));
     }
 
     /** Returns the results of the orders with every acknowledged request of the operation, and with any of its other requests. */
     List<Effect> permittedFor(Operation operation) {
-        List<?> history = List.of(operation.isRace, Operation.stepsOf(operation.prefix),
-                operation.tail.stream().map(each -> List.of(each.step, each.outcome, each.result)).toList());
-        return permitted.computeIfAbsent(history, any -> Stream.concat(
-                        learned.trials.stream().filter(trial -> permits(operation, trial)).map(this::effectOf),
-                        extrapolate(operation))
-                .toList());
+        List<?> history = List.of(
+                operation.isRace,
+                Operation.stepsOf(operation.prefix),
+                operation.tail.stream()
+                        .map(each -> List.of(each.step, each.outcome, each.result))
+                        .toList());
+        return permitted.computeIfAbsent(
+                history,
+                any -> Stream.concat(
+                                learned.trials.stream()
+                                        .filter(trial -> permits(operation, trial))
+                                        .map(this::effectOf),
+                                extrapolate(operation))
+                        .toList());
     }
 
     private boolean permits(Operation operation, Trial trial) {
@@ -140,10 +157,15 @@ final class Specification {
         }
         return IntStream.range(0, settings.requests().size()).allMatch(step -> {
             List<Attempt> sent = operation.copiesOf(step);
-            List<Attempt> copies = serial.stream().skip(length).filter(each -> each.step == step).toList();
+            List<Attempt> copies = serial.stream()
+                    .skip(length)
+                    .filter(each -> each.step == step)
+                    .toList();
             long acknowledged = sent.stream().filter(Attempt::isAcknowledged).count();
             // A retry that is rejected as a duplicate claims that the first attempt has taken effect.
-            boolean isClaimed = !operation.isRace && !sent.isEmpty() && sent.get(0).outcome == Outcome.FAILED
+            boolean isClaimed = !operation.isRace
+                    && !sent.isEmpty()
+                    && sent.get(0).outcome == Outcome.FAILED
                     && sent.stream().skip(1).anyMatch(retry -> retry.outcome == Outcome.REJECTED && confirms(retry));
             return copies.size() <= sent.size()
                     && copies.size() >= Math.max(acknowledged, isClaimed ? 1 : 0)

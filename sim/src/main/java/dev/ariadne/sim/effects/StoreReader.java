@@ -41,7 +41,8 @@ final class StoreReader {
     StoreReader(Settings settings) {
         this.settings = settings;
         // A service may change the case and the separators of an ID, for example in the slug of a title.
-        id = Pattern.compile("(?i)" + settings.workload().replaceAll("[^\\p{L}\\d]+", "[\\\\W_]{0,3}") + "[\\W_]?(\\d{5})(?!\\d|\\p{XDigit}{3}-\\p{XDigit}{4}-)");
+        id = Pattern.compile("(?i)" + settings.workload().replaceAll("[^\\p{L}\\d]+", "[\\\\W_]{0,3}")
+                + "[\\W_]?(\\d{5})(?!\\d|\\p{XDigit}{3}-\\p{XDigit}{4}-)");
         instance = Pattern.compile(settings.machines().stream()
                 .filter(name -> name.matches(".*\\d"))
                 .map(name -> "|" + Pattern.quote(name))
@@ -88,12 +89,18 @@ final class StoreReader {
         return Maps.filterKeys(message.cells, column -> !column.contains("ttempt") && !column.contains("retry"));
     }
 
-    private StoredRow parse(String name, Table table, Map<String, String> stored, Function<String, Optional<String>> target) {
+    private StoredRow parse(
+            String name, Table table, Map<String, String> stored, Function<String, Optional<String>> target) {
         StoredRow row = new StoredRow(name, table, stored, column -> isIgnored(name + "." + column));
         row.cells.forEach((column, value) -> {
-            Stream.of(column, value).flatMap(text -> id.matcher(text).results()).map(this::idOf).filter(operationsByUuid::containsValue).forEach(row.operations::add);
+            Stream.of(column, value)
+                    .flatMap(text -> id.matcher(text).results())
+                    .map(this::idOf)
+                    .filter(operationsByUuid::containsValue)
+                    .forEach(row.operations::add);
             List<String> links = StoredRow.linksIn(value);
-            links.forEach(link -> Optional.ofNullable(operationsByUuid.get(link)).ifPresent(row.operations::add));
+            links.forEach(
+                    link -> Optional.ofNullable(operationsByUuid.get(link)).ifPresent(row.operations::add));
             row.links.putAll(column, links);
             if (links.isEmpty()) {
                 target.apply(column).ifPresent(parent -> row.links.put(column, parent + "=" + value));
@@ -109,13 +116,18 @@ final class StoreReader {
     private static Optional<String> declaredTarget(String name, String column, Map<String, Table> tables) {
         Table table = Objects.requireNonNull(tables.get(name));
         String parent = table.references().get(column);
-        return (parent == null ? Map.<String, Table>of() : tables).entrySet().stream()
-                .filter(each -> each.getValue().name().equals(parent) && each.getValue().key().size() == 1)
-                .findFirst()
-                .flatMap(each -> each.getKey().equals(name)
-                        ? Optional.of(name)
-                        : declaredTarget(each.getKey(), each.getValue().key().get(0), Maps.filterKeys(tables, other -> !other.equals(name))))
-                .or(() -> Optional.of(name).filter(any -> table.key().equals(List.of(column))));
+        return (parent == null ? Map.<String, Table>of() : tables)
+                .entrySet().stream()
+                        .filter(each -> each.getValue().name().equals(parent)
+                                && each.getValue().key().size() == 1)
+                        .findFirst()
+                        .flatMap(each -> each.getKey().equals(name)
+                                ? Optional.of(name)
+                                : declaredTarget(
+                                        each.getKey(),
+                                        each.getValue().key().get(0),
+                                        Maps.filterKeys(tables, other -> !other.equals(name))))
+                        .or(() -> Optional.of(name).filter(any -> table.key().equals(List.of(column))));
     }
 
     /** Many schemas declare no foreign keys, but name a column such as {@code order_id} after its table. */
@@ -126,10 +138,12 @@ final class StoreReader {
         }
         Pattern spelling = Pattern.compile("(?i)(.*[.:])?" + name.group(1).replace("_", "") + "(e?s)?");
         List<Map.Entry<String, Table>> found = tables.entrySet().stream()
-                .filter(each -> each.getValue().key().size() == 1 && spelling.matcher(each.getKey().replace("_", "")).matches())
+                .filter(each -> each.getValue().key().size() == 1
+                        && spelling.matcher(each.getKey().replace("_", "")).matches())
                 .toList();
         return found.size() == 1
-                ? declaredTarget(found.get(0).getKey(), found.get(0).getValue().key().get(0), tables)
+                ? declaredTarget(
+                        found.get(0).getKey(), found.get(0).getValue().key().get(0), tables)
                 : Optional.empty();
     }
 
@@ -139,13 +153,16 @@ final class StoreReader {
 
     String renameIds(String text, String owner) {
         return id.matcher(instance.matcher(text).replaceAll("<instance>"))
-.replaceAll(found -> idOf(found).equals(owner) ? "{id}" : operationsByUuid.containsValue(idOf(found)) ? "{another ID}" : "$0");
+                .replaceAll(found -> idOf(found).equals(owner)
+                        ? "{id}"
+                        : operationsByUuid.containsValue(idOf(found)) ? "{another ID}" : "$0");
     }
 
     private boolean isIgnored(String name) {
         List<String> matching = settings.ignored().stream()
                 .filter(each -> each.endsWith("*")
-                        ? name.regionMatches(true, 0, each, 0, each.length() - 1) && (each.endsWith(":*") || !name.endsWith(":*"))
+                        ? name.regionMatches(true, 0, each, 0, each.length() - 1)
+                                && (each.endsWith(":*") || !name.endsWith(":*"))
                         : Ascii.equalsIgnoreCase(name, each))
                 .toList();
         usedIgnores.addAll(matching);

@@ -28,16 +28,19 @@ final class StoredRow {
     private static final String UUID = "\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
 
     /** Matches a UUID, or a long word with a digit, which may be a generated key. */
-    static final Pattern TOKEN = Pattern.compile(UUID + "|(?<![A-Za-z0-9])(?=[A-Za-z]*+\\d)[A-Za-z0-9]{16,}+(?!-\\p{XDigit}{4}-)");
+    static final Pattern TOKEN =
+            Pattern.compile(UUID + "|(?<![A-Za-z0-9])(?=[A-Za-z]*+\\d)[A-Za-z0-9]{16,}+(?!-\\p{XDigit}{4}-)");
 
     static final Predicate<String> IS_UUID = Pattern.compile(UUID).asMatchPredicate();
-    static final Predicate<String> IS_NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d{1,3})?").asMatchPredicate();
+    static final Predicate<String> IS_NUMBER =
+            Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d{1,3})?").asMatchPredicate();
     static final String TIME = "<time>";
 
     private static final Pattern ISO_TIME = Pattern.compile(
             "(?<![\\w-])\\d{4}-\\d\\d-\\d\\d(?:[T ]\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?(?:Z|[+-]\\d\\d(?::?\\d\\d)?)?)?(?!\\d)");
     private static final Pattern EPOCH = Pattern.compile("\\d{10,}(\\.\\d+)?");
-    private static final Gson JSON = new GsonBuilder().setStrictness(Strictness.STRICT).create();
+    private static final Gson JSON =
+            new GsonBuilder().setStrictness(Strictness.STRICT).create();
 
     final String table;
     final Table.Kind kind;
@@ -61,7 +64,8 @@ final class StoredRow {
         kind = source.kind;
         stored.forEach((column, value) -> add(column, value, isIgnored));
         identity = source.key().isEmpty()
-                ? Maps.filterEntries(cells, cell -> !isAmount(cell.getKey(), cell.getValue())).toString()
+                ? Maps.filterEntries(cells, cell -> !isAmount(cell.getKey(), cell.getValue()))
+                        .toString()
                 : source.key().stream().map(stored::get).collect(Collectors.joining(", "));
     }
 
@@ -81,7 +85,9 @@ final class StoredRow {
         } else if (EPOCH.matcher(value).matches() && Vocabulary.TIME.matchesColumn(column)) {
             cells.put(column, TIME);
         } else {
-            cells.put(column, value.indexOf('-') < 0 ? value : ISO_TIME.matcher(value).replaceAll(TIME));
+            cells.put(
+                    column,
+                    value.indexOf('-') < 0 ? value : ISO_TIME.matcher(value).replaceAll(TIME));
         }
     }
 
@@ -93,7 +99,9 @@ final class StoredRow {
 
     private static JsonElement parse(String value) {
         try {
-            return value.startsWith("{") || value.startsWith("[") ? JSON.fromJson(value, JsonElement.class) : JsonNull.INSTANCE;
+            return value.startsWith("{") || value.startsWith("[")
+                    ? JSON.fromJson(value, JsonElement.class)
+                    : JsonNull.INSTANCE;
         } catch (JsonParseException e) {
             return JsonNull.INSTANCE;
         }

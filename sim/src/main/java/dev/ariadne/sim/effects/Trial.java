@@ -23,7 +23,9 @@ final class Trial {
         PAUSE_BEFORE_EACH;
 
         List<List<Integer>> split(List<Integer> order) {
-            return Lists.partition(order, Math.max(1, this == NO_PAUSE ? order.size() : this == PAUSE_BEFORE_LAST ? order.size() - 1 : 1));
+            return Lists.partition(
+                    order,
+                    Math.max(1, this == NO_PAUSE ? order.size() : this == PAUSE_BEFORE_LAST ? order.size() - 1 : 1));
         }
     }
 
@@ -44,7 +46,10 @@ final class Trial {
 
     /** Returns the groups of trials that should have equal results. */
     static List<List<Trial>> byOrder(List<Trial> trials, Predicate<Pace> pace) {
-        return Multimaps.asMap(Multimaps.index(Iterables.filter(trials, trial -> pace.test(trial.pace)), trial -> trial.order)).values().stream()
+        return Multimaps.asMap(
+                        Multimaps.index(Iterables.filter(trials, trial -> pace.test(trial.pace)), trial -> trial.order))
+                .values()
+                .stream()
                 .filter(group -> group.size() > 1)
                 .toList();
     }

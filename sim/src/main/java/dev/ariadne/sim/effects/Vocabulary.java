@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 /** The usual names of the data that depends on faults. A name matches if one of its words does. */
 enum Vocabulary {
     /** Columns that count or describe attempts. */
-    BOOKKEEPING("version|revision|rev|attempt|retry|retries|tries|error|exception|failure|stacktrace|duration|elapsed|latency|heartbeat"),
+    BOOKKEEPING(
+            "version|revision|rev|attempt|retry|retries|tries|error|exception|failure|stacktrace|duration|elapsed|latency|heartbeat"),
     /** Columns whose large numbers are times. */
     TIME("at|on|ts|time|timestamp|date|created|updated|modified|expire|expiry|until"),
     /** Shared columns or tables that allocate keys. A rollback leaves a gap in them. */
@@ -14,9 +15,11 @@ enum Vocabulary {
     /** Shared columns or tables that record a position. */
     POSITION("id|last|offset|position|token|lock|lease"),
     /** Tables that record what has happened. */
-    HISTORY("log|audit|aud|history|hist|hi|action|activity|trace|attempt|error|exception|failure|failed|incident|dead|deadletter|dlq|dlt"),
+    HISTORY(
+            "log|audit|aud|history|hist|hi|action|activity|trace|attempt|error|exception|failure|failed|incident|dead|deadletter|dlq|dlt"),
     /** The statuses of work that the service has abandoned and undone. */
-    COMPENSATED("cancell?ed|failed|failure|error|aborted|rejected|declined|refunded|reversed|reverted|rolled|compensated|released|expired|void|voided|abandoned"),
+    COMPENSATED(
+            "cancell?ed|failed|failure|error|aborted|rejected|declined|refunded|reversed|reverted|rolled|compensated|released|expired|void|voided|abandoned"),
     /** Tables of work that must not be abandoned. */
     OUTBOX("outbox|event|message"),
     /** Columns of a row that moves money, so that only another row can undo it. */

@@ -148,7 +148,11 @@ public final class CoveragePage {
     }
 
     static String list(String heading, List<String> items) {
-        return items.isEmpty() ? "" : items.stream().map(item -> "<li>" + escape(item) + "</li>\n").collect(Collectors.joining("", heading + "<ul>\n", "</ul>\n"));
+        return items.isEmpty()
+                ? ""
+                : items.stream()
+                        .map(item -> "<li>" + escape(item) + "</li>\n")
+                        .collect(Collectors.joining("", heading + "<ul>\n", "</ul>\n"));
     }
 
     private void addFile(SourceFile source, Map<Integer, Line> marked) {

@@ -42,28 +42,43 @@ public final class EffectsReport {
     }
 
     public List<String> lines() {
-        return isEmpty() ? List.of() : List.of("Effects: " + Quantities.count(operations, "operation") + " compared, including "
-                + Quantities.count(races, "race") + "; " + excused.size() + " excused; " + Quantities.count(notCompared.size(), "column") + " not compared exactly");
+        return isEmpty()
+                ? List.of()
+                : List.of("Effects: " + Quantities.count(operations, "operation") + " compared, including "
+                        + Quantities.count(races, "race") + "; " + excused.size() + " excused; "
+                        + Quantities.count(notCompared.size(), "column") + " not compared exactly");
     }
 
     String html() {
         StringBuilder html = new StringBuilder();
         byWorkload.forEach((workload, summary) -> {
-            html.append("<h2>Effects of " + CoveragePage.escape(workload) + "</h2>\n<p>The service does this without faults. Ariadne takes it as correct, so read it once.</p>\n");
+            html.append(
+                    "<h2>Effects of " + CoveragePage.escape(workload)
+                            + "</h2>\n<p>The service does this without faults. Ariadne takes it as correct, so read it once.</p>\n");
             for (EffectsSummary.OfRequest request : summary.requests()) {
-                html.append(changes("<b>" + CoveragePage.escape(request.name()) + "</b>", request.result(), request.changes()))
+                html.append(changes(
+                                "<b>" + CoveragePage.escape(request.name()) + "</b>",
+                                request.result(),
+                                request.changes()))
                         .append(changes("Its repetition", request.resultAgain(), request.changesAgain()));
             }
             html.append(CoveragePage.list("<h2>Limits of the check</h2>\n", summary.limits()));
         });
-        List<String> columns = notCompared.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue() + ".").toList();
-        List<String> excuses = excused.elementSet().stream()
-                .map(reason -> reason + ". " + Quantities.count(excused.count(reason), "operation") + ", such as " + String.join("; ", examples.get(reason)))
+        List<String> columns = notCompared.entrySet().stream()
+                .map(each -> each.getKey() + ": " + each.getValue() + ".")
                 .toList();
-        return html + CoveragePage.list("<h2>Data that was not compared</h2>\n", columns) + CoveragePage.list("<h2>Excused operations</h2>\n", excuses);
+        List<String> excuses = excused.elementSet().stream()
+                .map(reason -> reason + ". " + Quantities.count(excused.count(reason), "operation") + ", such as "
+                        + String.join("; ", examples.get(reason)))
+                .toList();
+        return html
+                + CoveragePage.list("<h2>Data that was not compared</h2>\n", columns)
+                + CoveragePage.list("<h2>Excused operations</h2>\n", excuses);
     }
 
     private static String changes(String subject, String result, List<String> changes) {
-        return "<p>" + subject + " " + CoveragePage.escape(result) + (changes.isEmpty() ? ", and changed no data that is compared." : ":") + "</p>\n" + CoveragePage.list("", changes);
+        return "<p>" + subject + " " + CoveragePage.escape(result)
+                + (changes.isEmpty() ? ", and changed no data that is compared." : ":") + "</p>\n"
+                + CoveragePage.list("", changes);
     }
 }

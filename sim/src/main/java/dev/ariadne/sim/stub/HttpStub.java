@@ -71,9 +71,7 @@ public final class HttpStub {
                 .property("sun.net.httpserver.nodelay", "true");
         errorAfterActing = new IntermittentFault("stub", "error-after-acting", sim.world(), machine);
         simulator.addInfrastructure(machine, () -> {});
-        simulator.addStore(
-                name,
-                () -> List.of(Table.ofRequests(name, requests)));
+        simulator.addStore(name, () -> List.of(Table.ofRequests(name, requests)));
     }
 
     /** Adds a stub that programs reach at {@code http://name}. It starts when simulated time next passes. */

@@ -43,16 +43,30 @@ final class CheckedLoad {
         Workload workload = load.workload;
         Map<String, DataStore> stores = new LinkedHashMap<>(load.harness.stores());
         stores.putAll(workload.stores);
-        checkState(!stores.isEmpty(),
-                "The workload %s checks its effects, but the test has no PostgreSQL, MySQL, Kafka or HttpStub. Add its store with observing.", workload.name);
-        Settings settings = new Settings(workload.name, load.requests(), stores, load.sender().constants(), load.harness.machines().stream().map(Machine::name).toList(), workload.ignored, workload.compensated, workload.recoveryLimit);
+        checkState(
+                !stores.isEmpty(),
+                "The workload %s checks its effects, but the test has no PostgreSQL, MySQL, Kafka or HttpStub. Add its store with observing.",
+                workload.name);
+        Settings settings = new Settings(
+                workload.name,
+                load.requests(),
+                stores,
+                load.sender().constants(),
+                load.harness.machines().stream().map(Machine::name).toList(),
+                workload.ignored,
+                workload.compensated,
+                workload.recoveryLimit);
         LoadService service = new LoadService(load, restartable);
         EffectsReference reference = load.harness.effectsReference();
-        if (reference instanceof EffectsReference.Learning learning && learning.workload().equals(workload.name)) {
+        if (reference instanceof EffectsReference.Learning learning
+                && learning.workload().equals(workload.name)) {
             learning.result().accept(Learner.learn(settings, service));
         } else if (reference instanceof EffectsReference.Checking checking) {
             load.harness.schedule().calm();
-            return Optional.of(new CheckedLoad(load, service, new EffectsCheck(settings, service, checking.learned().apply(workload.name))));
+            return Optional.of(new CheckedLoad(
+                    load,
+                    service,
+                    new EffectsCheck(settings, service, checking.learned().apply(workload.name))));
         }
         return Optional.empty();
     }
@@ -89,12 +103,15 @@ final class CheckedLoad {
 
     /** Returns whether to retry a failed operation at once. That retry can overlap with the first attempt, unlike the one after the faults. */
     boolean retriesAtOnce(String id) {
-        return Objects.requireNonNull(operations.get(id)).tail.size() == 1 && load.harness.faultsAreActive() && draws.chance(0.5);
+        return Objects.requireNonNull(operations.get(id)).tail.size() == 1
+                && load.harness.faultsAreActive()
+                && draws.chance(0.5);
     }
 
     /** An assertion may rightly fail for a repeated request, but only if it also does so without faults. */
     boolean excusesAssertionOf(Operation operation) {
-        return operation.tail.size() > 1 && operation.tail.stream().anyMatch(attempt -> !attempt.isAcknowledged() && check.isKnown(attempt));
+        return operation.tail.size() > 1
+                && operation.tail.stream().anyMatch(attempt -> !attempt.isAcknowledged() && check.isKnown(attempt));
     }
 
     void race() {
@@ -104,17 +121,32 @@ final class CheckedLoad {
     /** Only the test's thread may call this, after the load has ended. */
     void finish() {
         Harness harness = load.harness;
-        checkState(load.workload.attempted.size() <= OPERATIONS_MAX, "The workload %s has more than %s operations, which is too many for the check of effects. Lower its load with threads or every.", load.workload.name, OPERATIONS_MAX);
-        EffectsCheck.Result result = check.finish(List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
+        checkState(
+                load.workload.attempted.size() <= OPERATIONS_MAX,
+                "The workload %s has more than %s operations, which is too many for the check of effects. Lower its load with threads or every.",
+                load.workload.name,
+                OPERATIONS_MAX);
+        EffectsCheck.Result result =
+                check.finish(List.copyOf(operations.values()), Duration.ofNanos(harness.nanosLeft() / 4));
         harness.effectsChecked(result);
         for (Difference difference : result.differences()) {
             harness.world().trace().attach(difference.data());
-            harness.alarms().raise(GenericCheck.WRONG_DATA, new Alarm(difference.data().detail(), stackOf(difference.step()), null).identifiedBy(difference.identity()));
+            harness.alarms()
+                    .raise(
+                            GenericCheck.WRONG_DATA,
+                            new Alarm(difference.data().detail(), stackOf(difference.step()), null)
+                                    .identifiedBy(difference.identity()));
         }
-        result.doubts().forEach((step, doubt) -> harness.alarms().suspect(GenericCheck.WRONG_DATA, doubt, stackOf(step), null));
+        result.doubts()
+                .forEach(
+                        (step, doubt) -> harness.alarms().suspect(GenericCheck.WRONG_DATA, doubt, stackOf(step), null));
     }
 
     private StackTraceElement[] stackOf(int step) {
-        return Frames.firstOfUser(load.sender().declarationOf(step).orElse(Objects.requireNonNull(load.workload.effectsDeclaration))).stream().toArray(StackTraceElement[]::new);
+        return Frames.firstOfUser(load.sender()
+                        .declarationOf(step)
+                        .orElse(Objects.requireNonNull(load.workload.effectsDeclaration)))
+                .stream()
+                .toArray(StackTraceElement[]::new);
     }
 }

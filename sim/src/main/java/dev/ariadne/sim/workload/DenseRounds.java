@@ -32,7 +32,8 @@ final class DenseRounds implements Pace {
         this.load = load;
         this.schedule = schedule;
         threads = load.workload.threads;
-        boolean hasFinalCheck = load.workload.checksEffects() || (load.workload.setup instanceof HttpScript script && script.isDurable);
+        boolean hasFinalCheck =
+                load.workload.checksEffects() || (load.workload.setup instanceof HttpScript script && script.isDurable);
         int operations = hasFinalCheck ? OPERATIONS_WITH_FINAL_CHECK : OPERATIONS;
         Draws draws = load.harness.world().draws("workload.rounds");
         operationsPerThread = OPERATIONS_PER_THREAD[draws.nextInt(OPERATIONS_PER_THREAD.length)];

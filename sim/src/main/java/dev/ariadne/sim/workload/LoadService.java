@@ -39,7 +39,9 @@ final class LoadService implements Service {
 
     @Override
     public Map<String, String> idsByUuid() {
-        load.workload.attempted.stream().skip(idsByUuid.size()).forEach(id -> idsByUuid.put(HttpSession.uuidOf(id), id));
+        load.workload.attempted.stream()
+                .skip(idsByUuid.size())
+                .forEach(id -> idsByUuid.put(HttpSession.uuidOf(id), id));
         return idsByUuid;
     }
 
@@ -49,13 +51,21 @@ final class LoadService implements Service {
         boolean isInOrder = SimThread.simulate(() -> {
             List<Attempt> earlier = operation.attempts();
             operation.tail.add(attempt);
-            return !operation.isRace && earlier.size() == step && Orders.upTo(step).stream().allMatch(i -> earlier.get(i).step == i && earlier.get(i).isAcknowledged());
+            return !operation.isRace
+                    && earlier.size() == step
+                    && Orders.upTo(step).stream()
+                            .allMatch(i ->
+                                    earlier.get(i).step == i && earlier.get(i).isAcknowledged());
         });
         try {
             load.sender().send(operation, attempt, isInOrder);
         } finally {
             SimThread.simulate(() -> {
-                long steps = operation.attempts().stream().filter(Attempt::isAcknowledged).map(each -> each.step).distinct().count();
+                long steps = operation.attempts().stream()
+                        .filter(Attempt::isAcknowledged)
+                        .map(each -> each.step)
+                        .distinct()
+                        .count();
                 if (attempt.isAcknowledged() && steps == load.requests().size()) {
                     load.workload.completed.add(operation.id);
                 }
@@ -69,7 +79,9 @@ final class LoadService implements Service {
             RunningProcess.runOperation(operation.id, () -> attempt(operation, step));
             return Optional.empty();
         } catch (AssertionError e) {
-            boolean counts = SimThread.simulate(() -> load.effects.filter(checked -> !checked.excusesAssertionOf(operation)).isPresent());
+            boolean counts = SimThread.simulate(() -> load.effects
+                    .filter(checked -> !checked.excusesAssertionOf(operation))
+                    .isPresent());
             if (counts && load.isTestAssertion(e) && !RunningProcess.stepsOver(e)) {
                 throw e;
             }
@@ -84,7 +96,8 @@ final class LoadService implements Service {
         List<String> failures = new ArrayList<>();
         runTogether(() -> {
             for (int i = 0; i < steps.size() && failures.isEmpty(); i++) {
-                tryOnce(operation, steps.get(i)).ifPresentOrElse(failures::add, () -> SimThread.simulate(operation::extendPrefix));
+                tryOnce(operation, steps.get(i))
+                        .ifPresentOrElse(failures::add, () -> SimThread.simulate(operation::extendPrefix));
             }
         });
         return failures.stream().findFirst();
@@ -103,15 +116,19 @@ final class LoadService implements Service {
             Task task = tasks[i];
             Services.startThread(load.workload.machine, load.workload.name + "-request-" + (i + 1), () -> {
                 try {
-task.run();
-} finally {
-running--;
-}
+                    task.run();
+                } finally {
+                    running--;
+                }
             });
         }
         if (!harness.poll(Recovery.ENDLESS, () -> running == 0 || !load.isOpen())) {
-            harness.alarms().raiseFatal(GenericCheck.UNFINISHED_OPERATION, "A retried or racing operation of " + load.workload.name + " has been running for "
-                    + Recovery.ENDLESS.toMinutes() + " minutes without faults.\n" + Services.state(load.workload.machine));
+            harness.alarms()
+                    .raiseFatal(
+                            GenericCheck.UNFINISHED_OPERATION,
+                            "A retried or racing operation of " + load.workload.name + " has been running for "
+                                    + Recovery.ENDLESS.toMinutes() + " minutes without faults.\n"
+                                    + Services.state(load.workload.machine));
         }
     }
 

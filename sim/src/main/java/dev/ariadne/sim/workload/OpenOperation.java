@@ -11,7 +11,11 @@ import java.util.function.Predicate;
  * @param isTestAssertion distinguishes the operation's own assertions from the {@code assert} of a library
  * @param finalCheck runs on the test's thread after the load has ended
  */
-record OpenOperation(Workload.Operation code, Predicate<Throwable> isTestAssertion, Optional<Runnable> finalCheck, RequestSender sender) {
+record OpenOperation(
+        Workload.Operation code,
+        Predicate<Throwable> isTestAssertion,
+        Optional<Runnable> finalCheck,
+        RequestSender sender) {
     /** Runs the setup of a load. */
     static OpenOperation of(Load load) throws Exception {
         Workload.Setup setup = load.workload.setup;
@@ -19,7 +23,15 @@ record OpenOperation(Workload.Operation code, Predicate<Throwable> isTestAsserti
                 ? new ScriptRunner(script, ScriptRunner.Context.of(load))
                 : Objects.requireNonNull(setup.open(), "The setup of a workload must return its operation.");
         return code instanceof ScriptRunner runner
-                ? new OpenOperation(code, any -> true, Optional.of(new FinalRequests(load, runner)::run), new RequestSender.OfScript(runner))
-                : new OpenOperation(code, RunningProcess::isTestAssertion, Optional.empty(), new RequestSender.OfJava(load.workload, code));
+                ? new OpenOperation(
+                        code,
+                        any -> true,
+                        Optional.of(new FinalRequests(load, runner)::run),
+                        new RequestSender.OfScript(runner))
+                : new OpenOperation(
+                        code,
+                        RunningProcess::isTestAssertion,
+                        Optional.empty(),
+                        new RequestSender.OfJava(load.workload, code));
     }
 }

@@ -57,7 +57,13 @@ final class RequestRaces {
                 operations.add(operation);
                 if (service.advance(operation, race.prefix()).isEmpty()) {
                     operation.isRace = true;
-                    runRound(operation, round % 2 == 0 ? List.of(race.first(), race.second()) : List.of(race.second(), race.first()), round / 2, (rounds + 1) / 2);
+                    runRound(
+                            operation,
+                            round % 2 == 0
+                                    ? List.of(race.first(), race.second())
+                                    : List.of(race.second(), race.first()),
+                            round / 2,
+                            (rounds + 1) / 2);
                     delayStatements(any -> 0);
                 }
             }
@@ -86,7 +92,8 @@ final class RequestRaces {
         isGateOpen = turn == 0 || ofFirst == 1; // only the thread schedule can vary a request without statements
         if (isGateOpen) {
             boolean hasJitter = operations.size() % 2 == 0;
-            delayStatements(any -> hasJitter && draws.nextInt(JITTER_ONE_IN) == 0 ? draws.nextLong(2 * HOLD_PER_STATEMENT) : 0);
+            delayStatements(
+                    any -> hasJitter && draws.nextInt(JITTER_ONE_IN) == 0 ? draws.nextLong(2 * HOLD_PER_STATEMENT) : 0);
         } else {
             int held = Math.min(ofFirst, 2 + (int) ((turn - 1 + draws.nextDouble()) / (turns - 1) * (ofFirst - 1)));
             int alsoHeld = draws.nextInt(3) == 0 ? held + 2 + draws.nextInt(ofSecond) : 0;

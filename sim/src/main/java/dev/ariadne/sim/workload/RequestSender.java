@@ -60,7 +60,8 @@ sealed interface RequestSender {
                 attempt.outcome = Outcome.ACKNOWLEDGED;
                 attempt.result = "returned";
             } catch (Exception | AssertionError e) {
-                attempt.result = SimThread.simulate(() -> "threw " + e.getClass().getSimpleName());
+                attempt.result =
+                        SimThread.simulate(() -> "threw " + e.getClass().getSimpleName());
                 throw e;
             }
         }
@@ -72,10 +73,20 @@ sealed interface RequestSender {
             List<ScriptRequest> all = runner.script.requests;
             return IntStream.range(0, all.size())
                     .mapToObj(step -> new Request(
-                            all.get(step) + (all.stream().filter(each -> each.toString().equals(all.get(step).toString())).count() > 1 ? " (request " + (step + 1) + ")" : ""),
+                            all.get(step)
+                                    + (all.stream()
+                                                            .filter(each -> each.toString()
+                                                                    .equals(all.get(step)
+                                                                            .toString()))
+                                                            .count()
+                                                    > 1
+                                            ? " (request " + (step + 1) + ")"
+                                            : ""),
                             all.get(step).isWrite(),
                             Orders.upTo(step).stream()
-                                    .filter(earlier -> !Collections.disjoint(all.get(earlier).saves(), all.get(step).uses()))
+                                    .filter(earlier -> !Collections.disjoint(
+                                            all.get(earlier).saves(),
+                                            all.get(step).uses()))
                                     .collect(Collectors.toSet())))
                     .toList();
         }
@@ -96,7 +107,8 @@ sealed interface RequestSender {
         }
 
         @Override
-        public void send(Operation operation, Attempt attempt, boolean isInOrder) throws IOException, InterruptedException {
+        public void send(Operation operation, Attempt attempt, boolean isInOrder)
+                throws IOException, InterruptedException {
             ScriptRequest request = runner.script.requests.get(attempt.step);
             HttpSession session = runner.sessionOf(operation.id);
             if (!SimThread.simulate(() -> session.hasSaved(Sets.difference(request.uses(), Placeholders.BUILT_IN)))) {
@@ -111,7 +123,8 @@ sealed interface RequestSender {
                 }
                 Response response = runner.sendOutOfOrder(operation.id, attempt.step);
                 // A repetition must not replace the saved key of the entity.
-                boolean isFirstSuccess = SimThread.simulate(() -> operation.attempts().stream().noneMatch(each -> each.step == attempt.step && each.isAcknowledged()));
+                boolean isFirstSuccess = SimThread.simulate(() -> operation.attempts().stream()
+                        .noneMatch(each -> each.step == attempt.step && each.isAcknowledged()));
                 record(request, response, attempt);
                 if (!attempt.isAcknowledged()) {
                     throw new IOException(response.toString());
@@ -125,7 +138,9 @@ sealed interface RequestSender {
 
         private static void record(ScriptRequest request, Response response, Attempt attempt) {
             int status = response.status();
-            attempt.outcome = request.accepts(status) ? Outcome.ACKNOWLEDGED : status / 100 == 4 ? Outcome.REJECTED : Outcome.FAILED;
+            attempt.outcome = request.accepts(status)
+                    ? Outcome.ACKNOWLEDGED
+                    : status / 100 == 4 ? Outcome.REJECTED : Outcome.FAILED;
             attempt.result = response.diversion() == null ? "returned " + status : "was redirected";
         }
     }

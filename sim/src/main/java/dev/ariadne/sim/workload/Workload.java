@@ -208,7 +208,8 @@ public final class Workload {
     }
 
     private Workload changeEffects(String method, Runnable setting) {
-        checkState(checksEffects(), "Workload.%s applies to the check of effects. Call checkingEffects() first.", method);
+        checkState(
+                checksEffects(), "Workload.%s applies to the check of effects. Call checkingEffects() first.", method);
         return change(setting);
     }
 

@@ -17,7 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EffectsRulesTest {
     private static List<String> differences(Consumer<FakeService> program) {
-        return FakeService.check(program).differences().stream().map(Difference::identity).toList();
+        return FakeService.check(program).differences().stream()
+                .map(Difference::identity)
+                .toList();
     }
 
     /** Checks a program with and without its bug. The supplier says whether the bug strikes the current request. */
@@ -59,7 +61,12 @@ class EffectsRulesTest {
     void reference_to_the_wrong_one_of_two_equal_own_accounts_is_found() {
         assertFinds("POST /1 left wrong values in credit", (app, strikes) -> {
             app.handlers.add(operation -> {
-                List.of("payer", "payee").forEach(name -> operation.saved.putIfAbsent(name, "" + app.insert("account", "owner", operation.id).get("id")));
+                List.of("payer", "payee")
+                        .forEach(name -> operation.saved.putIfAbsent(
+                                name,
+                                ""
+                                        + app.insert("account", "owner", operation.id)
+                                                .get("id")));
                 return 201;
             });
             app.handlers.add(operation -> {
@@ -81,7 +88,10 @@ class EffectsRulesTest {
                         }
                     });
                 }))
-                .containsExactly("POST /0 left wrong values in orders", "POST /0 left extra rows in payment", "POST /0 left wrong values in account");
+                .containsExactly(
+                        "POST /0 left wrong values in orders",
+                        "POST /0 left extra rows in payment",
+                        "POST /0 left wrong values in account");
     }
 
     @Test
@@ -91,7 +101,8 @@ class EffectsRulesTest {
             return app.isHit ? 200 : 201;
         }));
 
-        assertThat(result.doubts().values()).containsExactly("POST /0 returned 200 for user-10007, but without faults it always returned 201.");
+        assertThat(result.doubts().values())
+                .containsExactly("POST /0 returned 200 for user-10007, but without faults it always returned 201.");
     }
 
     @ParameterizedTest
@@ -104,7 +115,8 @@ class EffectsRulesTest {
         "CANCELLED, 500, restock, false",
         "CANCELLED, 500, refund, false"
     })
-    void abandoned_request_is_excused_only_if_it_is_undone(String status, int response, String undone, boolean isRight) {
+    void abandoned_request_is_excused_only_if_it_is_undone(
+            String status, int response, String undone, boolean isRight) {
         EffectsCheck.Result result = FakeService.check(app -> {
             var stock = app.insert("stock", "balance", 10_000);
             app.compensated.add("STORNIERT");
@@ -124,17 +136,27 @@ class EffectsRulesTest {
 
         assertThat(result.differences()).hasSize(isRight ? 0 : 1);
         if (isRight) {
-            assertThat(result.summary().excuses().asMap()).containsEntry("The service abandoned POST /0 and restored its amounts: trip.status is " + status, List.of("user-10007", "user-10012"));
+            assertThat(result.summary().excuses().asMap())
+                    .containsEntry(
+                            "The service abandoned POST /0 and restored its amounts: trip.status is " + status,
+                            List.of("user-10007", "user-10012"));
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"order\": \"%s\", \"nonce\": %d, \"total\": %d}", "order=%s&nonce=%d&total=%d", "%s (ticket %d) costs %d"})
+    @ValueSource(
+            strings = {
+                "{\"order\": \"%s\", \"nonce\": %d, \"total\": %d}",
+                "order=%s&nonce=%d&total=%d",
+                "%s (ticket %d) costs %d"
+            })
     void varying_field_does_not_hide_the_rest_of_a_message(String format) {
-        assertFinds("POST /0 left wrong values in topic", (app, strikes) -> app.handle(id -> {
-            String message = format.formatted(id, app.random.nextInt(), strikes.getAsBoolean() ? 0 : 20);
-            IntStream.range(0, app.isHit ? 2 : 1).forEach(copy -> app.insert("topic", "value", message));
-        }));
+        assertFinds(
+                "POST /0 left wrong values in topic",
+                (app, strikes) -> app.handle(id -> {
+                    String message = format.formatted(id, app.random.nextInt(), strikes.getAsBoolean() ? 0 : 20);
+                    IntStream.range(0, app.isHit ? 2 : 1).forEach(copy -> app.insert("topic", "value", message));
+                }));
     }
 
     @Test
@@ -150,12 +172,14 @@ class EffectsRulesTest {
 
     @Test
     void duplicate_that_appears_after_the_data_was_right_is_found() {
-        assertFinds("POST /0 left extra rows in invoice", (app, strikes) -> app.handle(id -> {
-            app.insert("invoice", "name", id);
-            if (strikes.getAsBoolean()) {
-                app.after(120, () -> app.insert("invoice", "name", id));
-            }
-        }));
+        assertFinds(
+                "POST /0 left extra rows in invoice",
+                (app, strikes) -> app.handle(id -> {
+                    app.insert("invoice", "name", id);
+                    if (strikes.getAsBoolean()) {
+                        app.after(120, () -> app.insert("invoice", "name", id));
+                    }
+                }));
     }
 
     @Test
@@ -174,54 +198,71 @@ class EffectsRulesTest {
     @CsvSource({"1, 1, 20, 0", "1, 0, 20, 1", "2, 1, 20, 1", "1, 2, 20, 1", "0, 1, 20, 1", "1, 1, 2000, 1"})
     void each_charge_of_an_abandoned_request_needs_one_equal_refund(int charges, int refunds, int amount, int found) {
         assertThat(differences(app -> app.handlers.add(operation -> {
-            if (app.has("trip", operation.id)) {
-                return 409;
-            }
-            app.insert("trip", "name", operation.id, "status", app.isHit ? "FAILED" : "BOOKED");
-            app.insert("topic", "key", operation.id, "type", app.isHit ? "TripFailed" : "TripBooked");
-            IntStream.range(0, app.isHit ? charges : 1).forEach(i -> app.insert("provider", "path", "/charges", "trip", operation.id, "amount", 20));
-            IntStream.range(0, app.isHit ? refunds : 0).forEach(i -> app.insert("provider", "path", "/refunds", "trip", operation.id, "amount", amount));
-            return app.isHit ? 500 : 200;
-        }))).hasSize(found);
+                    if (app.has("trip", operation.id)) {
+                        return 409;
+                    }
+                    app.insert("trip", "name", operation.id, "status", app.isHit ? "FAILED" : "BOOKED");
+                    app.insert("topic", "key", operation.id, "type", app.isHit ? "TripFailed" : "TripBooked");
+                    IntStream.range(0, app.isHit ? charges : 1)
+                            .forEach(i ->
+                                    app.insert("provider", "path", "/charges", "trip", operation.id, "amount", 20));
+                    IntStream.range(0, app.isHit ? refunds : 0)
+                            .forEach(i ->
+                                    app.insert("provider", "path", "/refunds", "trip", operation.id, "amount", amount));
+                    return app.isHit ? 500 : 200;
+                })))
+                .hasSize(found);
     }
 
     @Test
     void outbox_that_abandons_an_event_is_not_a_compensation() {
-        assertFinds("POST /0 left too few rows in topic and wrong values in outbox", (app, strikes) -> app.handle(id -> {
-            boolean fails = strikes.getAsBoolean();
-            app.insert("orders", "name", id);
-            var row = app.insert("outbox", "name", id, "status", "NEW");
-            app.after(1, () -> {
-                row.put("status", fails ? "FAILED" : "SENT");
-                if (!fails) {
-                    app.insert("topic", "key", id);
-                }
-            });
-        }));
+        assertFinds(
+                "POST /0 left too few rows in topic and wrong values in outbox",
+                (app, strikes) -> app.handle(id -> {
+                    boolean fails = strikes.getAsBoolean();
+                    app.insert("orders", "name", id);
+                    var row = app.insert("outbox", "name", id, "status", "NEW");
+                    app.after(1, () -> {
+                        row.put("status", fails ? "FAILED" : "SENT");
+                        if (!fails) {
+                            app.insert("topic", "key", id);
+                        }
+                    });
+                }));
     }
 
     @Test
     void text_that_resembles_an_id_has_no_owner() {
-        assertFinds("POST /0 left extra rows in payment", (app, strikes) -> app.handle(id -> {
-            app.insert("provider", "path", "/user/" + app.insert("account", "name", id).get("id"));
-            IntStream.range(0, strikes.getAsBoolean() ? 2 : 1).forEach(i -> app.insert("payment", "customer", "USER-00007"));
-        }));
+        assertFinds(
+                "POST /0 left extra rows in payment",
+                (app, strikes) -> app.handle(id -> {
+                    app.insert(
+                            "provider",
+                            "path",
+                            "/user/" + app.insert("account", "name", id).get("id"));
+                    IntStream.range(0, strikes.getAsBoolean() ? 2 : 1)
+                            .forEach(i -> app.insert("payment", "customer", "USER-00007"));
+                }));
     }
 
     @Test
     void rare_loss_without_faults_does_not_become_the_specification() {
-        assertFinds("POST /0 left too few rows in topic", (app, strikes) -> app.handle(id -> {
-            app.insert("orders", "name", id);
-            if (!id.equals("user-10016") && !strikes.getAsBoolean()) {
-                app.insert("topic", "key", id);
-            }
-        }));
+        assertFinds(
+                "POST /0 left too few rows in topic",
+                (app, strikes) -> app.handle(id -> {
+                    app.insert("orders", "name", id);
+                    if (!id.equals("user-10016") && !strikes.getAsBoolean()) {
+                        app.insert("topic", "key", id);
+                    }
+                }));
     }
 
     @Test
     void shared_seat_that_is_sold_twice_is_found_despite_gaps_in_a_sequence() {
         assertFinds("POST /0 left too few rows in seat", (app, strikes) -> {
-            var seats = IntStream.range(0, 700).mapToObj(i -> app.insert("seat", "id", i)).toList();
+            var seats = IntStream.range(0, 700)
+                    .mapToObj(i -> app.insert("seat", "id", i))
+                    .toList();
             var sequence = app.insert("hibernate_sequence", "balance", 0);
             int[] sold = {0};
             app.handle(id -> {
@@ -237,7 +278,20 @@ class EffectsRulesTest {
             String installation = "site-" + app.random.nextInt();
             app.ignored.add("job.note");
             app.handle(id -> {
-                app.insert("job", "name", id, "worker", app.process, "site", installation, "attempts", app.isHit ? 2 : 1, "note", app.isHit, "day", "2026-01-01");
+                app.insert(
+                        "job",
+                        "name",
+                        id,
+                        "worker",
+                        app.process,
+                        "site",
+                        installation,
+                        "attempts",
+                        app.isHit ? 2 : 1,
+                        "note",
+                        app.isHit,
+                        "day",
+                        "2026-01-01");
                 if (app.isHit) {
                     app.insert("error_log", "text", id);
                     app.restart();
@@ -246,13 +300,18 @@ class EffectsRulesTest {
         });
 
         assertThat(result.differences()).isEmpty();
-        assertThat(result.summary().notCompared()).containsOnlyKeys("job.worker", "job.site", "job.attempts", "job.note", "job.day");
-        assertThat(result.summary().excuses().keySet()).singleElement().asString().contains("error_log");
+        assertThat(result.summary().notCompared())
+                .containsOnlyKeys("job.worker", "job.site", "job.attempts", "job.note", "job.day");
+        assertThat(result.summary().excuses().keySet())
+                .singleElement()
+                .asString()
+                .contains("error_log");
     }
 
     @Test
     void report_of_a_history_names_the_setting_that_ignores_it() {
-        EffectsCheck.Result result = FakeService.check(app -> app.handle(id -> app.insert("job_history", "name", id, "recovered", app.isHit)));
+        EffectsCheck.Result result = FakeService.check(
+                app -> app.handle(id -> app.insert("job_history", "name", id, "recovered", app.isHit)));
 
         assertThat(result.differences().get(0).data().detail()).endsWith("add .ignoring(\"job_history\").");
     }
@@ -272,7 +331,9 @@ class EffectsRulesTest {
                     app.handlers.add(operation -> {
                         int balance = (int) account.get("balance");
                         switch (behaviour) {
-                            case "random rows" -> IntStream.range(0, app.random.nextInt(3)).forEach(i -> app.insert("line", "name", operation.id));
+                            case "random rows" ->
+                                IntStream.range(0, app.random.nextInt(3))
+                                        .forEach(i -> app.insert("line", "name", operation.id));
                             case "interest" -> add(account, balance / 50);
                             case "limit" -> add(account, balance < 1_300 ? 1 : 0);
                             default -> {}

@@ -62,7 +62,9 @@ final class FakeService implements Service {
     }
 
     private Settings settings() {
-        List<Request> requests = Orders.upTo(handlers.size()).stream().map(step -> new Request("POST /" + step, true, Set.copyOf(Orders.upTo(step)))).toList();
+        List<Request> requests = Orders.upTo(handlers.size()).stream()
+                .map(step -> new Request("POST /" + step, true, Set.copyOf(Orders.upTo(step))))
+                .toList();
         DataStore store = () -> tables.keySet().stream()
                 .map(name -> switch (name) {
                     case "topic" -> Table.ofMessages(name, tables.get(name));
@@ -70,7 +72,15 @@ final class FakeService implements Service {
                     default -> Table.of(name, tables.get(name)).withKey("id");
                 })
                 .toList();
-        return new Settings("user", requests, Map.of("db", store), Map.of(), List.of("app1", "app2"), ignored, compensated, Duration.ofSeconds(400));
+        return new Settings(
+                "user",
+                requests,
+                Map.of("db", store),
+                Map.of(),
+                List.of("app1", "app2"),
+                ignored,
+                compensated,
+                Duration.ofSeconds(400));
     }
 
     /** Adds a request that always returns 200. */
@@ -113,7 +123,9 @@ final class FakeService implements Service {
 
     @Override
     public Map<String, String> idsByUuid() {
-        return IntStream.rangeClosed(10_001, 10_000 + operations).boxed().collect(Collectors.toMap(String::valueOf, number -> "user-" + number));
+        return IntStream.rangeClosed(10_001, 10_000 + operations)
+                .boxed()
+                .collect(Collectors.toMap(String::valueOf, number -> "user-" + number));
     }
 
     @Override

@@ -41,7 +41,9 @@ public final class RaceRuns implements Scheduler.Source {
     public Optional<Branch> next() {
         // A run reports only one new finding, so it may have had more.
         int due = Math.min(seeds.all.size(), 1 + seeds.used() / SEEDS_PER_RUN + newFindings);
-        return checksEffects && proposed < due ? Optional.of(Branch.withRaces(seeds.all.get(proposed++))) : Optional.empty();
+        return checksEffects && proposed < due
+                ? Optional.of(Branch.withRaces(seeds.all.get(proposed++)))
+                : Optional.empty();
     }
 
     @Override
@@ -50,7 +52,8 @@ public final class RaceRuns implements Scheduler.Source {
         if (run instanceof Ended ended) {
             Simulator simulator = Simulator.of(ended.sim());
             checksEffects |= simulator.checksEffects();
-            newFindings += branch.hasRaces() && !run.hasPassed() && !simulator.alarms().hasOnlyKnownFindings() ? 1 : 0;
+            newFindings +=
+                    branch.hasRaces() && !run.hasPassed() && !simulator.alarms().hasOnlyKnownFindings() ? 1 : 0;
         }
     }
 }
