@@ -2,8 +2,10 @@ package workloads;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Plan;
@@ -104,6 +106,11 @@ class HttpSessionTest {
                 script().post("/login", "me").asLogin().post("/orders", "{}").expect("/thanks"));
     }
 
+    static void cookieOrRedirectIsNeeded(Sim sim) {
+        start(sim, script().post("/set", "a=1").get("/echo").expect("a=1"), script().get("/status/302?/echo"));
+        sim.run();
+    }
+
     static void cookieIsUnwanted(Sim sim) {
         start(sim, script().post("/set", "a=1").get("/echo").expect("cookie[]"));
         sim.run();
@@ -122,6 +129,9 @@ class HttpSessionTest {
         assertThat(Runs.describe(RUNS.plan("cookieIsUnwanted", plan))).isEqualTo("passed");
         assertThat(Runs.describe(RUNS.plan("cookieIsUnwanted", plan.withKnob("saved.unused", "none"))))
                 .contains("cookie[a=1]");
+        assertThat(Runs.describe(RUNS.plan("cookieOrRedirectIsNeeded", plan))).isEqualTo("passed");
+        assertThat(Runs.describe(RUNS.plan("cookieIsUnwanted", plan.withKnob("light-load", "true"))))
+                .contains("cookie[a=1]");
     }
 
     static void failedSetup(Sim sim) {
@@ -133,7 +143,73 @@ class HttpSessionTest {
         assertThat(RUNS.failure("failedSetup")).contains("POST /bearer returned 401", "The load cannot start");
     }
 
+    @SimTest(seeds = 1)
+    void unlisted_leader_gets_the_credentials_that_it_demands(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().header("Authorization", "t").put("/leader", "x").expectStatus(200),
+                script().post("/set", "a=1").get("/leader").expect("a=1"),
+                script().header("Authorization", "t")
+                        .get("/status/307?http://two/leader")
+                        .expectStatus(401),
+                script().followingRedirects(true)
+                        .header("Authorization", "t")
+                        .get("/leader")
+                        .expectStatus(401));
+    }
+
+    @SimTest(seeds = 1)
+    void braces_of_queries_and_templates_stay_literal(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().post("/mirror", "{\"query\": \"{user{uuid}}\"}").expect("uuid"),
+                script().post("/render", "Hello {word}").expect("Hello Ada"),
+                script().post("/render", "[\"{word}\"]").expect("Ada"),
+                script().post("/mirror", "[\"{uuid}\", \"{word}@a.org\"]").expectCount("{", 0));
+    }
+
+    @SimTest(seeds = 1)
+    void guesses_only_warn_unless_the_test_is_strict(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().post("/status/303?/login", "new secret"),
+                script().post("/unique", "same"),
+                script().post("/mirror", "{\"a\": 1, \"b\": NaN}").expectJson("/a", "1"));
+        assertThat(String.join("", sim.warnings())).contains("login page", "not usually redirect", "not valid JSON");
+    }
+
+    @SimTest(seeds = 1, strict = true)
+    void json_may_have_a_prefix_or_be_inside_a_string(Sim sim) {
+        assertAllSucceed(sim, script().post("/mirror", ")]}'\n[\"{ }\"]").expectJson("/0", "{ }"));
+    }
+
+    @SimTest(seeds = 1)
+    void request_that_expects_a_rejection_sends_only_its_explicit_cookie(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().post("/login", "me")
+                        .post("/orders", "{}")
+                        .expect("/thanks")
+                        .get("/me")
+                        .withHeader("Cookie", "x=0")
+                        .expectStatus(401));
+    }
+
+    @SimTest(seeds = 1)
+    void redirect_is_an_ordinary_status_if_the_script_does_not_follow_it(Sim sim) {
+        start(sim);
+        sim.client("client", () -> {
+            HttpScript script = script().followingRedirects(false).get("/status/302?/echo");
+            assertThatIOException()
+                    .isThrownBy(() -> script.open().run("user-1"))
+                    .withMessageContaining("returned 302");
+            script.expectStatus(302).expect("moved").open().run("user-1");
+        });
+        sim.run();
+    }
+
     static void withoutLogin(Sim sim) {
+        Simulator.of(sim).alarms().beStrict();
         assertAllSucceed(sim, script().post("/orders", "{}").expectStatus(200));
     }
 

@@ -48,6 +48,14 @@ public final class Portal {
                 boolean isValid = !cookie.isEmpty() && Long.parseLong(cookie.substring(2)) > now;
                 reply(exchange, 302, "found", "Location", isValid ? "/thanks" : "/login");
             }
+            case "/leader" -> {
+                int status = (token + cookie).isEmpty() ? 401 : 200;
+                reply(exchange, name.equals("two") ? status : 307, token + cookie, "Location", "http://two/leader");
+            }
+            case "/me" -> reply(exchange, cookie.contains("s=") ? 200 : 401, "me");
+            case "/mirror" -> reply(exchange, 200, body);
+            case "/render" -> reply(exchange, 200, body.replace("{word}", "Ada"));
+            case "/unique" -> reply(exchange, expiries.put(body, now) == null ? 201 : 303, "", "Location", "/list");
             case "/catalog" -> reply(exchange, now < readyAt ? 302 : 200, "book", "Location", "/maintenance");
             case "/cache" -> {
                 if (method.equals("PUT")) {

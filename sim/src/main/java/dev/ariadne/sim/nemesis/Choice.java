@@ -2,6 +2,7 @@ package dev.ariadne.sim.nemesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.ariadne.sim.schedule.DenseStyle;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** A choice that a run with workloads makes, and saves as a knob of its plan. A shrinker must keep these knobs. */
@@ -62,6 +63,10 @@ public enum Choice {
         return !plan.faults().isEmpty()
                 && !plan.knobs().isEmpty()
                 && plan.knobs().keySet().stream()
-                        .noneMatch(name -> name.startsWith(PlanText.SAVED_KNOBS) || name.startsWith(KNOB));
+                        .noneMatch(name -> name.startsWith(PlanText.SAVED_KNOBS)
+                                || name.startsWith(KNOB)
+                                || Branch.SWEEP_KNOBS.contains(name)
+                                || name.equals(Branch.SERIES_KNOB)
+                                || name.equals(DenseStyle.KNOB));
     }
 }

@@ -80,6 +80,12 @@ public final class HttpScript implements Workload.Setup {
     @Nullable
     Boolean followsRedirects;
 
+    /** The placeholders of paths, {@link #withHeader} and {@link #expectCount}, where braces are never literal. */
+    private final Set<String> requiredNames = new TreeSet<>();
+
+    /** Whether the script has a check other than {@link #expect}. */
+    private boolean hasOtherChecks;
+
     private HttpScript(List<String> urls) {
         this.urls = urls.stream().map(HttpScript::checkUrl).toList();
         base = this.urls.get(0);
@@ -254,9 +260,12 @@ public final class HttpScript implements Workload.Setup {
             Optional<JsonElement> actual = StrictJson.at(document.get(), pointer);
             Optional<JsonElement> literal = session.placeholders().jsonLiteral(value);
             String text = session.fill(value);
-            boolean isEqual = literal.isPresent()
-                    ? actual.isPresent() && StrictJson.areEqual(actual.get(), literal.get())
-                    : actual.flatMap(StrictJson::text).equals(Optional.of(text));
+            // As in version 0.5, pretty-printed JSON also matches a string with the same text.
+            boolean requiresType = literal.isPresent() && value.matches("[^\\s{](.*\\S)?|\\{(\".*)?}");
+            boolean isEqual =
+                    (literal.isPresent() && actual.isPresent() && StrictJson.areEqual(actual.get(), literal.get()))
+                            || (!requiresType
+                                    && actual.flatMap(StrictJson::text).equals(Optional.of(text)));
             return unless(
                     isEqual,
                     "has " + actual.map(Object::toString).orElse("no value") + " at " + pointer + " instead of "
@@ -335,6 +344,30 @@ public final class HttpScript implements Workload.Setup {
         return new ScriptRunner(this, ScriptRunner.Context.UNKNOWN);
     }
 
+    /** Returns whether version 0.5 could run this script. */
+    boolean fitsRelease05() {
+        return sharedRequests.isEmpty()
+                && cookies == null
+                && followsRedirects == null
+                && urls.size() == 1
+                && requiredNames.stream().allMatch(name -> name.equals(Placeholders.ID) || names.contains(name));
+    }
+
+    boolean fitsRelease04() {
+        return fitsRelease05()
+                && !isDurable
+                && !hasOtherChecks
+                && requests.stream()
+                        .allMatch(request ->
+                                request.statuses.isEmpty() && request.headers.isEmpty() && !request.isEventual);
+    }
+
+    /** Returns whether a body or a header for all requests satisfies the condition. */
+    boolean sends(Predicate<String> condition) {
+        return headers.values().stream().anyMatch(condition)
+                || declared.stream().anyMatch(request -> condition.test(request.body));
+    }
+
     String urlOf(int instance) {
         return urls.get(Math.floorMod(instance, urls.size()));
     }
@@ -387,6 +420,7 @@ public final class HttpScript implements Workload.Setup {
     }
 
     private HttpScript check(String method, BiFunction<Response, HttpSession, Optional<String>> mismatch) {
+        hasOtherChecks |= !method.equals("expect");
         previous(method).checks.add(new ScriptRequest.Check(mismatch, new Throwable()));
         return this;
     }
@@ -403,6 +437,7 @@ public final class HttpScript implements Workload.Setup {
 
     private void checkPlaceholders(String text) {
         for (String name : Placeholders.namesIn(text)) {
+            requiredNames.add(name);
             checkArgument(
                     names.contains(name) || Placeholders.BUILT_IN.contains(name),
                     "\"%s\" uses {%s}, but no earlier request saves that value.",

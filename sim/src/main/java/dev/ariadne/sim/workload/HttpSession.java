@@ -44,7 +44,7 @@ final class HttpSession {
     private static final int LOGINS_MAX = 3;
     private static final int BODY_CHARS_SHOWN = 300;
 
-    /** The names of the shared values that this session must not use. */
+    /** The names of the shared or built-in values that this session must not use. */
     final Set<String> hidden = new TreeSet<>();
 
     /** Is null if the script leaves the choice to {@link ScriptDefaults}. */
@@ -173,7 +173,12 @@ final class HttpSession {
             Map<String, String> builtIn =
                     Map.of(Placeholders.ID, id, Placeholders.UUID, uuidOf(id), Placeholders.WORD, wordOf(id));
             return new Placeholders(
-                    new TreeMap<>(Maps.filterKeys(builtIn, name -> !script.names.contains(name))), textsOf(visible()));
+                    new TreeMap<>(Maps.filterKeys(
+                            builtIn,
+                            name -> !script.names.contains(name)
+                                    && !shared.literalNames.contains(name)
+                                    && !hidden.contains(name))),
+                    textsOf(visible()));
         });
     }
 
@@ -200,7 +205,16 @@ final class HttpSession {
     }
 
     Optional<JsonElement> jsonOf(Response response) {
-        return StrictJson.parse(response.body, shared.isLegacy() ? Strictness.LENIENT : Strictness.STRICT);
+        // Some services prefix their JSON, so that a browser cannot run it as a script.
+        Optional<JsonElement> strict = StrictJson.parse(response.body.replaceFirst("^\\)]}',?\n", ""));
+        if (strict.isPresent() || (shared.isStrict() && !shared.isLegacy())) {
+            return strict;
+        }
+        Optional<JsonElement> lenient = StrictJson.parse(response.body, Strictness.LENIENT)
+                .filter(value -> value.isJsonObject() || value.isJsonArray());
+        lenient.ifPresent(any -> SharedSession.warn(
+                "A response of " + script.base + " is not valid JSON. A strict test fails, and shows the response."));
+        return lenient;
     }
 
     /**
@@ -255,25 +269,33 @@ final class HttpSession {
 
     /** Decides whether the page at the end of a redirect is the result of the request. */
     private Response checkDestination(ScriptRequest request, Response response) {
-        if (SimThread.simulate(() -> (!request.isWrite() || request.identifiesBody) && wouldPass(request, response))) {
+        boolean passes = SimThread.simulate(() -> wouldPass(request, response));
+        if (passes && (!request.isWrite() || request.identifiesBody)) {
             return response;
-        } else if (SimThread.simulate(() -> endsOnLoginPage(request, response))) {
-            return request.isWrite() || isUnusuallyRedirected(request)
-                    ? response.diverted(
-                            "That is a login page, which acknowledges nothing. Log in with asLogin(), or list the redirect in expectStatus if it means success.",
-                            false)
-                    : response;
         }
-        return !Redirects.isResult(response.route.get(0), response.uri()) && isUnusuallyRedirected(request)
-                ? response.diverted(
-                        "The service does not usually redirect this request. Call followingRedirects(true) if that page is its result.",
-                        true)
-                : response;
+        boolean isLoginPage = SimThread.simulate(() -> endsOnLoginPage(request, response));
+        boolean isUnusual = (isLoginPage || !Redirects.isResult(response.route.get(0), response.uri()))
+                && isUnusuallyRedirected(request);
+        if (!isUnusual && !(isLoginPage && request.isWrite())) {
+            return response;
+        }
+        String reason = isLoginPage
+                ? "That is a login page, which acknowledges nothing. Log in with asLogin(), or list the redirect in expectStatus if it means success."
+                : "The service does not usually redirect this request. Call followingRedirects(true) if that page is its result.";
+        boolean isOutage = isUnusual
+                && (isLoginPage || shared.faultsAreActive() || Redirects.isNotice(response.uri(), response.body));
+        if (!passes || isOutage || request.isLogin || shared.isStrict()) {
+            return response.diverted(reason, !isLoginPage);
+        }
+        SharedSession.warn(request + " was redirected to " + Redirects.pathOf(response.uri())
+                + ", and counted as a success. " + reason);
+        return response;
     }
 
     private boolean wouldPass(ScriptRequest request, Response response) {
         HttpSession copy = new HttpSession(shared, id, cookies);
         copy.saved.putAll(saved);
+        copy.hidden.addAll(hidden);
         return request.check(response, copy).isEmpty();
     }
 
@@ -318,11 +340,24 @@ final class HttpSession {
         boolean isSeeOther = false;
         while (true) {
             route.add(uri);
-            boolean isTrusted = shared.isLegacy() || Redirects.originOf(uri).equals(origin) || script.isInstance(uri);
+            String current = Redirects.originOf(uri);
+            boolean isTrusted = shared.isLegacy()
+                    || current.equals(origin)
+                    || script.isInstance(uri)
+                    || SimThread.simulate(() -> shared.adoptedOrigins.contains(current));
             URI scope = script.onInstance(uri, 0);
             HttpRequest built = build(request, uri, isSeeOther, isTrusted, cookiesFor(scope, mode, isTrusted));
             HttpResponse<String> received = await(shared.client.sendAsync(built, HttpResponse.BodyHandlers.ofString()));
             int status = received.statusCode();
+            if (!isTrusted && demandsCredentials(request, status) && Redirects.mayBeInstance(route.get(0), uri)) {
+                SimThread.simulate(() -> shared.adoptedOrigins.add(current));
+                shared.reportGap(
+                        current,
+                        "sent its credentials to " + current
+                                + ", which demanded them after a redirect. List all instances in HttpScript.to(url, otherUrls...)");
+                route.remove(route.size() - 1);
+                continue;
+            }
             String remark = isTrusted ? "" : " (without credentials, because HttpScript.to does not list that origin)";
             Response response = new Response(
                     route.size() == 1 ? name : name + ", redirected to " + uri + remark + ",",
@@ -350,6 +385,14 @@ final class HttpSession {
             isSeeOther |= status == 303 || (status < 303 && request.method.equals("POST"));
             uri = target.get();
         }
+    }
+
+    /** A script that has listed its instances, or has chosen to follow redirects, ignores such a demand. */
+    private boolean demandsCredentials(ScriptRequest request, int status) {
+        return (status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN)
+                && script.urls.size() == 1
+                && script.followsRedirects == null
+                && (hasCookies() || Redirects.isCredential(script.headers.keySet() + " " + request.headers.keySet()));
     }
 
     private Optional<URI> targetOf(Response response) {
@@ -413,7 +456,9 @@ final class HttpSession {
         headers.keySet().removeIf(name -> !isTrusted && Redirects.isCredential(name));
         if (!pairs.isEmpty()) {
             String explicit = headers.remove("cookie");
-            if (explicit != null && (shared.isLegacy() || explicit.isEmpty())) {
+            boolean expectsRejection =
+                    !request.statuses.isEmpty() && request.statuses.stream().allMatch(status -> status >= 400);
+            if (explicit != null && (shared.isLegacy() || explicit.isEmpty() || expectsRejection)) {
                 headers.put("cookie", explicit);
             } else {
                 List<String> preferred = explicit == null

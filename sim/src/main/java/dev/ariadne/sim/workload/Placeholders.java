@@ -28,6 +28,14 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final Pattern ILLEGAL_IN_HEADER = Pattern.compile("[^\\t\\x20-\\x7e\\x80-\\xff]+");
+    private static final Pattern PERCENT_ENCODED = Pattern.compile("(?=.*%)(?!.*%(?!\\p{XDigit}{2}))[\\w.*~+%-]+");
+
+    /** Returns whether a name stands where data would, as opposed to a selection of GraphQL or a word of a text template. */
+    static boolean isUsedAsValue(String name, String template) {
+        return Pattern.compile("(^|[\"'=>:/_-])(?<!\"query\": ?\")\\{" + name + "}(?! )")
+                .matcher(template)
+                .find();
+    }
 
     static List<String> namesIn(String template) {
         return PLACEHOLDER
@@ -56,7 +64,12 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
     String body(String template, String contentType) {
         String type = Ascii.toLowerCase(contentType);
         if (type.contains("x-www-form-urlencoded") && template.contains("=")) {
-            return fill(template, (offset, value) -> URLEncoder.encode(value, UTF_8));
+            return fill(template, (offset, value) -> {
+                boolean isName = template.lastIndexOf('=', offset) <= template.lastIndexOf('&', offset);
+                boolean isEncoded = (isName && value.contains("="))
+                        || PERCENT_ENCODED.matcher(value).matches();
+                return isEncoded ? value : URLEncoder.encode(value, UTF_8);
+            });
         }
         return type.contains("json") && beginsLikeJson(template) ? json(template) : text(template);
     }

@@ -16,7 +16,9 @@ final class Redirects {
     private static final Pattern LOGIN_TITLE = Pattern.compile("(?i)<(title|h1)[^>]*>[^<]*\\b" + LOGIN + "\\b");
     private static final Pattern PASSWORD_FIELD = Pattern.compile("(?i)<input[^>]*type=[\"']?password");
     private static final Pattern ACCOUNT_ACTION =
-            Pattern.compile("(?i)(log|sign)[-_]?(out|off|up)|/regist(er|ration)\\b|password");
+            Pattern.compile("(?i)((?<![a-z])(log|sign)[-_]?(out|off|up)|/regist(er|ration)|password)(?![a-z])");
+    private static final Pattern NOTICE = Pattern.compile(
+            "(?i)maintenance|unavailable|offline|starting|warming|busy|/error|sorry|try again|back soon");
     private static final Pattern CREDENTIAL =
             Pattern.compile("(?i)auth|cookie|token|secret|password|session|api[-_]?key");
 
@@ -36,6 +38,19 @@ final class Redirects {
         int defaultPort = "https".equalsIgnoreCase(uri.getScheme()) ? 443 : 80;
         return Ascii.toLowerCase(uri.getScheme() + "://" + uri.getHost()) + ":"
                 + (uri.getPort() < 0 ? defaultPort : uri.getPort());
+    }
+
+    /** Returns whether the target can be another instance: the same resource on another host, or another port of the same host. */
+    static boolean mayBeInstance(URI requested, URI target) {
+        String moved = originOf(target).replaceFirst("//.*:", "//" + Ascii.toLowerCase(requested.getHost()) + ":");
+        return requested.getHost().equalsIgnoreCase(target.getHost())
+                ? moved.startsWith(requested.getScheme()) // excludes a downgrade from https to http
+                : moved.equals(originOf(requested)) && pathOf(requested).equals(pathOf(target));
+    }
+
+    static boolean isNotice(URI page, String body) {
+        return NOTICE.matcher(pathOf(page) + " " + body.replaceAll("<[^>]*>", ""))
+                .find();
     }
 
     static boolean isCredential(String header) {

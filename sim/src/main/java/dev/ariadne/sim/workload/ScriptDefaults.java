@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.machine.RunningProcess;
+import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.WaitingThreads;
 import dev.ariadne.sim.workload.HttpScript.Cookies;
@@ -12,13 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /**
- * Learns which cookies a script needs, and which of its requests a healthy service redirects.
+ * Learns which cookies and placeholders a script needs, and which of its requests a healthy service redirects.
  *
  * <p>The reference run sends trial operations before its load. Other runs send none, so a trial cannot disturb a test's assertions. They request the
- * result only when they meet a cookie or a redirect, because the reference run costs another start of the service.
+ * result only when they meet a cookie, a redirect or an ambiguous placeholder, because the reference run costs another start of the service.
  */
 final class ScriptDefaults {
     /** The modes in the order of their trials. Plans contain the indexes. */
@@ -26,6 +26,8 @@ final class ScriptDefaults {
 
     private static final String COOKIES = "cookies";
     private static final String REDIRECTED = "redirected";
+    private static final String LITERALS = "literals";
+    private static final String NEEDS_SESSION = "needs-session";
 
     /** The trials wait this long for a service that is still warming up. */
     private static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -40,6 +42,23 @@ final class ScriptDefaults {
         this.load = load;
         this.script = script;
         reference = load.harness.reference();
+    }
+
+    /**
+     * Returns whether the plan can stem from version 0.4. That version could not run a script that needs cookies or redirects. The test's thread calls
+     * this, because an event that fetches the measurement would change the replay.
+     */
+    static boolean replaysPlainHttp(Load load) {
+        return load.workload.setup instanceof HttpScript script
+                && script.fitsRelease04()
+                && !load.harness.chooses(Choice.STANDARD_HTTP)
+                && load.harness.chooses(Choice.PLAIN_HTTP)
+                && load.harness.reference().get(load.measurement(NEEDS_SESSION)).orElse(0) == 0;
+    }
+
+    /** Returns whether an operation succeeds only if its guessed placeholders stay literal. */
+    boolean needsLiterals() {
+        return get(LITERALS).orElse(0) > 0;
     }
 
     Cookies cookies() {
@@ -61,57 +80,76 @@ final class ScriptDefaults {
     }
 
     /** Sends the trial operations if this is the reference run. If none succeeds, the script sends all cookies and accepts all redirects. */
-    void learn(Function<String, HttpSession> sessions) throws InterruptedException {
+    void learn(SharedSession shared, List<String> guessedNames) throws InterruptedException {
         if (!reference.isBeingMeasured() || (script.cookies != null && script.followsRedirects != null)) {
             return;
         }
         List<Cookies> modes = script.cookies == null ? MODES : List.of(script.cookies);
+        List<List<String>> choices = guessedNames.isEmpty() ? List.of(guessedNames) : List.of(List.of(), guessedNames);
         long deadline = load.now() + TRIAL_NANOS;
         for (long seconds = 1; load.now() < deadline; seconds *= 2) {
-            for (Cookies mode : modes) {
-                HttpSession session = sessions.apply(nextId());
-                if (runTrial(session, mode, deadline)) {
-                    if (mode != modes.get(0)) { // the first mode may have failed for another reason
-                        runTrial(sessions.apply(nextId()), modes.get(0), deadline);
+            for (List<String> literals : choices) {
+                for (Cookies mode : modes) {
+                    HttpSession session = newSession(shared, mode, literals);
+                    Map<String, Long> measured = runTrial(session, deadline);
+                    if (!measured.isEmpty()) {
+                        if (mode != modes.get(0)
+                                || !literals.isEmpty()) { // the first trial may have failed for another reason
+                            measured.putAll(runTrial(newSession(shared, modes.get(0), List.of()), deadline));
+                        } else if (script.fitsRelease04()
+                                && session.hasCookies()
+                                && runTrial(newSession(shared, Cookies.NONE, literals), deadline)
+                                        .isEmpty()) {
+                            measured.put(NEEDS_SESSION, 1L);
+                        }
+                        save(measured);
+                        return;
+                    } else if (!session.hasCookies() || load.now() >= deadline) {
+                        break;
                     }
-                    return;
-                } else if (!session.hasCookies() || load.now() >= deadline) {
-                    break;
                 }
             }
             TimeUnit.SECONDS.sleep(seconds);
         }
     }
 
-    private String nextId() {
-        return load.workload.name + "-0" + ++trials;
+    private HttpSession newSession(SharedSession shared, Cookies mode, List<String> literals) {
+        HttpSession session = new HttpSession(shared, load.workload.name + "-0" + ++trials, new CookieJar());
+        session.cookieMode = mode;
+        session.hidden.addAll(literals);
+        return session;
     }
 
-    /** Returns whether an operation succeeds in the mode, and records the measurements if it does. */
-    private boolean runTrial(HttpSession session, Cookies mode, long deadline) throws InterruptedException {
-        session.cookieMode = mode;
-        Map<String, Long> measured = new LinkedHashMap<>(Map.of(COOKIES, (long) MODES.indexOf(mode)));
+    /** Returns the measurements of one operation, or an empty map if the operation fails. */
+    private Map<String, Long> runTrial(HttpSession session, long deadline) throws InterruptedException {
+        Map<String, Long> measured = new LinkedHashMap<>();
+        measured.put(COOKIES, (long) MODES.indexOf(session.cookieMode));
+        measured.put(LITERALS, (long) session.hidden.size());
         try {
             for (int index = 0; index < script.requests.size(); index++) {
                 ScriptRequest request = script.requests.get(index);
                 Response response = session.send(request, index);
                 while (request.check(response, session).isPresent()) {
                     if (!request.isEventual || load.now() >= deadline) {
-                        return false;
+                        return new LinkedHashMap<>();
                     }
                     TimeUnit.SECONDS.sleep(1);
                     response = session.send(request, index);
                 }
                 measured.put(REDIRECTED + index, response.isRedirected() ? 1L : 0L);
+                measured.merge(NEEDS_SESSION, response.isRedirected() ? 1L : 0L, Math::max);
             }
         } catch (IOException | IllegalArgumentException e) {
-            return false;
+            return new LinkedHashMap<>();
         }
+        return measured;
+    }
+
+    private void save(Map<String, Long> measured) {
         SimThread.simulate(() -> measured.forEach((name, value) -> {
             known.put(name, OptionalLong.of(value));
             reference.put(load.measurement(name), value);
         }));
-        return true;
     }
 
     private OptionalLong get(String name) {

@@ -1,8 +1,8 @@
 package dev.ariadne.sim.workload;
 
 import static com.google.common.base.Preconditions.checkState;
+import static dev.ariadne.sim.workload.SharedSession.warn;
 
-import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.HttpSession.Response;
@@ -120,18 +120,10 @@ final class ScriptRunner implements Workload.Operation {
         this.script = script;
         this.context = context;
         script.sharedRequests.forEach(request -> checkSharedValues(script, request));
-        Load load = context.load;
-        if (load == null) {
-            shared = new SharedSession(script, "once-0", Dialect.CURRENT, null);
-        } else {
-            Dialect dialect = SimThread.simulate(() -> Dialect.of(script, load.harness));
-            shared = new SharedSession(script, load.workload.name + "-0", dialect, new ScriptDefaults(load, script));
-        }
+        shared = new SharedSession(script, context.load);
         try {
             shared.setUp();
-            if (shared.defaults != null) {
-                shared.defaults.learn(this::newSession);
-            }
+            shared.chooseDefaults();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("The setup of the script for " + script.base + " was interrupted.", e);
@@ -422,9 +414,5 @@ final class ScriptRunner implements Workload.Operation {
 
     private long now() {
         return context.clock.getAsLong();
-    }
-
-    private static void warn(String text) {
-        SimThread.simulate(() -> RunningProcess.currentThread().owner().warn(text));
     }
 }

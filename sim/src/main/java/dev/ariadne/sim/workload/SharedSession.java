@@ -1,5 +1,6 @@
 package dev.ariadne.sim.workload;
 
+import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.HttpSession.Response;
@@ -14,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,12 @@ final class SharedSession {
     /** The logins that the setup has sent so far. */
     final List<ScriptRequest> logins = new ArrayList<>();
 
+    /** The built-in placeholders that this script means as text. */
+    final List<String> literalNames = new ArrayList<>();
+
+    /** The origins that count as instances, although the script does not list them. */
+    final Set<String> adoptedOrigins = new TreeSet<>();
+
     final Dialect dialect;
 
     /** Is null if the test has opened the script itself. */
@@ -41,6 +50,7 @@ final class SharedSession {
     /** Counts the repetitions of the login. */
     int generation;
 
+    private final @Nullable Load load;
     private final String id;
     private boolean isLoggingIn;
 
@@ -50,28 +60,82 @@ final class SharedSession {
         RELEASE_0_5,
         CURRENT;
 
-        static Dialect of(HttpScript script, Harness harness) {
-            if (harness.chooses(Choice.STANDARD_HTTP)
-                    || !script.sharedRequests.isEmpty()
-                    || script.cookies != null
-                    || script.followsRedirects != null
-                    || script.urls.size() > 1) {
+        static Dialect of(HttpScript script, @Nullable Load load) {
+            if (load == null
+                    || load.harness.chooses(Choice.STANDARD_HTTP)
+                    || !script.fitsRelease05()
+                    || load.workload.checksEffects()) {
                 return CURRENT;
             }
-            boolean isPlain = !script.isDurable
-                    && script.names.isEmpty()
-                    && script.requests.stream()
-                            .allMatch(request ->
-                                    request.statuses.isEmpty() && request.headers.isEmpty() && !request.isEventual);
-            return isPlain && harness.chooses(Choice.PLAIN_HTTP) ? RELEASE_0_4 : RELEASE_0_5;
+            return load.replaysPlainHttp && script.fitsRelease04() ? RELEASE_0_4 : RELEASE_0_5;
         }
     }
 
-    SharedSession(HttpScript script, String id, Dialect dialect, @Nullable ScriptDefaults defaults) {
+    /** @param load is null if the test has opened the script itself */
+    SharedSession(HttpScript script, @Nullable Load load) {
         this.script = script;
-        this.id = id;
-        this.dialect = dialect;
-        this.defaults = defaults;
+        this.load = load;
+        id = (load == null ? "once" : load.workload.name) + "-0";
+        dialect = SimThread.simulate(() -> Dialect.of(script, load));
+        defaults = load == null ? null : new ScriptDefaults(load, script);
+    }
+
+    /** Runs the trials, and decides the meaning of <code>{uuid}</code> and <code>{word}</code>, which were ordinary text in version 0.5. */
+    void chooseDefaults() throws InterruptedException {
+        List<String> guessed = new ArrayList<>();
+        if (script.fitsRelease05() && !checksEffects()) {
+            for (String name : List.of(Placeholders.UUID, Placeholders.WORD)) {
+                if (!script.names.contains(name)) {
+                    boolean isValue =
+                            SimThread.simulate(() -> script.sends(text -> Placeholders.isUsedAsValue(name, text)));
+                    (isValue ? guessed : literalNames).add(name);
+                }
+            }
+        }
+        if (defaults != null) {
+            defaults.learn(this, guessed);
+            if (!guessed.isEmpty() && defaults.needsLiterals()) {
+                literalNames.addAll(guessed);
+            }
+        }
+        for (String name : literalNames) {
+            if (script.sends(text -> text.contains("{" + name + "}"))) {
+                reportGap(
+                        name,
+                        "sent {" + name
+                                + "} literally. To make it a placeholder, also use it in a path or in withHeader");
+            }
+        }
+    }
+
+    /** Returns whether a guess may reject a response. Otherwise the guess only warns, because the service may be correct. */
+    boolean isStrict() {
+        return !logins.isEmpty()
+                || checksEffects()
+                || (load != null && load.harness.alarms().isStrict());
+    }
+
+    private boolean checksEffects() {
+        return load != null && load.workload.checksEffects();
+    }
+
+    boolean faultsAreActive() {
+        return load != null && SimThread.simulate(load.harness::faultsAreActive);
+    }
+
+    void reportGap(String topic, String phrase) {
+        SimThread.simulate(() -> {
+            String text = "The script for " + script.base + " " + phrase;
+            if (load == null) {
+                warn(text + ".");
+            } else {
+                load.reportGap(topic, text);
+            }
+        });
+    }
+
+    static void warn(String text) {
+        SimThread.simulate(() -> RunningProcess.currentThread().owner().warn(text));
     }
 
     boolean isLegacy() {

@@ -25,6 +25,27 @@ class ScriptSyntaxTest {
     }
 
     @Test
+    void saved_json_fragment_is_inserted_unchanged() {
+        Placeholders saved =
+                new Placeholders(Map.of(), Map.of("object", "{\"a\":\"b\"}", "members", "\"c\":1,\"d\":2"));
+        assertThat(List.of("{object}", "{\"x\": {object}, {members}}", "{{members}}", "[{object}]\n[{object}]"))
+                .allMatch(template -> saved.body(template, "application/json").equals(saved.text(template)));
+    }
+
+    @Test
+    void encoded_part_of_a_form_is_not_encoded_again() {
+        Placeholders saved = new Placeholders(Map.of(), Map.of("token", "a%3D", "fields", "b=1&c=2"));
+        assertThat(saved.body("t={token}&{fields}", "application/x-www-form-urlencoded"))
+                .isEqualTo("t=a%3D&b=1&c=2");
+    }
+
+    @Test
+    void only_whole_words_make_a_path_an_account_action() {
+        assertThat(List.of("/logout", "/users/sign_up", "/changePassword")).allMatch(Redirects::isAccountAction);
+        assertThat(List.of("/catalog-update", "/blog_upload", "/passwords/7")).noneMatch(Redirects::isAccountAction);
+    }
+
+    @Test
     void json_is_parsed_strictly_and_compared_by_value() {
         assertThat(List.of("{state=paid}", "[1,]", "{} {}", "", "NaN"))
                 .allMatch(text -> StrictJson.parse(text).isEmpty());
