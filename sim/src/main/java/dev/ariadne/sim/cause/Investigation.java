@@ -155,7 +155,11 @@ public final class Investigation {
             differences.omit(effects.exceptions(List.of()).activities());
         }
         ThreadStacks stacks = new ThreadStacks(run, failure, isShown);
-        List<Section> evidence = new ArrayList<>(stacks.sections(passing.map(Conclusion.PassingRun::chronicle)));
+        // Wrong data is found long after its cause, when the threads are idle.
+        List<Section> evidence = new ArrayList<>(
+                DisputedValues.wrongData(run).isPresent()
+                        ? List.of()
+                        : stacks.sections(passing.map(Conclusion.PassingRun::chronicle)));
         evidence.addAll(history(failure, stacks.failingThread(), confirmed));
         evidence.add(0, effects.exceptions(Section.keyActivities(evidence, confirmed)));
         evidence.removeIf(section -> section.lines().isEmpty());

@@ -16,8 +16,10 @@ import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -115,6 +117,21 @@ public final class WrongCommits {
                 own.stream().filter(commit -> !commit.writes().isEmpty()).toList();
         if (!surplus.isEmpty()) {
             sections.add(section("The operation's writes to " + tables + ":", surplus, Optional.empty()));
+        }
+        if (wrong.identifiers().isEmpty()) {
+            Map<List<String>, Transaction> byLines = new LinkedHashMap<>();
+            all.forEach(commit -> byLines.put(
+                    surplusWrites(commit).stream()
+                            .map(step -> at(step.send.origin()))
+                            .toList(),
+                    commit));
+            byLines.remove(List.<String>of());
+            if (!byLines.isEmpty()) {
+                sections.add(section(
+                        "The lines that write " + tables + ", each with its last commit:",
+                        List.copyOf(byLines.values()),
+                        Optional.empty()));
+            }
         }
         if (wrong.from() > 0 && surplus.stream().noneMatch(this::followsRequest)) {
             List<Transaction> guessed = all.stream()

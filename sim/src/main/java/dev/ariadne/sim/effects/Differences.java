@@ -57,7 +57,8 @@ final class Differences {
         Set<String> keys = comparison.snapshot.unowned.stream()
                 .filter(row -> {
                     Row masked = specification.masks.apply(comparison.snapshot.rename(row));
-                    return excess.get(masked).signum() > 0 && excess.get(masked).equals(comparison.common.get(masked));
+                    return excess.get(masked).signum() > 0
+                            && excess.get(masked).compareTo(comparison.common.get(masked)) == 0;
                 })
                 .flatMap(row -> row.links.values().stream())
                 .collect(Collectors.toSet());

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -155,7 +156,8 @@ final class Masks {
     private static Set<String> wordsOf(List<String> values) {
         return values.stream()
                 .flatMap(value -> Streams.mapWithIndex(
-                        WORD.matcher(value).results(), (word, position) -> position + " " + word.group()))
+                        WORD.matcher(value).results().map(MatchResult::group),
+                        (word, position) -> position + " " + word))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 

@@ -45,7 +45,7 @@ final class RowDiff {
             Optional<Row> changed = added.stream()
                     .filter(other -> row.isWhole()
                             && other.table().equals(row.table())
-                            && change.get(other).equals(change.get(row).negate()))
+                            && change.get(other).add(change.get(row)).signum() == 0)
                     .min(Comparator.comparingInt(other -> other.differences(row).size()));
             changed.ifPresentOrElse(
                     other -> row.differences(other)

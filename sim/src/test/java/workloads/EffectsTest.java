@@ -1,0 +1,89 @@
+package workloads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.effects.Table;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.workload.Workload;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import searching.Launches;
+
+/** Checks the effects of an operation in Java, on a store that the test supplies. */
+@Tag("live")
+class EffectsTest {
+    private static final Launches SAMPLES = new Launches(Samples.class);
+
+    @EnabledIf(Launches.IS_LAUNCHED)
+    static class Samples {
+        private final List<Map<String, String>> jobs = new CopyOnWriteArrayList<>();
+        private final Semaphore lock = new Semaphore(1);
+
+        private void schedule(String id) throws InterruptedException {
+            if (!jobs.contains(Map.of("name", "<i>" + id))) {
+                Thread.sleep(1);
+                jobs.add(Map.of("name", "<i>" + id));
+            }
+        }
+
+        private void run(Sim sim, Workload.Operation operation) {
+            sim.workload("app", operation).threads(1).checkingEffects().observing(() -> List.of(Table.of("job", jobs)));
+            sim.run();
+        }
+
+        @SimTest(seeds = 1)
+        void unlocked(Sim sim) {
+            run(sim, this::schedule);
+        }
+
+        @SimTest(seeds = 1, strict = true)
+        void locked(Sim sim) {
+            run(sim, id -> {
+                lock.acquire();
+                schedule(id);
+                lock.release();
+            });
+        }
+
+        @SimTest(seeds = 1)
+        void idle(Sim sim) {
+            run(sim, id -> {});
+        }
+    }
+
+    @Test
+    void even_one_seed_has_a_run_with_races_whose_plan_replays() {
+        String report = String.join("\n", SAMPLES.failures("unlocked", "shrink=0"));
+        String finding = "Two concurrent copies of the operation of app left extra rows in job";
+
+        assertThat(report).contains(finding);
+        assertThat(SAMPLES.failures("unlocked", "shrink=0", "plan=" + Launches.find("-Dsim.plan=([^\\s']+)", report)))
+                .singleElement()
+                .asString()
+                .contains(finding);
+    }
+
+    @Test
+    void page_of_a_passing_test_shows_the_effects() {
+        assertThat(SAMPLES.failures("locked")).isEmpty();
+        assertThat(Path.of("target/sim/EffectsTest$Samples.locked/coverage.html"))
+                .content()
+                .contains("job: name=&lt;i&gt;{id}", "Its repetition returned, and changed no data");
+    }
+
+    @Test
+    void operation_without_effects_fails_and_cannot_be_accepted(@TempDir Path top) {
+        assertThat(SAMPLES.failures("idle", "shrink=0", "accept=true", "top=" + top))
+                .singleElement()
+                .asString()
+                .contains("its requests change no data");
+    }
+}
