@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.ariadne.scenarios.cli.Console;
+import dev.ariadne.sim.effects.Table;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,13 +62,16 @@ class SourcesOfRunsTest {
         void test(Sim sim) {
             AtomicInteger count = new AtomicInteger();
             sim.server("server", () -> {
-                while (count.get() == 0) {
+                while (count.get() <= 2) { // the check of effects runs two operations before the faults
                     Thread.sleep(300);
                 }
                 Files.write(Path.of("data"), new byte[0]);
                 Thread.sleep(Long.MAX_VALUE);
             });
-            sim.workload("app", id -> count.incrementAndGet()).threads(2);
+            sim.workload("app", id -> count.incrementAndGet())
+                    .threads(2)
+                    .checkingEffects()
+                    .observing(() -> List.of(Table.of("counter", List.of(Map.of("count", count.get())))));
             sim.sometimes("the second seed", sim.seed() % 10 == 2);
             sim.run(Faults.of(FaultKind.KILL).during(Duration.ofSeconds(1)));
 
@@ -136,7 +141,13 @@ class SourcesOfRunsTest {
             assertThat(tests).as("the tests for " + search).hasSizeGreaterThan(before);
         }
         assertThat(ofDefault.toString())
-                .contains("random", "sweep", "dense-holds", "dense-stalls", "[\"random\",\"data-races\"]");
+                .contains(
+                        "random",
+                        "sweep",
+                        "dense-holds",
+                        "dense-stalls",
+                        "request-races",
+                        "[\"random\",\"data-races\"]");
         return tests;
     }
 

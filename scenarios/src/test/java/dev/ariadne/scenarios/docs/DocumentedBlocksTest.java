@@ -190,6 +190,9 @@ class DocumentedBlocksTest {
                     workloads.md | public | TemplateTest
                     workloads.md |  | by hand
                     workload-reference.md |  | example
+                    database-service.md | @SimTest | .ci/run
+                    database-service.md | Wrong data | example
+                    effects.md |  | example
                     http-scripts.md |  | example
                     """.split("\n"))
             .map(line -> line.split(" \\| ", -1))
