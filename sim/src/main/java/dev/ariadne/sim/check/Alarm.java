@@ -16,6 +16,11 @@ public final class Alarm extends AssertionError {
         setStackTrace(stack);
     }
 
+    /** Returns whether the evidence of this alarm is known to contain no value. */
+    public boolean isIdentified() {
+        return !identity.isEmpty();
+    }
+
     public Alarm identifiedBy(String text) {
         identity = text;
         return this;

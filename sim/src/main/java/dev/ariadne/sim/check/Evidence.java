@@ -48,7 +48,7 @@ public final class Evidence {
     private Evidence() {}
 
     public static String of(Throwable failure) {
-        if (failure instanceof Alarm alarm && !alarm.identity.isEmpty()) {
+        if (failure instanceof Alarm alarm && alarm.isIdentified()) {
             return alarm.identity;
         } else if (failure instanceof Alarm) {
             Throwable cause = failure.getCause();

@@ -131,10 +131,12 @@ final class Comparison {
         }
     }
 
+    /** In a tie, the report shows the missing half of a request, and not the half that exists. */
     private static Counts closest(Stream<Counts> candidates, Counts actual) {
         return candidates
                 .distinct()
-                .min(Comparator.comparingInt(each -> new RowDiff(each, actual).distance()))
+                .min(Comparator.comparingInt((Counts each) -> new RowDiff(each, actual).distance())
+                        .thenComparingLong(each -> -each.copies().count()))
                 .orElseThrow();
     }
 

@@ -74,12 +74,10 @@ final class Differences {
                 "These rows have no owner: they contain no operation's ID, and are linked to no row that does.");
     }
 
-    /** Names a race, or else the requests that write the wrong tables. A failed request among those is the only one. */
+    /** Names a race, or a failed request that writes the wrong tables, or else the first request that writes them. */
     private Case caseOf(@Nullable Operation operation, RowDiff diff, String remark) {
-        List<Integer> sent = operation == null
-                ? Orders.upTo(specification.settings.requests().size())
-                : Operation.stepsOf(operation.attempts()).stream().distinct().toList();
-        List<Integer> writers = sent.stream()
+        List<Integer> all = Orders.upTo(specification.settings.requests().size());
+        List<Integer> writers = all.stream()
                 .filter(step -> !Collections.disjoint(
                         specification.changeOf(step).tables(), diff.tables(RowDiff.Kind.values())))
                 .toList();
@@ -87,7 +85,7 @@ final class Differences {
         boolean namesTail = operation != null
                 && !tail.isEmpty()
                 && (operation.isRace || writers.isEmpty() || writers.containsAll(tail));
-        return new Case(operation, namesTail ? tail : writers.isEmpty() ? sent : writers, diff, remark);
+        return new Case(operation, namesTail ? tail : writers.isEmpty() ? all : writers, diff, remark);
     }
 
     private String nameOf(int step) {
@@ -97,7 +95,7 @@ final class Differences {
     private String headline(Case found) {
         List<String> names = Lists.transform(found.steps, this::nameOf);
         String subject = !found.isRace()
-                ? String.join(" or ", names)
+                ? names.get(0) + (names.size() == 1 ? "" : " or a later request")
                 : names.size() == 1
                         ? "Two concurrent copies of " + names.get(0)
                         : "A race between " + String.join(" and ", names);
@@ -125,7 +123,7 @@ final class Differences {
         lines.add(first.remark);
         Set<String> tables = first.diff.tables(RowDiff.Kind.values());
         if (!tables.isEmpty() && tables.stream().allMatch(this::looksLikeHistory)) {
-            lines.add("If this data only records what has happened, add " + Learned.settingFor(tables) + ".");
+            lines.add("If this data is only a history, add " + Learned.settingFor(tables) + ".");
         }
         lines.removeIf(String::isEmpty);
         List<String> keys = operation == null
@@ -150,9 +148,9 @@ final class Differences {
                                 ? 0
                                 : operation.attempts().stream()
                                         .filter(each -> first.steps.contains(each.step))
+                                        .mapToLong(each -> each.startNanos)
                                         .findFirst()
-                                        .orElseThrow()
-                                        .startNanos));
+                                        .orElse(0)));
     }
 
     private static List<String> identifiersOf(Operation operation, List<String> keys) {

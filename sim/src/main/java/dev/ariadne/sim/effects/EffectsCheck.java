@@ -142,7 +142,8 @@ public final class EffectsCheck {
                             event + " for " + operation.id + ", but without faults it always "
                                     + String.join(" or ", specification.resultsOf(attempt.step)) + ".");
                 } else if (operation.isRace && !isKnown(attempt)) {
-                    comparison.excuses.put("In a race, " + event, operation.id);
+                    comparison.excuses.put(
+                            "In a race, " + event + ", so the data may include or omit that request", operation.id);
                 } else if (!operation.isRace && isLast && !isSettled(attempt)) {
                     comparison.excuses.put(
                             "The last retry of " + event + ", so it need not have taken effect", operation.id);

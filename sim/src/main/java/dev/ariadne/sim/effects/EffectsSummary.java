@@ -18,7 +18,7 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  *
  * @param notCompared the reason for each table or column
  * @param excuses the IDs of the operations that each reason applies to
- * @param limits further sentences about what the check has omitted
+ * @param limits further sentences about the gaps of the check
  */
 @Internal
 public record EffectsSummary(
@@ -42,8 +42,10 @@ public record EffectsSummary(
         Learned learned = specification.learned;
         List<OfRequest> requests = new ArrayList<>();
         Map<String, String> notCompared = new TreeMap<>();
-        List<String> limits = new ArrayList<>(List.of("The run without faults waited " + learned.watched.toSeconds()
-                + " s for background work. Later effects are not checked."));
+        List<String> limits = new ArrayList<>(
+                List.of(
+                        "The run without faults waited " + learned.watched.toSeconds()
+                                + " s for background work. Later effects are not checked, and a run whose data is right may end sooner."));
         limits.add("The order, the headers and identical copies of messages are not compared.");
         Trial.byOrder(learned.trials, any -> true).stream()
                 .filter(group -> group.stream()

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Learns the effects of the requests from a service without faults. */
@@ -168,10 +167,12 @@ public final class Learner {
         }
         List<List<Integer>> orders = Lists.reverse(Orders.all(settings.requests(), sofar::accumulates));
 
-        // A restart shows the values that depend on the process. The new process may have to wait for a lease of the
-        // old one.
+        // A restart shows the values that depend on the process.
         service.restart();
-        service.idle(learned.watched);
+        service.idle(learned.watched); // the new process may have to wait for a lease of the old one
+        Snapshot restarted = observer.snapshot();
+        learned.trials.forEach(
+                trial -> learned.masks.hideChangesOfRestart(trial.rows, restarted.rowsOf(trial.operation)));
         Set<String> ofRestart = compared(takeChanges()).places();
         observer.prime();
         service.idle(learned.commonWait);
@@ -179,9 +180,7 @@ public final class Learner {
         boolean isSynchronous = learned.delay.isZero() && learned.commonWait.equals(WAIT_MIN);
         runAndSettle(
                 orders,
-                Stream.of(Trial.Pace.values())
-                        .filter(pace -> !isSynchronous || pace != Trial.Pace.PAUSE_BEFORE_LAST)
-                        .toList(),
+                isSynchronous ? List.of(Trial.Pace.PAUSE_BEFORE_EACH) : List.of(Trial.Pace.values()),
                 Duration.ofSeconds(3));
         boolean isComplete = latePlaces().isEmpty();
         changedMeanwhile.addAll(ofRestart);

@@ -3,6 +3,7 @@ package dev.ariadne.sim.effects;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Multiset;
@@ -47,6 +48,7 @@ final class Masks {
         WORDS_WITH_DIGITS("its words with digits differ between equal operations; the other words are compared"),
         VALUE("it differs between equal operations"),
         PRESENCE("it is null in only some of several equal operations"),
+        RESTART("a restart changes it in existing rows, so its values before and after a restart count as equal"),
         BOOKKEEPING("its name suggests that it counts or describes attempts");
 
         final String reason;
@@ -56,7 +58,7 @@ final class Masks {
         }
     }
 
-    /** @param stable the words that do not vary, each with its position */
+    /** @param stable the words that do not vary, each with its position, or the values that a restart exchanges */
     private record Mask(Level level, Set<String> stable) {
         Optional<String> apply(String value) {
             int[] position = {0};
@@ -65,6 +67,7 @@ final class Masks {
                 case VARYING_WORDS -> hide(value, word -> !stable.contains(position[0]++ + " " + word));
                 case WORDS_WITH_DIGITS -> hide(value, Masks::hasDigit);
                 case VALUE -> Optional.of("*");
+                case RESTART -> Optional.of(value).filter(any -> !stable.contains(value));
                 case PRESENCE, BOOKKEEPING -> Optional.empty();
             };
         }
@@ -118,7 +121,7 @@ final class Masks {
         List<List<String>> trials = groups.stream().flatMap(List::stream).toList();
         boolean numbersRows = trials.stream().anyMatch(values -> values.size() >= NUMBERED_ROWS_MIN)
                 && trials.stream().allMatch(values -> Set.copyOf(values).size() == values.size());
-        if (Vocabulary.BOOKKEEPING.matchesColumn(column) && !numbersRows) {
+        if (Vocabulary.isBookkeeping(column) && !numbersRows) {
             return new Mask(Level.BOOKKEEPING, Set.of());
         }
         Multiset<String> agreeing = HashMultiset.create();
@@ -165,6 +168,27 @@ final class Masks {
         return CharMatcher.inRange('0', '9').matchesAnyOf(text);
     }
 
+    /** A restart may reset a status, such as that of a connected device. A changed number or a lost row remains a difference. */
+    void hideChangesOfRestart(List<Snapshot.Owned> before, List<Snapshot.Owned> after) {
+        for (List<Snapshot.Owned> pair : Lists.cartesianProduct(before, after)) {
+            Row old = pair.get(0).renamed();
+            Row current = pair.get(1).renamed();
+            if (old.table().equals(current.table())
+                    && pair.get(0).stored().identity.equals(pair.get(1).stored().identity)) {
+                for (String column : old.differences(current)) {
+                    Set<String> values = Set.copyOf(valuesOf(Stream.of(old, current), column));
+                    if (values.stream().noneMatch(Masks::hasDigit)) {
+                        byColumn.merge(
+                                old.table() + "." + column,
+                                new Mask(Level.RESTART, values),
+                                (one, other) ->
+                                        new Mask(Level.RESTART, Set.copyOf(Sets.union(one.stable, other.stable))));
+                    }
+                }
+            }
+        }
+    }
+
     /** Hides the values that are constant in each run, such as the name of a process. Both arguments are rows from before any fault. */
     void hideValuesOfRun(Counts learned, Counts ofRun) {
         Function<Counts, SetMultimap<String, String>> byName = rows -> {
@@ -202,8 +226,7 @@ final class Masks {
     private Mask maskOf(String table, String column) {
         return byColumn.computeIfAbsent(
                 table + "." + column,
-                any -> new Mask(
-                        Vocabulary.BOOKKEEPING.matchesColumn(column) ? Level.BOOKKEEPING : Level.NONE, Set.of()));
+                any -> new Mask(Vocabulary.isBookkeeping(column) ? Level.BOOKKEEPING : Level.NONE, Set.of()));
     }
 
     boolean isBookkeeping(Row part) {

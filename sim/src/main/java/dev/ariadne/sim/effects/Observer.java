@@ -81,6 +81,6 @@ final class Observer {
         Snapshot now = snapshot();
         sharedRows = new SharedRows(
                 Stream.concat(now.shared.stream(), now.unowned.stream()).toList(), settings.constants(), learned);
-        return now.allOwned();
+        return snapshot().allOwned(); // these rows use the new names
     }
 }

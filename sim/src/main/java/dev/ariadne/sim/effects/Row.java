@@ -47,15 +47,17 @@ record Row(String table, String sharedRow, Map<String, String> cells) {
         return Ascii.truncate(cells.getOrDefault(column, "null").replaceAll("\\s+", " "), VALUE_LENGTH_MAX, "...");
     }
 
-    /** Names the row by its values, of which the masked ones come last. */
-    @Override
-    public String toString() {
+    /** Names the row by its values. Those that distinguish it from the other rows come first, and the masked ones last. */
+    String describeAmong(Counts others) {
         if (!isWhole()) {
             return place() + " of " + sharedRow
                     + (isNumber() || cells.isEmpty() ? "" : " = " + String.join("", cells.values()));
         }
         return cells.keySet().stream()
-                .sorted(Comparator.comparing(column -> valueOf(column).matches("<(key|time)>|\\*|")))
+                .sorted(Comparator.comparing((String column) -> valueOf(column).matches("<(key|time)>|\\*|"))
+                        .thenComparing(column -> others.rows()
+                                .noneMatch(other -> other.table.equals(table)
+                                        && differences(other).contains(column))))
                 .map(column -> column + "=" + valueOf(column))
                 .collect(Collectors.joining(", ", table + ": ", ""));
     }

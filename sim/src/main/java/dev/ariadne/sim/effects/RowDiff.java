@@ -63,7 +63,12 @@ final class RowDiff {
     }
 
     private void addCounts(Kind kind, Row row, Counts before, Counts after) {
-        lines.add(new Line(kind, row.table(), row.toString(), count(row, before.get(row)), count(row, after.get(row))));
+        lines.add(new Line(
+                kind,
+                row.table(),
+                row.describeAmong(before.plus(after)),
+                count(row, before.get(row)),
+                count(row, after.get(row))));
     }
 
     private static String count(Row row, BigDecimal count) {

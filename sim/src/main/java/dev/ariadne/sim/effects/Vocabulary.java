@@ -1,20 +1,22 @@
 package dev.ariadne.sim.effects;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Streams;
 import java.util.regex.Pattern;
 
 /** The usual names of the data that depends on faults. A name matches if one of its words does. */
 enum Vocabulary {
     /** Columns that count or describe attempts. */
-    BOOKKEEPING(
-            "version|revision|rev|attempt|retry|retries|tries|error|exception|failure|stacktrace|duration|elapsed|latency|heartbeat"),
+    BOOKKEEPING("attempt|retry|retries|tries|error|exception|failure|stacktrace|duration|elapsed|latency|heartbeat"),
+    /** Columns for optimistic locking. Only the last word of a name counts. */
+    VERSION("version|revision|rev"),
     /** Columns whose large numbers are times. */
     TIME("at|on|ts|time|timestamp|date|created|updated|modified|expire|expiry|until"),
     /** Shared columns or tables that allocate keys. A rollback leaves a gap in them. */
     SEQUENCE("seq|sequence|next"),
     /** Shared columns or tables that record a position. */
     POSITION("id|last|offset|position|token|lock|lease"),
-    /** Tables that record what has happened. */
+    /** Tables that keep a history. */
     HISTORY(
             "log|audit|aud|history|hist|hi|action|activity|trace|attempt|error|exception|failure|failed|incident|dead|deadletter|dlq|dlt"),
     /** The statuses of work that the service has abandoned and undone. */
@@ -35,6 +37,13 @@ enum Vocabulary {
 
     boolean matches(String name) {
         return WORDS.splitToStream(name).anyMatch(words.asMatchPredicate());
+    }
+
+    static boolean isBookkeeping(String column) {
+        return BOOKKEEPING.matchesColumn(column)
+                || Streams.findLast(WORDS.omitEmptyStrings().splitToStream(column))
+                        .filter(VERSION::matches)
+                        .isPresent();
     }
 
     /** Ignores the outer names of a member of a JSON value. */

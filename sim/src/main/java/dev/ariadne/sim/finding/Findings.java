@@ -3,6 +3,7 @@ package dev.ariadne.sim.finding;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
+import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.Alarms;
 import dev.ariadne.sim.check.Severity;
 import dev.ariadne.sim.nemesis.Branch;
@@ -78,9 +79,10 @@ public final class Findings {
                 .filter(other -> other.place().equals(id.place())
                         && acceptance.entryFor(other).isEmpty())
                 .count();
+        boolean isExact = occurrence.failure().where() instanceof Alarm alarm && alarm.isIdentified();
         return acceptance
                 .entryFor(id)
-                .orElse(all.containsKey(id) || variants < VARIANTS_MAX ? id : id.withAnyEvidence());
+                .orElse(isExact || all.containsKey(id) || variants < VARIANTS_MAX ? id : id.withAnyEvidence());
     }
 
     /**

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Adds up what the checks of effects in a batch have compared and excused, and renders that for the user's review. */
+/** Adds up the compared and the excused operations of a batch, and renders them for the user's review. */
 public final class EffectsReport {
     private static final int OPERATIONS_NAMED = 5;
 
@@ -23,12 +23,14 @@ public final class EffectsReport {
     private final ListMultimap<String, String> examples = ArrayListMultimap.create();
     private long operations;
     private long races;
+    private long excusedOperations;
 
     /** @param run returns the option that replays the run */
     public void add(EffectsSummary summary, Supplier<String> run) {
         byWorkload.putIfAbsent(summary.workload(), summary);
         notCompared.putAll(summary.notCompared());
         operations += summary.operations();
+        excusedOperations += summary.excuses().values().stream().distinct().count();
         races += summary.races();
         summary.excuses().asMap().forEach((reason, ids) -> {
             if (excused.add(reason, ids.size()) < OPERATIONS_NAMED) {
@@ -45,16 +47,16 @@ public final class EffectsReport {
         return isEmpty()
                 ? List.of()
                 : List.of("Effects: " + Quantities.count(operations, "operation") + " compared, including "
-                        + Quantities.count(races, "race") + "; " + excused.size() + " excused; "
+                        + Quantities.count(races, "race") + "; " + excusedOperations + " excused; "
                         + Quantities.count(notCompared.size(), "column") + " not compared exactly");
     }
 
     String html() {
-        StringBuilder html = new StringBuilder();
+        StringBuilder html = new StringBuilder(CoveragePage.list("", lines()));
         byWorkload.forEach((workload, summary) -> {
             html.append(
                     "<h2>Effects of " + CoveragePage.escape(workload)
-                            + "</h2>\n<p>The service does this without faults. Ariadne takes it as correct, so read it once.</p>\n");
+                            + "</h2>\n<p>The requests have these effects without faults. Ariadne treats them as correct, so read them once.</p>\n");
             for (EffectsSummary.OfRequest request : summary.requests()) {
                 html.append(changes(
                                 "<b>" + CoveragePage.escape(request.name()) + "</b>",

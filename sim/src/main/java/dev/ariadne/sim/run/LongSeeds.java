@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 final class LongSeeds {
     private static final long INTERVAL_NANOS = 20_000_000_000L;
     private static final int THREADS_SHOWN = 3;
+    private static final String REFERENCE = "reference run without faults";
 
     private final String test;
     private final LongSupplier clock;
@@ -38,7 +39,7 @@ final class LongSeeds {
     Simulation watching(Simulation simulation, String purpose) {
         AtomicBoolean hasBegun = new AtomicBoolean();
         return sim -> {
-            Run run = new Run(sim, hasBegun.getAndSet(true) ? "reference run without faults" : purpose);
+            Run run = new Run(sim, hasBegun.getAndSet(true) ? REFERENCE : purpose);
             runs.add(run);
             try {
                 simulation.run(sim);
@@ -72,7 +73,10 @@ final class LongSeeds {
             samples++;
             Simulator.of(sim).runningThread().ifPresent(thread -> turns.merge(thread, 1, Integer::sum));
             long now = clock.getAsLong();
-            if (now - printed >= INTERVAL_NANOS) {
+            boolean awaitsReference = turns.isEmpty()
+                    && !purpose.equals(REFERENCE)
+                    && runs.stream().anyMatch(other -> other.purpose.equals(REFERENCE));
+            if (now - printed >= INTERVAL_NANOS && !awaitsReference) {
                 out.accept(String.format(
                         Locale.ROOT,
                         "%s: seed %d%s has simulated %.3f s in %d s%s",

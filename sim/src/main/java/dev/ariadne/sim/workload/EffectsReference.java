@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
-/** The part that a run plays in the check of effects. */
+/** The role of a run in the check of effects. */
 @Internal
 public sealed interface EffectsReference {
     /** A run that only measures the usual load. */

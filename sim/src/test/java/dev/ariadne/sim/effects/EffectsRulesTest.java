@@ -58,6 +58,16 @@ class EffectsRulesTest {
     }
 
     @Test
+    void reference_to_the_wrong_shared_row_is_found_although_its_key_differs_in_each_run() {
+        assertFinds("POST /0 left wrong values in credit", (app, strikes) -> {
+            var right = app.insert("account", "name", "payee");
+            var wrong = app.insert("account", "name", "payer");
+            app.handle(id -> app.insert(
+                    "credit", "note", id, "version_owner", (strikes.getAsBoolean() ? wrong : right).get("id")));
+        });
+    }
+
+    @Test
     void reference_to_the_wrong_one_of_two_equal_own_accounts_is_found() {
         assertFinds("POST /1 left wrong values in credit", (app, strikes) -> {
             app.handlers.add(operation -> {
@@ -270,6 +280,19 @@ class EffectsRulesTest {
                 seats.get(strikes.getAsBoolean() ? sold[0] : ++sold[0]).put("holder", id);
             });
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"status, offline, 0", "credit, 0, 1"})
+    void restart_may_reset_a_status_but_not_a_number(String column, String value, int found) {
+        assertThat(differences(app -> app.handle(id -> {
+                    var device = app.insert("device", "name", id, "credit", 5);
+                    app.atRestart.add(() -> device.put(column, value));
+                    if (app.isHit) {
+                        app.restart();
+                    }
+                })))
+                .hasSize(found);
     }
 
     @Test

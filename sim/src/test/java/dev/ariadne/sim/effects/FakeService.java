@@ -25,6 +25,7 @@ final class FakeService implements Service {
     final List<String> ignored = new ArrayList<>();
     final List<String> compensated = new ArrayList<>();
     final Random random;
+    final List<Runnable> atRestart = new ArrayList<>();
     String process;
 
     /** Whether the current request should misbehave. */
@@ -169,6 +170,7 @@ final class FakeService implements Service {
 
     @Override
     public void restart() {
+        atRestart.forEach(Runnable::run);
         process = "worker-" + random.nextInt(1_000_000);
     }
 }
