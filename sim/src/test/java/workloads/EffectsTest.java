@@ -84,6 +84,7 @@ class EffectsTest {
         assertThat(SAMPLES.failures("idle", "shrink=0", "accept=true", "top=" + top))
                 .singleElement()
                 .asString()
-                .contains("its requests change no data");
+                .contains("its requests change no data")
+                .doesNotContain("never ran");
     }
 }

@@ -187,6 +187,9 @@ final class BatchSearch {
                         "warning: This job was too short to advance the sweep. Raise -Dsim.time or -Dsim.cpu until this warning disappears.");
             }
         }
+        if (sources.races.areLacking()) {
+            results.omissions.add("the races between requests" + OUT_OF_TIME);
+        }
         if (sources.threads.lacksDataRaceRuns()) {
             results.omissions.add("the search for data races" + OUT_OF_TIME);
         }

@@ -34,6 +34,7 @@ final class Sources {
     final SavedFindings saved;
     final SweepRuns sweep;
     final ThreadSchedules threads;
+    final RaceRuns races;
 
     /** The reason why the batch has neither a sweep nor dense runs, or null if it has them. */
     final @Nullable String sweepObstacle;
@@ -60,6 +61,7 @@ final class Sources {
         boolean addsDataRaces = plans.support(SimOption.DATA_RACES)
                 && options.get(SimOption.DATA_RACES).isEmpty();
         threads = new ThreadSchedules(seeds, selection.count(), isDense, addsDataRaces);
+        races = new RaceRuns(seeds);
         saved = new SavedFindings(
                 resumed.findings(),
                 run -> (isDense || !run.isDense())
@@ -75,7 +77,7 @@ final class Sources {
 
         List<Scheduler.Source> all = new ArrayList<>(List.of(saved));
         if (batch.runner.isUsersTest()) {
-            all.add(new RaceRuns(seeds));
+            all.add(races);
         }
         if (crashes != null) {
             all.add(crashes);

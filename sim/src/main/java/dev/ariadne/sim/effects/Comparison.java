@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Compares the data at one moment with the results that the operations so far permit. */
@@ -64,6 +65,18 @@ final class Comparison {
             sums.addOneOf(operation.isPriming ? List.of(Counts.NONE) : commonOf(matches.stream()));
             return;
         }
+        List<Effect> logged = permitted.stream()
+                .filter(each -> logsFailedAttempts(operation, actual.minus(each.owned())))
+                .toList();
+        if (!logged.isEmpty()) {
+            excuses.put(
+                    "A failed attempt left only its entry in "
+                            + String.join(
+                                    ", ", actual.minus(logged.get(0).owned()).tables()) + ", and its retry succeeded",
+                    operation.id);
+            sums.addOneOf(commonOf(logged.stream()));
+            return;
+        }
         Compensation compensation = new Compensation(specification, operation, rows);
         List<Effect> bases = compensation.bases();
         if (!bases.isEmpty()) {
@@ -92,6 +105,26 @@ final class Comparison {
                     specification.after(attempt.step, 1).common().times(2).minus(before)));
         }
         sums.addAnythingBetween(partial);
+    }
+
+    /** Returns whether the surplus is only in a log that also records each repetition without faults. */
+    private boolean logsFailedAttempts(Operation operation, Counts surplus) {
+        int step = operation.prefix.size();
+        List<Attempt> sent = operation.copiesOf(step);
+        if (operation.isRace || sent.stream().noneMatch(Attempt::isAcknowledged)) {
+            return false;
+        }
+        Counts entry = specification
+                .after(step, 2)
+                .owned()
+                .minus(specification.after(step, 1).owned())
+                .positive()
+                .filter(row -> Vocabulary.isLog(row.table()));
+        return IntStream.range(1, sent.size())
+                        .anyMatch(failed -> entry.times(failed).equals(surplus))
+                && snapshot.rowsOf(operation).stream()
+                        .allMatch(row -> row.stored().kind == Table.Kind.ROWS
+                                || !surplus.tables().contains(row.stored().table));
     }
 
     /** The data is right, but the responses can still have misled the client. */

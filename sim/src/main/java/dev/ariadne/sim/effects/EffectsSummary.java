@@ -2,6 +2,7 @@ package dev.ariadne.sim.effects;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Specification.Effect;
@@ -25,7 +26,7 @@ public record EffectsSummary(
         String workload,
         List<OfRequest> requests,
         Map<String, String> notCompared,
-        ListMultimap<String, String> excuses,
+        Map<String, List<String>> excuses,
         List<String> limits,
         int operations,
         long races) {
@@ -97,7 +98,7 @@ public record EffectsSummary(
                 settings.workload(),
                 requests,
                 notCompared,
-                excuses,
+                Multimaps.asMap(excuses),
                 limits,
                 operations.size(),
                 operations.stream().filter(each -> each.isRace).count());

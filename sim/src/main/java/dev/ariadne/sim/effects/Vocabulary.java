@@ -41,9 +41,14 @@ enum Vocabulary {
 
     static boolean isBookkeeping(String column) {
         return BOOKKEEPING.matchesColumn(column)
+                || column.matches("(?i).*(updated?|modified)_?(at|on|time|date)_?")
                 || Streams.findLast(WORDS.omitEmptyStrings().splitToStream(column))
                         .filter(VERSION::matches)
                         .isPresent();
+    }
+
+    static boolean isLog(String table) {
+        return HISTORY.matches(table) || table.matches("(?i)(?!.*outbox).*events?");
     }
 
     /** Ignores the outer names of a member of a JSON value. */

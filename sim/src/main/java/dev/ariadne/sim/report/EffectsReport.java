@@ -30,9 +30,12 @@ public final class EffectsReport {
         byWorkload.putIfAbsent(summary.workload(), summary);
         notCompared.putAll(summary.notCompared());
         operations += summary.operations();
-        excusedOperations += summary.excuses().values().stream().distinct().count();
+        excusedOperations += summary.excuses().values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .count();
         races += summary.races();
-        summary.excuses().asMap().forEach((reason, ids) -> {
+        summary.excuses().forEach((reason, ids) -> {
             if (excused.add(reason, ids.size()) < OPERATIONS_NAMED) {
                 examples.put(reason, String.join(", ", Iterables.limit(ids, OPERATIONS_NAMED)) + " in " + run.get());
             }

@@ -3,9 +3,7 @@ package dev.ariadne.sim.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Utf8;
-import java.nio.ByteBuffer;
 import java.util.HexFormat;
-import java.util.UUID;
 
 /** Shows binary data as text, so that an identifier in the data stays visible. */
 public final class BinaryText {
@@ -20,8 +18,7 @@ public final class BinaryText {
                 && text.chars().allMatch(c -> !Character.isISOControl(c) || "\t\n\r".indexOf(c) >= 0)) {
             return text;
         } else if (data.length == UUID_BYTES) {
-            ByteBuffer bits = ByteBuffer.wrap(data);
-            return new UUID(bits.getLong(), bits.getLong()).toString();
+            return HexFormat.of().formatHex(data).replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-");
         }
         StringBuilder escaped = new StringBuilder();
         for (byte b : data) {

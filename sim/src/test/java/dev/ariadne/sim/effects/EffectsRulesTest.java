@@ -146,7 +146,7 @@ class EffectsRulesTest {
 
         assertThat(result.differences()).hasSize(isRight ? 0 : 1);
         if (isRight) {
-            assertThat(result.summary().excuses().asMap())
+            assertThat(result.summary().excuses())
                     .containsEntry(
                             "The service abandoned POST /0 and restored its amounts: trip.status is " + status,
                             List.of("user-10007", "user-10012"));
@@ -291,6 +291,20 @@ class EffectsRulesTest {
                     if (app.isHit) {
                         app.restart();
                     }
+                })))
+                .hasSize(found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raw_events, 0", "outbox_events, 1", "charge, 1"})
+    void failed_attempt_may_leave_only_an_entry_in_a_log(String table, int found) {
+        assertThat(differences(app -> app.handlers.add(operation -> {
+                    app.insert(table, "name", operation.id);
+                    if (app.isHit) {
+                        return 500;
+                    }
+                    app.insert("run", "name", operation.id);
+                    return 201;
                 })))
                 .hasSize(found);
     }

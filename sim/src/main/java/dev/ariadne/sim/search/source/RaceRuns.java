@@ -15,6 +15,7 @@ public final class RaceRuns implements Scheduler.Source {
     private final SeedSupply seeds;
     private boolean hasResult;
     private boolean checksEffects;
+    private boolean hasRaced;
     private int proposed;
     private int newFindings;
 
@@ -48,6 +49,7 @@ public final class RaceRuns implements Scheduler.Source {
 
     @Override
     public void ended(Branch branch, RunResult run) {
+        hasRaced |= branch.hasRaces();
         hasResult |= !(run instanceof Skipped);
         if (run instanceof Ended ended) {
             Simulator simulator = Simulator.of(ended.sim());
@@ -55,5 +57,10 @@ public final class RaceRuns implements Scheduler.Source {
             newFindings +=
                     branch.hasRaces() && !run.hasPassed() && !simulator.alarms().hasOnlyKnownFindings() ? 1 : 0;
         }
+    }
+
+    /** Returns whether the test needs a run with races, but has had none. */
+    public boolean areLacking() {
+        return checksEffects && !hasRaced;
     }
 }
