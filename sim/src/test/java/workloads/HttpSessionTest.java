@@ -148,6 +148,9 @@ class HttpSessionTest {
         assertAllSucceed(
                 sim,
                 script().header("Authorization", "t").put("/leader", "x").expectStatus(200),
+                script().header("Authorization", "t")
+                        .get("/status/307?http://two/leader")
+                        .expectStatus(200),
                 script().post("/set", "a=1").get("/leader").expect("a=1"),
                 script().header("Authorization", "t")
                         .get("/status/307?http://two/leader")

@@ -349,7 +349,7 @@ final class HttpSession {
             HttpRequest built = build(request, uri, isSeeOther, isTrusted, cookiesFor(scope, mode, isTrusted));
             HttpResponse<String> received = await(shared.client.sendAsync(built, HttpResponse.BodyHandlers.ofString()));
             int status = received.statusCode();
-            if (!isTrusted && demandsCredentials(request, status) && Redirects.mayBeInstance(route.get(0), uri)) {
+            if (!isTrusted && demandsCredentials(request, status)) {
                 SimThread.simulate(() -> shared.adoptedOrigins.add(current));
                 shared.reportGap(
                         current,
@@ -387,9 +387,11 @@ final class HttpSession {
         }
     }
 
-    /** A script that has listed its instances, or has chosen to follow redirects, ignores such a demand. */
+    /** Only a script in the form of version 0.5, which sent credentials everywhere, may rely on such a demand. */
     private boolean demandsCredentials(ScriptRequest request, int status) {
         return (status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN)
+                && !request.accepts(status)
+                && script.sharedRequests.isEmpty()
                 && script.urls.size() == 1
                 && script.followsRedirects == null
                 && (hasCookies() || Redirects.isCredential(script.headers.keySet() + " " + request.headers.keySet()));

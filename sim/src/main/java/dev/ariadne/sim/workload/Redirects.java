@@ -40,14 +40,6 @@ final class Redirects {
                 + (uri.getPort() < 0 ? defaultPort : uri.getPort());
     }
 
-    /** Returns whether the target can be another instance: the same resource on another host, or another port of the same host. */
-    static boolean mayBeInstance(URI requested, URI target) {
-        String moved = originOf(target).replaceFirst("//.*:", "//" + Ascii.toLowerCase(requested.getHost()) + ":");
-        return requested.getHost().equalsIgnoreCase(target.getHost())
-                ? moved.startsWith(requested.getScheme()) // excludes a downgrade from https to http
-                : moved.equals(originOf(requested)) && pathOf(requested).equals(pathOf(target));
-    }
-
     static boolean isNotice(URI page, String body) {
         return NOTICE.matcher(pathOf(page) + " " + body.replaceAll("<[^>]*>", ""))
                 .find();

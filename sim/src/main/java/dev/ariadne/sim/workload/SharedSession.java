@@ -88,7 +88,7 @@ final class SharedSession {
                 if (!script.names.contains(name)) {
                     boolean isValue =
                             SimThread.simulate(() -> script.sends(text -> Placeholders.isUsedAsValue(name, text)));
-                    (isValue ? guessed : literalNames).add(name);
+                    (isValue && !isLegacy() ? guessed : literalNames).add(name);
                 }
             }
         }
