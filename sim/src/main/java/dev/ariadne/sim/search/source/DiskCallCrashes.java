@@ -47,7 +47,7 @@ public final class DiskCallCrashes implements Scheduler.Source {
 
     @Override
     public void ended(Branch branch, RunResult run) {
-        if (!(branch instanceof Branch.Calm)) {
+        if (!(branch instanceof Branch.Calm) || branch.hasRaces()) {
             return;
         }
         awaitsCalls = false;
