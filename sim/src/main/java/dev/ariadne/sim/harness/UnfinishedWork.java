@@ -57,7 +57,7 @@ public final class UnfinishedWork {
             sim.simulator.warn(neverStarted(pending));
         }
         String unstarted = sim.simulator.participants.unstartedClients();
-        if (unstarted != null && sim.violation() == null) {
+        if (unstarted != null && sim.violation() == null && !sim.simulator.participants.hasIncompleteRun) {
             sim.simulator.warn(unstarted);
         }
         for (String name : TestClasses.activeRealThreads()) {
