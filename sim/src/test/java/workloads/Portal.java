@@ -2,11 +2,13 @@ package workloads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -59,7 +61,10 @@ public final class Portal {
             case "/catalog" -> reply(exchange, now < readyAt ? 302 : 200, "book", "Location", "/maintenance");
             case "/cache" -> {
                 if (method.equals("PUT")) {
-                    expiries.put(query, now + (readyAt == 0 || now > readyAt ? 1_000 : 0));
+                    expiries.put(query, now + 100);
+                    if (now < readyAt) { // a server that has just restarted responds after the entry has expired
+                        Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(200));
+                    }
                 }
                 reply(exchange, expiries.getOrDefault(query, 0L) > now || method.equals("PUT") ? 200 : 404, "entry");
             }

@@ -28,13 +28,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A 404 after an acknowledged write needs care if the test has not asserted the status, because a correct service may be eventually consistent,
  * or may keep its data only in memory. The runner warns, and the read becomes <em>pending</em>: a retry and the final check repeat the read, but not
- * the write that would hide the loss. The 404 is wrong once it has outlasted the faults by minutes. Any fault excuses it, because the data may have expired, unless the
+ * the write that would hide the loss. The 404 is wrong once it has outlasted the faults by minutes. A restart excuses it, and so does a fault that may have delayed the read until the data expired, unless the
  * script has final requests, which declare that its writes are durable.
  */
 final class ScriptRunner implements Workload.Operation {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final long POLL_MILLIS = 250;
     private static final long FINAL_POLL_MILLIS_MAX = 8_000;
+
+    /** Data that is missing this soon after the start of its operation cannot have expired. */
+    private static final long EXPIRY_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
 
     final HttpScript script;
     private final Context context;
@@ -82,6 +85,7 @@ final class ScriptRunner implements Workload.Operation {
 
         int furthest = -1;
         long startsBefore;
+        long startedAt;
         boolean mustStartOver;
         boolean isPending;
         long pendingSince;
@@ -203,6 +207,7 @@ final class ScriptRunner implements Workload.Operation {
             progress.write = null;
             progress.mustStartOver = false;
             progress.startsBefore = SimThread.simulate(context.starts::getAsLong);
+            progress.startedAt = now();
             progress.session.reset();
         }
         try {
@@ -289,8 +294,10 @@ final class ScriptRunner implements Workload.Operation {
                         request + " returned " + response.status() + " after an acknowledged write."
                                 + " Add expectStatus to the request to make that a failure, or eventually() if the write may become visible later.");
             }
+            boolean mayHaveExpired =
+                    !progress.isPending && now() - progress.startedAt >= EXPIRY_NANOS_MIN && hasHadFault();
             boolean mayHaveForgotten = !script.isDurable
-                    && (SimThread.simulate(context.starts::getAsLong) != progress.startsBefore || hasHadFault());
+                    && (SimThread.simulate(context.starts::getAsLong) != progress.startsBefore || mayHaveExpired);
             if (!request.isWrite() && !mayHaveForgotten && context.load != null) {
                 return pending(response, loss, progress);
             }
