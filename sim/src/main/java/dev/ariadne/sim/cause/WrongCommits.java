@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the commits behind a failure of the check of effects. A transaction belongs to the failing operation if one of its statements contains an
- * identifier of that operation. The sections state only what happened, and do not claim a cause.
+ * identifier of that operation. The sections only list the events, and do not claim a cause.
  */
 public final class WrongCommits {
     private static final int COMMITS_MAX = 4;

@@ -55,7 +55,7 @@ public final class Learned {
 
     Learned() {}
 
-    /** Decides what can be compared. Only trials with pauses must agree, because a request can otherwise overtake background work. */
+    /** Selects the data that can be compared. Only trials with pauses must agree, because a request can otherwise overtake background work. */
     void complete(Settings settings, Set<String> changedMeanwhile) {
         List<List<Trial>> groups = Trial.byOrder(trials, pace -> pace == Trial.Pace.PAUSE_BEFORE_EACH);
         masks.learn(groups).learn(Trial.byOrder(trials, pace -> pace == Trial.Pace.NO_PAUSE));

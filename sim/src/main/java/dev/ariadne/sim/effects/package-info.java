@@ -12,7 +12,7 @@
  * </ol>
  *
  * <p>A second run with the same requests could not replace the trials, because it cannot know whether a failed request took effect. "Exactly once"
- * is not a suitable rule either, because many correct services record each attempt. A run without faults never shows what error handlers write, so
+ * is not a suitable rule either, because many correct services record each attempt. A run without faults never shows the data that error handlers write, so
  * {@code Vocabulary} recognizes that data by its names, and every use of such a guess is listed as an excuse.
  */
 @NullMarked

@@ -8,7 +8,7 @@ import java.util.List;
  * @param detail the detail of the violation that reports this difference. A run can have several differences.
  * @param surplus the tables with rows or values that should not exist
  * @param lacking the tables that lack a row
- * @param identifiers the values that identify the data of the operation: its ID and UUID, and the long generated keys of its rows. There are none for a
+ * @param identifiers the values that identify the data of the operation: its ID and UUID, and the long generated keys of its rows. The list is empty for a
  *     number that all operations share.
  * @param keys the short keys of the operation's rows, such as serial numbers, which other data can contain by chance
  * @param from the time in nanoseconds at which the client first sent the request that the violation names, or 0 if it is unknown

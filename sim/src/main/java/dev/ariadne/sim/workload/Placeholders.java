@@ -81,7 +81,7 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
                 : StrictJson.parse(template).filter(any -> template.equals(template.strip()));
     }
 
-    /** Counts the occurrences of a text. If there are none, the body may contain the saved values as JSON strings. */
+    /** Counts the occurrences of a text. If the text does not occur, the body may contain the saved values as JSON strings. */
     long count(String template, String body) {
         long plain = count(template, text(template), body);
         return plain > 0 ? plain : count(template, fill(template, (offset, value) -> StrictJson.escape(value)), body);
