@@ -17,6 +17,7 @@ import dev.ariadne.sim.search.source.Scheduler;
 import dev.ariadne.sim.search.source.SeedSupply;
 import dev.ariadne.sim.search.source.SweepRuns;
 import dev.ariadne.sim.search.source.ThreadSchedules;
+import dev.ariadne.sim.search.source.VariedRuns;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.world.Trace;
@@ -35,6 +36,7 @@ final class Sources {
     final SweepRuns sweep;
     final ThreadSchedules threads;
     final RaceRuns races;
+    final VariedRuns varied;
 
     /** The reason why the batch has neither a sweep nor dense runs, or null if it has them. */
     final @Nullable String sweepObstacle;
@@ -62,9 +64,15 @@ final class Sources {
                 && options.get(SimOption.DATA_RACES).isEmpty();
         threads = new ThreadSchedules(seeds, selection.count(), isDense, addsDataRaces);
         races = new RaceRuns(seeds);
+        boolean varies = plans.support(SimOption.VARY)
+                && options.isOn(SimOption.VARY, true)
+                && crashes == null
+                && !isList(options);
+        varied = new VariedRuns(seeds, selection.count(), varies, sweeps && batch.runner.isStrict());
         saved = new SavedFindings(
                 resumed.findings(),
                 run -> (isDense || !run.isDense())
+                        && (options.isOn(SimOption.VARY, true) || !run.isVaried())
                         && (!run.searchesDataRaces() || options.isOn(SimOption.DATA_RACES, true)));
         Shard shard = options.shard();
         // A series of short jobs would otherwise run the leading seeds and nothing else.
@@ -84,10 +92,12 @@ final class Sources {
         } else {
             int leading = sweepsEarly ? 1 : RandomFaults.LEADING;
             all.add(new RandomFaults(seeds, selection.regressions().size(), sweeps ? leading : 0));
-            all.addAll(sweeps ? List.of(sweep, threads) : List.of(threads));
+            all.addAll(sweeps ? List.of(sweep, threads, varied) : List.of(threads, varied));
             Optional.ofNullable(guided).ifPresent(all::add);
         }
-        scheduler = new Scheduler(all, (run, isFirst) -> findings.continuePastKnown(run, isFirst || !sweeps));
+        scheduler = new Scheduler(
+                all,
+                (run, isFirst) -> findings.continuePastKnown(isFirst ? run : varied.vary(run), isFirst || !sweeps));
     }
 
     static boolean isCrashTest(SeedBatch.Settings settings, Options options, String test) {
@@ -103,7 +113,7 @@ final class Sources {
     private static @Nullable String sweepObstacle(SeedBatch batch) {
         Options options = batch.options;
         boolean byDefault = batch.settings.sweep() || (options.isCommandLine() && options.isGuided(false));
-        if (options.get(SimOption.SEEDS).orElse("").contains(",")) {
+        if (isList(options)) {
             return "the seeds are a list";
         } else if (!options.isOn(SimOption.SWEEP, byDefault)) {
             return "it is turned off";
@@ -114,6 +124,10 @@ final class Sources {
                     + (options.shard().equals(Shard.ALL) ? "" : " in each shard");
         }
         return null;
+    }
+
+    private static boolean isList(Options options) {
+        return options.get(SimOption.SEEDS).orElse("").contains(",");
     }
 
     Trace newTrace() {

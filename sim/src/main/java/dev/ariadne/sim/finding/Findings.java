@@ -41,11 +41,10 @@ public final class Findings {
         Set<FindingId> seen = new LinkedHashSet<>();
         Finding failure = null;
         for (Occurrence occurrence : Occurrence.allOf(run)) {
-            // A correct program can fail a dense run, and a strict run has already turned its own warnings into
-            // failures.
+            // A strict run has already turned its own warnings into failures.
             boolean isWarning = occurrence.warning().isPresent();
             Severity severity = Severity.of(
-                    !isWarning && !branch.isDense(), isStrict && !isWarning, acceptance.accepts(occurrence));
+                    !isWarning && !branch.isHarsh(), isStrict && !isWarning, acceptance.accepts(occurrence));
             boolean isSecondary = failure != null || (occurrence.passed() != null && !isWarning);
             if ((isSecondary && severity != Severity.ACCEPTED) || !seen.add(idOf(occurrence))) {
                 continue; // the finding has a run of its own, or it may be a consequence of this run's failure
@@ -96,7 +95,7 @@ public final class Findings {
         if (!isExact) {
             knobs.get(Severity.FAILURE).forEach(knob -> known.put(knob, "true"));
         }
-        if (!isExact && branch.isDense()) {
+        if (!isExact && branch.isHarsh()) {
             knobs.get(Severity.WARNING).forEach(knob -> known.put(knob, "true"));
         }
         return known.isEmpty() ? branch : branch.withKnobs(known);

@@ -13,6 +13,7 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.schedule.DenseStyle;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.world.Reseed;
+import dev.ariadne.sim.world.Variations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -142,9 +143,18 @@ public sealed interface Branch {
         return new Fresh(emptyPlan(seed));
     }
 
-    /** Returns the run that has only the seed and the reseeds of a plan, for a scenario that injects the plan's faults itself. */
+    /** Returns the run that has only the seed, the reseeds and the variations of a plan, for a scenario that injects the plan's faults itself. */
     static Branch ofRandomness(Plan plan) {
-        return new Fresh(emptyPlan(plan.seed()).withReseeds(plan.reseeds()));
+        String calls = Variations.SYSTEM_CALLS_KNOB;
+        return new Fresh(emptyPlan(plan.seed())
+                        .withReseeds(plan.reseeds())
+                        .withKnob(calls, plan.knobs().getOrDefault(calls, "false")))
+                .withKnobs(Maps.filterKeys(plan.knobs(), Variations::isKnob));
+    }
+
+    /** Returns this run with the variations that its seed selects. */
+    default Branch varied() {
+        return withKnobs(Variations.BY_SEED);
     }
 
     /** Returns this run with switch points at the plain fields of the user's code. */
@@ -201,7 +211,10 @@ public sealed interface Branch {
     private static Branch swept(Plan plan, Script script) {
         return new Swept(plan.seed(), script)
                 .withKnobs(Maps.filterKeys(
-                        plan.knobs(), knob -> knob.startsWith(Alarms.KNOWN_KNOB) || SWEEP_KNOBS.contains(knob)));
+                        plan.knobs(),
+                        knob -> knob.startsWith(Alarms.KNOWN_KNOB)
+                                || SWEEP_KNOBS.contains(knob)
+                                || Variations.isKnob(knob)));
     }
 
     /** Returns a run that follows the parent plan up to the reseed, and has different random choices and faults afterwards. */
@@ -227,6 +240,7 @@ public sealed interface Branch {
     default boolean isOrdinary() {
         return this instanceof Fresh
                 && !searchesDataRaces()
+                && !isVaried()
                 && given().knobs().keySet().stream().noneMatch(knob -> knob.startsWith(Alarms.KNOWN_KNOB));
     }
 
@@ -250,6 +264,15 @@ public sealed interface Branch {
 
     default boolean hasRaces() {
         return Boolean.parseBoolean(given().knobs().get(Choice.REQUEST_RACES.knob));
+    }
+
+    default boolean isVaried() {
+        return given().knobs().keySet().stream().anyMatch(Variations::isKnob);
+    }
+
+    /** Returns whether a program that works on its users' computers can fail this run. Such a failure only warns unless the test is strict. */
+    default boolean isHarsh() {
+        return isDense() || isVaried();
     }
 
     default boolean isDense() {

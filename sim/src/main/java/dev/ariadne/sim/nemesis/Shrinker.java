@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.ariadne.sim.disk.DiskModel;
 import dev.ariadne.sim.schedule.Scheduling;
+import dev.ariadne.sim.world.Variations;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -146,7 +147,7 @@ public final class Shrinker {
         private static List<String> optionalKnobs(Plan plan) {
             return plan.knobs().keySet().stream()
                     .filter(name -> !name.equals(DiskModel.KNOB) && !name.equals(Scheduling.KNOB))
-                    .filter(name -> !name.startsWith(Choice.KNOB))
+                    .filter(name -> !name.startsWith(Choice.KNOB) && !name.equals(Variations.SYSTEM_CALLS_KNOB))
                     .toList();
         }
 

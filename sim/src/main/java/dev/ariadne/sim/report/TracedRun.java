@@ -24,6 +24,7 @@ import dev.ariadne.sim.workload.Reference;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Event;
 import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.world.Variations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -152,6 +153,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
         sim.plan().knobs().forEach((name, value) -> {
             if (!List.of(
                                     DiskModel.KNOB,
+                                    Variations.SYSTEM_CALLS_KNOB,
                                     Scheduling.KNOB,
                                     EpisodePlan.KNOB,
                                     FaultWindow.OVERRUN_KNOB,
@@ -159,6 +161,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
                             .contains(name)
                     && !name.startsWith(Reference.KNOB)
                     && !name.startsWith(Choice.KNOB)
+                    && !Variations.isKnob(name)
                     && !name.startsWith(PlanText.SAVED_KNOBS)
                     && !name.startsWith(Alarms.KNOWN_KNOB)
                     && !name.matches("startup\\d+\\.end")) {

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /** Plans that are the whole input of a run, including its operations and settings. Shrinking can remove any part of them. */
 public final class CompletePlans extends Plans {
-    private static final ImmutableSet<SimOption> UNSUPPORTED =
-            Sets.immutableEnumSet(SimOption.DENSE, SimOption.DATA_RACES, SimOption.FAULTS, SimOption.VERIFY);
+    private static final ImmutableSet<SimOption> UNSUPPORTED = Sets.immutableEnumSet(
+            SimOption.DENSE, SimOption.VARY, SimOption.DATA_RACES, SimOption.FAULTS, SimOption.VERIFY);
 
     private final Function<Plan, List<Plan>> simplifications;
 

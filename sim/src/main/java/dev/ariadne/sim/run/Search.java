@@ -168,10 +168,10 @@ public final class Search implements ParallelRuns.Listener<Ended> {
     @Override
     public void hung(long index, Throwable where, @Nullable Ended late) {
         deliver(RunResult.hung(Objects.requireNonNull(chosen.get(delivered)), hang, where, late));
-        // A search continues only after a dense run has hung, and each further one could take the whole limit too.
+        // A search continues only after a harsh run has hung. Each further one could take the whole limit too.
         List<Branch> left = new ArrayList<>(new TreeMap<>(chosen).values());
-        left.removeIf(Branch::isDense);
-        source.cancel(Branch::isDense);
+        left.removeIf(Branch::isHarsh);
+        source.cancel(Branch::isHarsh);
         chosen.clear();
         left.forEach(run -> chosen.put(delivered + chosen.size(), run));
     }

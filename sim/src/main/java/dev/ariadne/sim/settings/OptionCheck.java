@@ -25,6 +25,7 @@ public final class OptionCheck {
             SimOption.HASHES,
             SimOption.SWEEP,
             SimOption.DENSE,
+            SimOption.VARY,
             SimOption.PROGRESS,
             SimOption.KEEP_GOING,
             SimOption.FAILURES,

@@ -46,6 +46,7 @@ public final class World {
 
     private long steps;
     private long epochNanos = USUAL_EPOCH_NANOS;
+    private Variations variations = Variations.none();
 
     /** The number of the latest episode that has begun, or 0. */
     private int episode;
@@ -113,6 +114,17 @@ public final class World {
     @Internal
     public void beginAt(long epochNanos) {
         this.epochNanos = epochNanos;
+    }
+
+    @Internal
+    public Variations variations() {
+        return variations;
+    }
+
+    /** Sets the variations of the run. No process may have started. */
+    @Internal
+    public void vary(Variations selected) {
+        variations = selected;
     }
 
     public long now() {

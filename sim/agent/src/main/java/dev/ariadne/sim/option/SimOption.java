@@ -188,6 +188,7 @@ public enum SimOption {
             "false",
             "With `false`, every run has the random faults of its seed, so there is no [sweep](search.md) and no dense run."),
     DENSE("sim.dense", FLAG, SIM_TEST, "false", "With `false`, workloads get no [dense runs](races.md#dense-runs)."),
+    VARY("sim.vary", FLAG, SIM_TEST, "false", "With `false`, no run has [variations](variations.md)."),
     PROGRESS("sim.progress", PATH, SIM_TEST, "DIR", "[Resumes the sweep](ci.md#resume-the-sweep) from this folder."),
     GUIDED("sim.guided", FLAG, SIM_TEST, "", "Turns the [guided search](search-reference.md#guided-search) on."),
     CORPUS(

@@ -132,7 +132,7 @@ public final class GuidedSearch implements Scheduler.Source {
     /** A run that has failed is not continued, since its continuations would mostly repeat the failure. */
     @Override
     public void ended(Branch branch, RunResult result) {
-        if (!result.hasPassed() || branch.isDense() || branch.hasRaces() || branch.searchesDataRaces()) {
+        if (!result.hasPassed() || branch.isHarsh() || branch.hasRaces() || branch.searchesDataRaces()) {
             return;
         }
         Plan played = result.plan();

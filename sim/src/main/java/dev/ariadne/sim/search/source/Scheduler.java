@@ -62,7 +62,7 @@ public final class Scheduler implements RunSource {
         }
     }
 
-    private record Chosen(Account account, Branch branch) {}
+    private record Chosen(Account account, Branch branch, Branch played) {}
 
     private final List<Account> accounts;
     private final BiFunction<Branch, Boolean, Branch> knobs;
@@ -71,7 +71,7 @@ public final class Scheduler implements RunSource {
 
     /**
      * @param sources the earlier source wins a tie
-     * @param knobs adds the knobs of the known findings to a run, given whether that run has the weight {@link Source#FIRST}
+     * @param knobs adds the knobs of the variations and of the known findings to a run, given whether that run has the weight {@link Source#FIRST}
      */
     public Scheduler(List<Source> sources, BiFunction<Branch, Boolean, Branch> knobs) {
         accounts = sources.stream().map(Account::new).toList();
@@ -94,8 +94,9 @@ public final class Scheduler implements RunSource {
                     idle.used = Math.max(idle.used, account.used); // an idle source saves no turns for later
                 }
                 account.used += charge;
-                running.add(new Chosen(account, run.get()));
-                return run.map(branch -> knobs.apply(branch, charge == 0));
+                Branch played = knobs.apply(run.get(), charge == 0);
+                running.add(new Chosen(account, run.get(), played));
+                return Optional.of(played);
             } else if (account.source.keepsTurn() && !running.isEmpty()) {
                 break;
             }
@@ -123,7 +124,7 @@ public final class Scheduler implements RunSource {
 
     @Override
     public void cancel(Predicate<Branch> condition) {
-        running.removeIf(each -> condition.test(each.branch));
+        running.removeIf(each -> condition.test(each.played));
     }
 
     @Override

@@ -1,0 +1,30 @@
+package dev.ariadne.sim.world;
+
+import org.jetbrains.annotations.ApiStatus.Internal;
+
+/** A property in which real computers differ. Most runs have the regular behaviour, and {@link Variations} says which runs do not. */
+@Internal
+public enum Variation {
+    // Files
+
+    LISTING_ORDER("listing-order", "directories are not listed in alphabetical order"),
+
+    // Network
+
+    SMALL_SEGMENTS("small-segments", "the bytes of one write to a socket arrive in several parts"),
+
+    // Clocks and the JVM
+
+    UPTIME("uptime", "System.nanoTime() begins anew when a machine boots");
+
+    /** Saved plans contain this name, and it determines the random numbers. */
+    public final String knob;
+
+    /** Completes the sentence "The run fails only if". */
+    public final String condition;
+
+    Variation(String name, String condition) {
+        knob = Variations.KNOB + "." + name;
+        this.condition = condition;
+    }
+}
