@@ -21,6 +21,7 @@ import searching.Launches;
 @Tag("live")
 class EffectsTest {
     private static final Launches SAMPLES = new Launches(Samples.class);
+    private static final String IS_FIXED = "effects.fixed";
 
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
@@ -34,6 +35,12 @@ class EffectsTest {
             }
         }
 
+        private void scheduleWithLock(String id) throws InterruptedException {
+            lock.acquire();
+            schedule(id);
+            lock.release();
+        }
+
         private void run(Sim sim, Workload.Operation operation) {
             sim.workload("app", operation).threads(1).checkingEffects().observing(() -> List.of(Table.of("job", jobs)));
             sim.run();
@@ -41,16 +48,12 @@ class EffectsTest {
 
         @SimTest(seeds = 1)
         void unlocked(Sim sim) {
-            run(sim, this::schedule);
+            run(sim, Boolean.getBoolean(IS_FIXED) ? this::scheduleWithLock : this::schedule);
         }
 
         @SimTest(seeds = 1, strict = true)
         void locked(Sim sim) {
-            run(sim, id -> {
-                lock.acquire();
-                schedule(id);
-                lock.release();
-            });
+            run(sim, this::scheduleWithLock);
         }
 
         @SimTest(seeds = 1)
@@ -69,6 +72,27 @@ class EffectsTest {
                 .singleElement()
                 .asString()
                 .contains(finding);
+    }
+
+    @Test
+    void wrong_data_can_be_accepted(@TempDir Path top) {
+        assertThat(SAMPLES.failures("unlocked", "shrink=0", "top=" + top)).isNotEmpty();
+        assertThat(SAMPLES.failures("unlocked", "shrink=0", "top=" + top, "accept=true"))
+                .isEmpty();
+        assertThat(SAMPLES.failures("unlocked", "shrink=0", "top=" + top)).isEmpty();
+    }
+
+    @Test
+    void fix_of_wrong_data_is_verified() {
+        String verify = "verify=" + Launches.find("-Dsim.plan=([^\\s']+)", SAMPLES.report("unlocked", "shrink=0"));
+        assertThat(SAMPLES.report("unlocked", "shrink=0", verify)).contains("not verified", "left extra rows in job");
+
+        System.setProperty(IS_FIXED, "true");
+        try {
+            assertThat(SAMPLES.failures("unlocked", verify)).isEmpty();
+        } finally {
+            System.clearProperty(IS_FIXED);
+        }
     }
 
     @Test

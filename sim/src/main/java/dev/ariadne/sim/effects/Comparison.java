@@ -2,12 +2,18 @@ package dev.ariadne.sim.effects;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
+import com.google.common.collect.TreeMultimap;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Specification.Effect;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,6 +28,9 @@ final class Comparison {
     /** The IDs of the operations that pass only because of each reason. */
     final ListMultimap<String, String> excuses = LinkedListMultimap.create();
 
+    /** The tables and columns with a difference that a correct service can have too, for each kind of difference. */
+    final SetMultimap<String, String> doubts = TreeMultimap.create();
+
     /** The changes of the shared rows together with the rows without an owner, and the part of that data that no operation explains. */
     final Counts common;
 
@@ -35,6 +44,7 @@ final class Comparison {
         this.specification = specification;
         this.snapshot = snapshot;
         keys = new KeyGraph(specification);
+        doubts.putAll("A restart changes existing rows", specification.masks.changedByRestart());
         Counts unmasked = snapshot.common().minus(earlier);
         excuseErrorLogs(unmasked.tables().stream(), "no owner");
         common = specification.maskCommon(unmasked);
@@ -62,6 +72,7 @@ final class Comparison {
         if (!matches.isEmpty()) {
             compareReferences(operation, rows, matches);
             compareResponses(operation, matches);
+            compareUpdateTimes(operation, rows, matches);
             sums.addOneOf(operation.isPriming ? List.of(Counts.NONE) : commonOf(matches.stream()));
             return;
         }
@@ -69,11 +80,10 @@ final class Comparison {
                 .filter(each -> logsFailedAttempts(operation, actual.minus(each.owned())))
                 .toList();
         if (!logged.isEmpty()) {
-            excuses.put(
-                    "A failed attempt left only its entry in "
-                            + String.join(
-                                    ", ", actual.minus(logged.get(0).owned()).tables()) + ", and its retry succeeded",
-                    operation.id);
+            doubt(
+                    "A failed attempt left only its log entry",
+                    actual.minus(logged.get(0).owned()).tables(),
+                    operation);
             sums.addOneOf(commonOf(logged.stream()));
             return;
         }
@@ -105,6 +115,34 @@ final class Comparison {
                     specification.after(attempt.step, 1).common().times(2).minus(before)));
         }
         sums.addAnythingBetween(partial);
+    }
+
+    private void doubt(String difference, Set<String> places, Operation operation) {
+        doubts.putAll(difference, places);
+        excuses.put(difference + " in " + String.join(", ", places), operation.id);
+    }
+
+    /** A recovery may write a row more or less often than usual. However, a client that polls for changes misses a row without its update time. */
+    private void compareUpdateTimes(Operation operation, List<Snapshot.Owned> rows, List<Effect> matches) {
+        Set<String> actual = updateTimesIn(rows);
+        Set<String> missing = Set.of();
+        for (Effect match : matches) {
+            Trial trial = match.trial();
+            missing = Sets.difference(trial == null ? actual : updateTimesIn(trial.rows), actual);
+            if (missing.isEmpty()) {
+                return;
+            }
+        }
+        doubt("An operation left no update time", missing, operation);
+    }
+
+    private static Set<String> updateTimesIn(List<Snapshot.Owned> rows) {
+        return rows.stream()
+                .map(Snapshot.Owned::renamed)
+                .flatMap(row -> row.cells().keySet().stream()
+                        .filter(Vocabulary::isUpdateTime)
+                        .map(column -> row.table() + "." + column))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns whether the surplus is only in a log that also records each repetition without faults. */

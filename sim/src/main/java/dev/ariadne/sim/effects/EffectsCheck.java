@@ -1,6 +1,7 @@
 package dev.ariadne.sim.effects;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Multimaps;
 import dev.ariadne.sim.effects.Operation.Attempt;
 import dev.ariadne.sim.effects.Operation.Outcome;
 import java.time.Duration;
@@ -27,7 +28,7 @@ public final class EffectsCheck {
     /**
      * The verdict of a run.
      *
-     * @param doubts the warning for each step that was acknowledged with a status that it never has without faults
+     * @param doubts the warning for each step with an unusual status, or with data that may be wrong
      */
     public record Result(List<Difference> differences, Map<Integer, String> doubts, EffectsSummary summary) {}
 
@@ -150,6 +151,12 @@ public final class EffectsCheck {
                 }
             }
         }
+        Multimaps.asMap(comparison.doubts)
+                .forEach((difference, places) -> doubts.merge(
+                        specification.firstWriterOf(places),
+                        difference + " in " + String.join(", ", places) + ". If that is correct, add "
+                                + Learned.settingFor(places) + ".",
+                        (one, other) -> one + "\n" + other));
         return new Result(
                 new Differences(specification, comparison, operations).all(),
                 doubts,

@@ -177,7 +177,7 @@ final class Masks {
                     && pair.get(0).stored().identity.equals(pair.get(1).stored().identity)) {
                 for (String column : old.differences(current)) {
                     Set<String> values = Set.copyOf(valuesOf(Stream.of(old, current), column));
-                    if (values.stream().noneMatch(Masks::hasDigit)) {
+                    if (values.stream().noneMatch(Masks::hasDigit) && !Vocabulary.isBookkeeping(column)) {
                         byColumn.merge(
                                 old.table() + "." + column,
                                 new Mask(Level.RESTART, values),
@@ -187,6 +187,10 @@ final class Masks {
                 }
             }
         }
+    }
+
+    Set<String> changedByRestart() {
+        return Maps.filterValues(byColumn, mask -> mask.level == Level.RESTART).keySet();
     }
 
     /** Hides the values that are constant in each run, such as the name of a process. Both arguments are rows from before any fault. */

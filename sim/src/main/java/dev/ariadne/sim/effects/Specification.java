@@ -81,6 +81,15 @@ final class Specification {
         return after(step, 1).all().minus(after(step, 0).all());
     }
 
+    /** Returns the first step that writes the table of one of the places, or else the first step of all. */
+    int firstWriterOf(Set<String> places) {
+        return IntStream.range(0, settings.requests().size())
+                .filter(step -> changeOf(step).tables().stream()
+                        .anyMatch(table -> places.stream().anyMatch(place -> (place + ".").startsWith(table + "."))))
+                .findFirst()
+                .orElse(0);
+    }
+
     /** Returns whether the repetition of a request can have a further effect. */
     boolean accumulates(int step) {
         return effectsOf(Orders.repeated(step, 2)).stream()

@@ -28,6 +28,8 @@ enum Vocabulary {
     AMOUNT("amount|cent");
 
     private static final Splitter WORDS = Splitter.onPattern("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
+    private static final Pattern UPDATE_TIME =
+            Pattern.compile("(?i)(.*/)?(last_?)?(updated?|modified)_?(at|on|time|date)_?");
 
     private final Pattern words;
 
@@ -41,10 +43,15 @@ enum Vocabulary {
 
     static boolean isBookkeeping(String column) {
         return BOOKKEEPING.matchesColumn(column)
-                || column.matches("(?i).*(updated?|modified)_?(at|on|time|date)_?")
+                || isUpdateTime(column)
                 || Streams.findLast(WORDS.omitEmptyStrings().splitToStream(column))
                         .filter(VERSION::matches)
                         .isPresent();
+    }
+
+    /** Matches the time of a row's last update, but not that of one attribute, such as {@code password_updated_at}. */
+    static boolean isUpdateTime(String column) {
+        return UPDATE_TIME.matcher(column).matches();
     }
 
     static boolean isLog(String table) {

@@ -309,6 +309,88 @@ class EffectsRulesTest {
                 .hasSize(found);
     }
 
+    /** Requires a warning, and that the setting in the warning removes it. */
+    private static void assertWarnsAbout(String place, Consumer<FakeService> program) {
+        EffectsCheck.Result result = FakeService.check(program);
+        assertThat(result.differences()).isEmpty();
+        assertThat(result.doubts().values()).singleElement().asString().endsWith(".ignoring(\"" + place + "\").");
+
+        EffectsCheck.Result ignoring = FakeService.check(program.andThen(app -> app.ignored.add(place)));
+        assertThat(ignoring.differences()).isEmpty();
+        assertThat(ignoring.doubts()).isEmpty();
+    }
+
+    @Test
+    void restart_that_resets_paid_orders_causes_a_warning() {
+        assertWarnsAbout(
+                "orders.status",
+                app -> app.handle(id -> {
+                    var order = app.insert("orders", "name", id, "status", "PAID", "last_error", "none");
+                    app.atRestart.add(() -> order.put("status", "NEW"));
+                    app.atRestart.add(() -> order.remove("last_error"));
+                }));
+    }
+
+    @Test
+    void event_that_is_missing_from_its_projection_causes_a_warning() {
+        assertWarnsAbout(
+                "account_events",
+                app -> app.handlers.add(operation -> {
+                    app.insert("account_events", "name", operation.id, "amount", 20);
+                    if (app.isHit) {
+                        return 500;
+                    }
+                    app.insert("deposit", "name", operation.id, "amount", 20);
+                    return 201;
+                }));
+    }
+
+    @Test
+    void missing_update_time_causes_a_warning() {
+        assertWarnsAbout(
+                "page.updated_at",
+                app -> app.handle(id -> app.insert("page", "name", id, "updated_at", app.isHit ? null : "2026-01-01")));
+    }
+
+    @Test
+    void update_time_may_have_any_value() {
+        EffectsCheck.Result result = FakeService.check(
+                app -> app.handle(id -> app.insert("page", "name", id, "lastupdatetime", app.random.nextInt())));
+
+        assertThat(result.differences()).isEmpty();
+        assertThat(result.doubts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"auto_update_on, true, false", "password_updated_at, 2026-01-01,"})
+    void column_that_only_resembles_the_update_time_is_compared(String column, String right, String wrong) {
+        assertFinds(
+                "POST /0 left wrong values in account",
+                (app, strikes) -> app.handle(
+                        id -> app.insert("account", "name", id, column, strikes.getAsBoolean() ? wrong : right)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "audit_*, event topic",
+        "event.payload/trace, audit_a audit_b topic",
+        "event.payload/total, audit_a audit_b event topic",
+        "kafka:*, audit_a audit_b event",
+        "kaf*, audit_a audit_b event topic"
+    })
+    void ignoring_hides_only_the_named_data(String name, String wrongTables) {
+        EffectsCheck.Result result = FakeService.check(app -> {
+            app.ignored.add(name);
+            app.handle(id -> List.of("audit_a", "audit_b", "event", "topic")
+                    .forEach(table -> app.insert(
+                            table, "name", id, "payload", "{\"total\": 5, \"trace\": {\"slow\": " + app.isHit + "}}")));
+        });
+
+        assertThat(result.differences())
+                .flatMap(each -> each.data().surplus())
+                .containsExactlyInAnyOrder(wrongTables.split(" "));
+    }
+
     @Test
     void everything_that_is_not_compared_is_listed() {
         EffectsCheck.Result result = FakeService.check(app -> {

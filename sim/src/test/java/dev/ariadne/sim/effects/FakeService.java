@@ -1,5 +1,6 @@
 package dev.ariadne.sim.effects;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.ariadne.sim.effects.Operation.Attempt;
@@ -67,8 +68,8 @@ final class FakeService implements Service {
                 .map(step -> new Request("POST /" + step, true, Set.copyOf(Orders.upTo(step))))
                 .toList();
         DataStore store = () -> tables.keySet().stream()
+                .filter(name -> !name.equals("topic"))
                 .map(name -> switch (name) {
-                    case "topic" -> Table.ofMessages(name, tables.get(name));
                     case "provider" -> Table.ofRequests(name, tables.get(name));
                     default -> Table.of(name, tables.get(name)).withKey("id");
                 })
@@ -76,7 +77,7 @@ final class FakeService implements Service {
         return new Settings(
                 "user",
                 requests,
-                Map.of("db", store),
+                ImmutableMap.of("db", store, "kafka", () -> List.of(Table.ofMessages("topic", tables.get("topic")))),
                 Map.of(),
                 List.of("app1", "app2"),
                 ignored,
