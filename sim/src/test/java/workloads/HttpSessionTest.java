@@ -162,13 +162,41 @@ class HttpSessionTest {
     }
 
     @SimTest(seeds = 1)
+    void unlisted_leader_may_demand_credentials_with_a_redirect(Sim sim) {
+        String leader = "/status/307?http://two/guarded?";
+        assertAllSucceed(
+                sim,
+                script().header("Authorization", "t")
+                        .put(leader + "/login", "x")
+                        .expect("hello"),
+                script().post("/set", "s=1").get(leader + "/gate?next=/guarded").expect("hello"),
+                script().header("Authorization", "t").get(leader + "/echo").expect("token[]"),
+                script().followingRedirects(true)
+                        .header("Authorization", "t")
+                        .get(leader + "/login")
+                        .expect("Sign in"));
+    }
+
+    @SimTest(seeds = 1, strict = true)
+    void literal_name_is_sent_even_if_the_service_would_accept_a_value(Sim sim) {
+        assertAllSucceed(
+                sim,
+                script().get("/echo")
+                        .afterRecovery()
+                        .post("/mirror", "[\"{word}\"]")
+                        .expect("word"));
+    }
+
+    @SimTest(seeds = 1)
     void braces_of_queries_and_templates_stay_literal(Sim sim) {
         assertAllSucceed(
                 sim,
                 script().post("/mirror", "{\"query\": \"{user{uuid}}\"}").expect("uuid"),
                 script().post("/render", "Hello {word}").expect("Hello Ada"),
                 script().post("/render", "[\"{word}\"]").expect("Ada"),
-                script().post("/mirror", "[\"{uuid}\", \"{word}@a.org\"]").expectCount("{", 0));
+                script().usingAllPlaceholders()
+                        .post("/mirror", "[\"{uuid}\", \"{word}@a.org\"]")
+                        .expectCount("{", 0));
     }
 
     @SimTest(seeds = 1)

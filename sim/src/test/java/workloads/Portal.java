@@ -54,6 +54,7 @@ public final class Portal {
                 int status = (token + cookie).isEmpty() ? 401 : 200;
                 reply(exchange, name.equals("two") ? status : 307, token + cookie, "Location", "http://two/leader");
             }
+            case "/guarded" -> reply(exchange, (token + cookie).isEmpty() ? 302 : 200, "hello", "Location", query);
             case "/me" -> reply(exchange, cookie.contains("s=") ? 200 : 401, "me");
             case "/mirror" -> reply(exchange, 200, body);
             case "/render" -> reply(exchange, 200, body.replace("{word}", "Ada"));

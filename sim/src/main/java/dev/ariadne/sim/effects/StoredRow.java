@@ -4,14 +4,11 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.Strictness;
+import dev.ariadne.sim.text.BinaryText;
+import dev.ariadne.sim.text.StrictJson;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +36,6 @@ final class StoredRow {
     private static final Pattern ISO_TIME = Pattern.compile(
             "(?<![\\w-])\\d{4}-\\d\\d-\\d\\d(?:[T ]\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?(?:Z|[+-]\\d\\d(?::?\\d\\d)?)?)?(?!\\d)");
     private static final Pattern EPOCH = Pattern.compile("\\d{10,}(\\.\\d+)?");
-    private static final Gson JSON =
-            new GsonBuilder().setStrictness(Strictness.STRICT).create();
 
     final String table;
     final Table.Kind kind;
@@ -77,7 +72,9 @@ final class StoredRow {
         if (isIgnored.test(column)) {
             return;
         }
-        JsonElement json = parse(value);
+        JsonElement json = value.startsWith("{") || value.startsWith("[")
+                ? StrictJson.parse(value).orElse(null)
+                : null;
         if (json instanceof JsonObject object && !object.isEmpty()) {
             new TreeMap<>(object.asMap()).forEach((name, member) -> addMember(column + "/" + name, member, isIgnored));
         } else if (json instanceof JsonArray array && !array.isEmpty()) {
@@ -92,26 +89,14 @@ final class StoredRow {
     }
 
     private void addMember(String column, JsonElement member, Predicate<String> isIgnored) {
-        if (!member.isJsonNull()) {
-            add(column, member.isJsonPrimitive() ? member.getAsString() : member.toString(), isIgnored);
-        }
-    }
-
-    private static JsonElement parse(String value) {
-        try {
-            return value.startsWith("{") || value.startsWith("[")
-                    ? JSON.fromJson(value, JsonElement.class)
-                    : JsonNull.INSTANCE;
-        } catch (JsonParseException e) {
-            return JsonNull.INSTANCE;
-        }
+        StrictJson.text(member).ifPresent(text -> add(column, text, isIgnored));
     }
 
     /** Returns the link for a match of {@link #TOKEN}. It is the same for all spellings of a UUID. */
     static String linkOf(String token) {
         String lower = Ascii.toLowerCase(token);
         return token.length() == 32 && lower.matches("\\p{XDigit}+")
-                ? lower.replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-")
+                ? BinaryText.asUuid(lower)
                 : IS_UUID.test(token) ? lower : token;
     }
 

@@ -18,7 +18,7 @@ public final class BinaryText {
                 && text.chars().allMatch(c -> !Character.isISOControl(c) || "\t\n\r".indexOf(c) >= 0)) {
             return text;
         } else if (data.length == UUID_BYTES) {
-            return HexFormat.of().formatHex(data).replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-");
+            return asUuid(HexFormat.of().formatHex(data));
         }
         StringBuilder escaped = new StringBuilder();
         for (byte b : data) {
@@ -29,5 +29,10 @@ public final class BinaryText {
             }
         }
         return escaped.toString();
+    }
+
+    /** Inserts the hyphens of a UUID into 32 hexadecimal digits. */
+    public static String asUuid(String digits) {
+        return digits.replaceFirst("(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-");
     }
 }

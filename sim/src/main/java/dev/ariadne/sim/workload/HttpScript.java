@@ -9,7 +9,7 @@ import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
 import com.google.gson.JsonElement;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.workload.HttpSession.Response;
+import dev.ariadne.sim.text.StrictJson;
 import dev.ariadne.sim.workload.HttpSession.Saved;
 import java.net.URI;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An operation that consists of HTTP requests. In paths, headers, bodies and expected texts, <code>{id}</code> stands for the ID of the operation,
- * <code>{word}</code> for the letters and digits of that ID, <code>{uuid}</code> for a UUID that derives from the ID,
+ * <code>{word}</code> for the letters and digits of that ID, <code>{uuid}</code> for a UUID that derives from the ID (see {@link #usingAllPlaceholders}),
  * and <code>{name}</code> for a saved value, which is escaped for its place. Each operation has its own cookies, and follows redirects.
  *
  * <pre>{@code
@@ -86,6 +86,8 @@ public final class HttpScript implements Workload.Setup {
     /** Whether the script has a check other than {@link #expect}. */
     private boolean hasOtherChecks;
 
+    private boolean usesAllPlaceholders;
+
     private HttpScript(List<String> urls) {
         this.urls = urls.stream().map(HttpScript::checkUrl).toList();
         base = this.urls.get(0);
@@ -107,6 +109,12 @@ public final class HttpScript implements Workload.Setup {
                 "HttpScript.to needs a URL such as http://shop:8080, but got \"%s\".",
                 baseUrl);
         return baseUrl.replaceFirst("/$", "");
+    }
+
+    /** Replaces <code>{word}</code> and <code>{uuid}</code> even if they occur only in bodies and common headers, where they could be ordinary text. */
+    public HttpScript usingAllPlaceholders() {
+        usesAllPlaceholders = true;
+        return this;
     }
 
     /** Chooses the cookies that requests carry. The default is the first constant with which an operation succeeds in a run without faults. */
@@ -347,6 +355,7 @@ public final class HttpScript implements Workload.Setup {
     /** Returns whether version 0.5 could run this script. */
     boolean fitsRelease05() {
         return sharedRequests.isEmpty()
+                && !usesAllPlaceholders
                 && cookies == null
                 && followsRedirects == null
                 && urls.size() == 1

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
 import com.google.gson.JsonElement;
+import dev.ariadne.sim.text.StrictJson;
 import java.net.URLEncoder;
 import java.util.BitSet;
 import java.util.List;
@@ -29,13 +30,6 @@ record Placeholders(Map<String, String> builtIn, Map<String, String> saved) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final Pattern ILLEGAL_IN_HEADER = Pattern.compile("[^\\t\\x20-\\x7e\\x80-\\xff]+");
     private static final Pattern PERCENT_ENCODED = Pattern.compile("(?=.*%)(?!.*%(?!\\p{XDigit}{2}))[\\w.*~+%-]+");
-
-    /** Returns whether a name stands where data would, as opposed to a selection of GraphQL or a word of a text template. */
-    static boolean isUsedAsValue(String name, String template) {
-        return Pattern.compile("(^|[\"'=>:/_-])(?<!\"query\": ?\")\\{" + name + "}(?! )")
-                .matcher(template)
-                .find();
-    }
 
     static List<String> namesIn(String template) {
         return PLACEHOLDER

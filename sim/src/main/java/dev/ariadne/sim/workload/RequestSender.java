@@ -8,7 +8,6 @@ import dev.ariadne.sim.effects.Operation.Outcome;
 import dev.ariadne.sim.effects.Orders;
 import dev.ariadne.sim.effects.Request;
 import dev.ariadne.sim.thread.SimThread;
-import dev.ariadne.sim.workload.HttpSession.Response;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

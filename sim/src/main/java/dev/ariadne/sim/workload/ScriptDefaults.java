@@ -5,7 +5,6 @@ import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.WaitingThreads;
 import dev.ariadne.sim.workload.HttpScript.Cookies;
-import dev.ariadne.sim.workload.HttpSession.Response;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,10 +14,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Learns which cookies and placeholders a script needs, and which of its requests a healthy service redirects.
+ * Learns which cookies a script needs, and which of its requests a healthy service redirects.
  *
  * <p>The reference run sends trial operations before its load. Other runs send none, so a trial cannot disturb a test's assertions. They request the
- * result only when they meet a cookie, a redirect or an ambiguous placeholder, because the reference run costs another start of the service.
+ * result only when they meet a cookie or a redirect, because the reference run costs another start of the service.
  */
 final class ScriptDefaults {
     /** The modes in the order of their trials. Plans contain the indexes. */
@@ -26,7 +25,6 @@ final class ScriptDefaults {
 
     private static final String COOKIES = "cookies";
     private static final String REDIRECTED = "redirected";
-    private static final String LITERALS = "literals";
     private static final String NEEDS_SESSION = "needs-session";
 
     /** The trials wait this long for a service that is still warming up. */
@@ -56,11 +54,6 @@ final class ScriptDefaults {
                 && load.harness.reference().get(load.measurement(NEEDS_SESSION)).orElse(0) == 0;
     }
 
-    /** Returns whether an operation succeeds only if its guessed placeholders stay literal. */
-    boolean needsLiterals() {
-        return get(LITERALS).orElse(0) > 0;
-    }
-
     Cookies cookies() {
         Cookies mode = MODES.get((int) get(COOKIES).orElse(0));
         if (mode == Cookies.NONE) {
@@ -80,43 +73,38 @@ final class ScriptDefaults {
     }
 
     /** Sends the trial operations if this is the reference run. If none succeeds, the script sends all cookies and accepts all redirects. */
-    void learn(SharedSession shared, List<String> guessedNames) throws InterruptedException {
+    void learn(SharedSession shared) throws InterruptedException {
         if (!reference.isBeingMeasured() || (script.cookies != null && script.followsRedirects != null)) {
             return;
         }
         List<Cookies> modes = script.cookies == null ? MODES : List.of(script.cookies);
-        List<List<String>> choices = guessedNames.isEmpty() ? List.of(guessedNames) : List.of(List.of(), guessedNames);
         long deadline = load.now() + TRIAL_NANOS;
         for (long seconds = 1; load.now() < deadline; seconds *= 2) {
-            for (List<String> literals : choices) {
-                for (Cookies mode : modes) {
-                    HttpSession session = newSession(shared, mode, literals);
-                    Map<String, Long> measured = runTrial(session, deadline);
-                    if (!measured.isEmpty()) {
-                        if (mode != modes.get(0)
-                                || !literals.isEmpty()) { // the first trial may have failed for another reason
-                            measured.putAll(runTrial(newSession(shared, modes.get(0), List.of()), deadline));
-                        } else if (script.fitsRelease04()
-                                && session.hasCookies()
-                                && runTrial(newSession(shared, Cookies.NONE, literals), deadline)
-                                        .isEmpty()) {
-                            measured.put(NEEDS_SESSION, 1L);
-                        }
-                        save(measured);
-                        return;
-                    } else if (!session.hasCookies() || load.now() >= deadline) {
-                        break;
+            for (Cookies mode : modes) {
+                HttpSession session = newSession(shared, mode);
+                Map<String, Long> measured = runTrial(session, deadline);
+                if (!measured.isEmpty()) {
+                    if (mode != modes.get(0)) { // the first trial may have failed for another reason
+                        measured.putAll(runTrial(newSession(shared, modes.get(0)), deadline));
+                    } else if (script.fitsRelease04()
+                            && session.hasCookies()
+                            && runTrial(newSession(shared, Cookies.NONE), deadline)
+                                    .isEmpty()) {
+                        measured.put(NEEDS_SESSION, 1L);
                     }
+                    save(measured);
+                    return;
+                } else if (!session.hasCookies() || load.now() >= deadline) {
+                    break;
                 }
             }
             TimeUnit.SECONDS.sleep(seconds);
         }
     }
 
-    private HttpSession newSession(SharedSession shared, Cookies mode, List<String> literals) {
+    private HttpSession newSession(SharedSession shared, Cookies mode) {
         HttpSession session = new HttpSession(shared, load.workload.name + "-0" + ++trials, new CookieJar());
         session.cookieMode = mode;
-        session.hidden.addAll(literals);
         return session;
     }
 
@@ -124,7 +112,6 @@ final class ScriptDefaults {
     private Map<String, Long> runTrial(HttpSession session, long deadline) throws InterruptedException {
         Map<String, Long> measured = new LinkedHashMap<>();
         measured.put(COOKIES, (long) MODES.indexOf(session.cookieMode));
-        measured.put(LITERALS, (long) session.hidden.size());
         try {
             for (int index = 0; index < script.requests.size(); index++) {
                 ScriptRequest request = script.requests.get(index);

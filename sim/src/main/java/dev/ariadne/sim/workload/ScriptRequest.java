@@ -43,7 +43,7 @@ final class ScriptRequest {
     private final HttpScript script;
 
     /** @param mismatch returns a phrase such as "has no header Location" if a response is wrong, and may save a value in the session */
-    record Check(BiFunction<HttpSession.Response, HttpSession, Optional<String>> mismatch, Throwable declaration) {}
+    record Check(BiFunction<Response, HttpSession, Optional<String>> mismatch, Throwable declaration) {}
 
     /** Describes a response that is not the expected one. */
     record Mismatch(String text, Throwable declaration) {
@@ -92,7 +92,7 @@ final class ScriptRequest {
     }
 
     /** Applies the checks in order, and returns the first mismatch. */
-    Optional<Mismatch> check(HttpSession.Response response, HttpSession session) {
+    Optional<Mismatch> check(Response response, HttpSession session) {
         if (response.diversion() != null) {
             return Optional.of(new Mismatch(response.toString(), declaration));
         } else if (!accepts(response.status())) {

@@ -5,7 +5,6 @@ import static dev.ariadne.sim.workload.SharedSession.warn;
 
 import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.thread.SimThread;
-import dev.ariadne.sim.workload.HttpSession.Response;
 import dev.ariadne.sim.workload.ScriptRequest.Mismatch;
 import dev.ariadne.sim.workload.SharedSession.Dialect;
 import java.io.IOException;

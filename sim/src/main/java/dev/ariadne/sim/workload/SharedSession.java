@@ -3,7 +3,6 @@ package dev.ariadne.sim.workload;
 import dev.ariadne.sim.machine.RunningProcess;
 import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.thread.SimThread;
-import dev.ariadne.sim.workload.HttpSession.Response;
 import dev.ariadne.sim.workload.HttpSession.Saved;
 import dev.ariadne.sim.workload.ScriptRequest.Mismatch;
 import java.io.IOException;
@@ -82,28 +81,16 @@ final class SharedSession {
 
     /** Runs the trials, and decides the meaning of <code>{uuid}</code> and <code>{word}</code>, which were ordinary text in version 0.5. */
     void chooseDefaults() throws InterruptedException {
-        List<String> guessed = new ArrayList<>();
         if (script.fitsRelease05() && !checksEffects()) {
-            for (String name : List.of(Placeholders.UUID, Placeholders.WORD)) {
-                if (!script.names.contains(name)) {
-                    boolean isValue =
-                            SimThread.simulate(() -> script.sends(text -> Placeholders.isUsedAsValue(name, text)));
-                    (isValue && !isLegacy() ? guessed : literalNames).add(name);
-                }
-            }
+            literalNames.addAll(List.of(Placeholders.UUID, Placeholders.WORD));
+            literalNames.removeAll(script.names);
         }
         if (defaults != null) {
-            defaults.learn(this, guessed);
-            if (!guessed.isEmpty() && defaults.needsLiterals()) {
-                literalNames.addAll(guessed);
-            }
+            defaults.learn(this);
         }
         for (String name : literalNames) {
             if (script.sends(text -> text.contains("{" + name + "}"))) {
-                reportGap(
-                        name,
-                        "sent {" + name
-                                + "} literally. To make it a placeholder, also use it in a path or in withHeader");
+                reportGap(name, "sent {" + name + "} literally. To make it a placeholder, call usingAllPlaceholders()");
             }
         }
     }

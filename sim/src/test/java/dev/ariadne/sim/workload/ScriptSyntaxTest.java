@@ -3,6 +3,7 @@ package dev.ariadne.sim.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ariadne.sim.text.StrictJson;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

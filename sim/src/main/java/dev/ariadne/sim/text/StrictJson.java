@@ -1,4 +1,4 @@
-package dev.ariadne.sim.workload;
+package dev.ariadne.sim.text;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
@@ -17,15 +17,15 @@ import java.io.StringReader;
 import java.util.Optional;
 
 /** Parses and compares JSON as RFC 8259 defines it. */
-final class StrictJson {
+public final class StrictJson {
     private StrictJson() {}
 
     /** Returns nothing unless the text is exactly one JSON value. */
-    static Optional<JsonElement> parse(String text) {
+    public static Optional<JsonElement> parse(String text) {
         return parse(text, Strictness.STRICT);
     }
 
-    static Optional<JsonElement> parse(String text, Strictness strictness) {
+    public static Optional<JsonElement> parse(String text, Strictness strictness) {
         JsonReader reader = new JsonReader(new StringReader(text));
         reader.setStrictness(strictness);
         try {
@@ -37,7 +37,7 @@ final class StrictJson {
     }
 
     /** Returns the value at a JSON Pointer. */
-    static Optional<JsonElement> at(JsonElement document, String pointer) {
+    public static Optional<JsonElement> at(JsonElement document, String pointer) {
         JsonElement value = document;
         for (String token : Splitter.on('/').split(pointer.substring(1))) {
             Integer index = Ints.tryParse(token);
@@ -53,14 +53,14 @@ final class StrictJson {
     }
 
     /** Returns a string without its quotes, nothing for null, and any other value as JSON. */
-    static Optional<String> text(JsonElement value) {
+    public static Optional<String> text(JsonElement value) {
         return value.isJsonNull()
                 ? Optional.empty()
                 : Optional.of(value.isJsonPrimitive() ? value.getAsString() : value.toString());
     }
 
     /** Gson's own comparison rounds numbers to doubles, and would confuse two 64-bit IDs. */
-    static boolean areEqual(JsonElement one, JsonElement other) {
+    public static boolean areEqual(JsonElement one, JsonElement other) {
         if (one instanceof JsonObject left && other instanceof JsonObject right) {
             return left.keySet().equals(right.keySet())
                     && left.keySet().stream().allMatch(name -> areEqual(left.get(name), right.get(name)));
@@ -75,7 +75,7 @@ final class StrictJson {
     }
 
     /** Returns the text as the content of a JSON string, without the surrounding quotes. */
-    static String escape(String text) {
+    public static String escape(String text) {
         String quoted = new JsonPrimitive(text).toString();
         return quoted.substring(1, quoted.length() - 1);
     }
