@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a table, or the messages of a topic, at one moment. This class is immutable. */
@@ -54,7 +55,9 @@ public final class Table {
 
     private static Map<String, String> asText(Map<String, ? extends @Nullable Object> row) {
         ImmutableMap.Builder<String, String> cells = ImmutableMap.builderWithExpectedSize(row.size());
-        row.forEach((column, value) -> {
+        // The order of Map.of differs between JVMs, and would change the report of a replay.
+        boolean isOrdered = row instanceof LinkedHashMap || row instanceof ImmutableMap;
+        (isOrdered ? row : new TreeMap<String, @Nullable Object>(row)).forEach((column, value) -> {
             if (value != null) {
                 cells.put(column, value.toString());
             }

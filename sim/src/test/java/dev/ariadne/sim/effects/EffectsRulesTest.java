@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -389,6 +390,13 @@ class EffectsRulesTest {
         assertThat(result.differences())
                 .flatMap(each -> each.data().surplus())
                 .containsExactlyInAnyOrder(wrongTables.split(" "));
+    }
+
+    @Test
+    void columns_of_an_unordered_map_have_the_same_order_in_every_jvm() {
+        Table table = Table.of("job", List.of(Map.of("state", 1, "id", 2, "name", 3, "count", 4, "worker", 5)));
+
+        assertThat(table.rows().get(0).keySet()).containsExactly("count", "id", "name", "state", "worker");
     }
 
     @Test
