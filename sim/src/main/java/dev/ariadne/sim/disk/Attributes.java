@@ -6,11 +6,16 @@ import org.jetbrains.annotations.ApiStatus.Internal;
  * The metadata of a file, directory or symbolic link.
  *
  * @param id unique within its disk, and independent of the node's names
+ * @param number the inode number, which can have belonged to a deleted file
  * @param size in bytes; for a symbolic link, the length of its target
  * @param links the number of names; always one for a directory
  */
 @Internal
-public record Attributes(Kind kind, long id, long size, int links, Stamps stamps) {
+public record Attributes(Kind kind, long id, long number, long size, int links, Stamps stamps) {
+    public Attributes(Kind kind, long id, long size, int links, Stamps stamps) {
+        this(kind, id, id, size, links, stamps);
+    }
+
     /** The type of a node. */
     public enum Kind {
         FILE,

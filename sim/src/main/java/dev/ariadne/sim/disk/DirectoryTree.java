@@ -150,7 +150,7 @@ final class DirectoryTree {
 
     Attributes attributes(Node node) {
         if (node instanceof SimFile file) {
-            return new Attributes(Kind.FILE, node.id, file.size(), links(file), node.stamps());
+            return new Attributes(Kind.FILE, node.id, node.number, file.size(), links(file), node.stamps());
         }
         return node instanceof SymbolicLink link
                 ? new Attributes(Kind.SYMBOLIC_LINK, node.id, link.target.length(), 1, node.stamps())

@@ -5,8 +5,10 @@ import static com.google.common.base.Verify.verify;
 import com.google.common.collect.ImmutableMap;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.TimedDiskFault.Kind;
+import dev.ariadne.sim.world.Variation;
 import dev.ariadne.sim.world.World;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The state that all calls of a disk share. This class records the effects of the calls, passes them to the disk model, and applies crashes. */
 final class DiskCalls {
+    private static final Duration TICK = Duration.ofMillis(1);
+
     final World world;
 
     /** Identifies the disk's streams of random numbers. */
@@ -54,6 +58,9 @@ final class DiskCalls {
 
     private int incarnation;
     private long nextNodeId;
+
+    /** The node that has lost a name most recently. A crash can restore that name, and therefore resets this field. */
+    private @Nullable Node unlinked;
 
     /** The end times of the successful syncs that a crash could still undo, in order. */
     private final ArrayDeque<Long> pendingSyncs = new ArrayDeque<>();
@@ -136,6 +143,18 @@ final class DiskCalls {
         return nextNodeId++;
     }
 
+    /** Gives a new file the inode number of the latest deleted file, unless a link or an open file still uses that number. */
+    void reuseNumber(SimFile file, String path) {
+        if (unlinked instanceof SimFile old
+                && old.openCount == 0
+                && names.links(old) == 0
+                && world.variations().use(Variation.INODE_REUSE)) {
+            file.number = old.number;
+            unlinked = null;
+            world.variations().recordExample(Variation.INODE_REUSE, path + " got the number " + file.number);
+        }
+    }
+
     int incarnation() {
         return incarnation;
     }
@@ -204,8 +223,12 @@ final class DiskCalls {
         }
     }
 
-    /** Truncates a file that is already empty. This has an effect only under the ext4 and XFS models. */
+    /** Truncates a file that is already empty. Linux treats that as a modification. */
     void truncatedEmpty(SimFile file, long start, long end) {
+        if (world.variations().separateSystemCalls()) {
+            touch(file, end);
+            watches.modified(file);
+        }
         if (linux != null) {
             linux.changed(file, new Change.OfFile(start, end, 0, 0, null, 0, 0, true));
         }
@@ -219,6 +242,7 @@ final class DiskCalls {
 
     /** Closes a file that was opened by the given incarnation of the process. This takes no simulated time. */
     void closed(SimFile file, int opened) {
+        file.openCount -= opened == incarnation ? 1 : 0;
         if (linux != null && opened == incarnation) {
             linux.closed(clock.earliest(), file.id);
         }
@@ -236,6 +260,7 @@ final class DiskCalls {
     }
 
     void unlink(long start, long end, Folder from, String name, Node node) {
+        unlinked = node;
         names.remove(start, end, from, name);
         markChanged(node, end);
         if (linux != null) {
@@ -250,6 +275,7 @@ final class DiskCalls {
             }
             linux.namesChanged(end, List.of(from.id, to.id, node.id), false);
         }
+        unlinked = to.visible.getOrDefault(newName, unlinked);
         names.move(start, end, from, name, to, newName, node);
         markChanged(node, end);
     }
@@ -264,23 +290,32 @@ final class DiskCalls {
         }
     }
 
+    /** Linux takes file times from a clock that advances only at each timer tick. No file is older than the start of the run, however. */
+    private long fileTime() {
+        if (timeOfDay == null) {
+            return 0;
+        }
+        boolean lags = world.now() > TICK.toNanos() && world.variations().use(Variation.FILE_TIME_LAG);
+        return timeOfDay.getAsLong() - (lags ? TICK.toMillis() : 0);
+    }
+
     /** Updates the modification time of a file or directory. */
     void touch(Node node, long end) {
         if (timeOfDay != null) {
-            node.stamp(world.now(), end, node.stamps().modified(timeOfDay.getAsLong()));
+            node.stamp(world.now(), end, node.stamps().modified(fileTime()));
         }
     }
 
     /** Updates the change time of a node whose names or attributes have changed. */
     void markChanged(Node node, long end) {
         if (timeOfDay != null) {
-            node.stamp(world.now(), end, node.stamps().changed(timeOfDay.getAsLong()));
+            node.stamp(world.now(), end, node.stamps().changed(fileTime()));
         }
     }
 
     /** Sets the times and permissions of a new node. */
     void created(Node node, long end, int permissions) {
-        long millis = timeOfDay == null ? 0 : timeOfDay.getAsLong();
+        long millis = fileTime();
         node.stamp(world.now(), end, new Stamps(millis, millis, millis, permissions));
     }
 
@@ -385,6 +420,7 @@ final class DiskCalls {
                 world.trace().isTold() && survival.isDrawn() ? names.byPath(false) : ImmutableMap.of();
         for (Node node : names.nodes().values()) {
             node.unstampAfter(time);
+            node.openCount = 0;
             if (node instanceof SimFile file) {
                 file.undoAfter(time);
                 reportChanges(file);
@@ -411,6 +447,7 @@ final class DiskCalls {
             names.losePower(time, survival);
         }
         findUnsettled();
+        unlinked = null;
         lost.clear();
         told.forEach((path, file) -> {
             long changes = taken.getOrDefault(file.id, 0L);

@@ -23,6 +23,7 @@ public final class DiskFile implements Closeable {
         this.node = node;
         this.name = name;
         incarnation = calls.incarnation();
+        node.openCount++;
     }
 
     /** Returns the file's ID, which is unique within its disk and independent of its names. */

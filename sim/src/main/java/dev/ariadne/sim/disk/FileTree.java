@@ -1,9 +1,14 @@
 package dev.ariadne.sim.disk;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.Attributes.Stamps;
 import dev.ariadne.sim.disk.PathWalk.Place;
+import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Mixer;
+import dev.ariadne.sim.world.Variation;
+import dev.ariadne.sim.world.Variations;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -13,6 +18,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.NotLinkException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +39,7 @@ public final class FileTree {
     /** The maximum size of a file, which is the same as on ext4. */
     public static final long FILE_BYTES_MAX = 1L << 44;
 
+    private static final int NAMES_SHOWN = 5;
     private static final int READABLE = 0400;
     private static final int WRITABLE = 0200;
     private static final String BUSY = "Device or resource busy";
@@ -72,6 +79,15 @@ public final class FileTree {
         return tree;
     }
 
+    public Variations variations() {
+        return calls.world.variations();
+    }
+
+    /** Returns a random stream that belongs to this disk. */
+    public Draws draws(String label) {
+        return calls.world.draws(label, calls.diskId);
+    }
+
     private void require(Node node, int permission, String path) throws AccessDeniedException {
         if (checksPermissions && (node.stamps().permissions() & permission) == 0) {
             throw new AccessDeniedException(path);
@@ -91,6 +107,7 @@ public final class FileTree {
         if (node == null && (isNew || asked.contains(Opening.CREATE))) {
             require(place.folder(), WRITABLE, path);
             SimFile file = new SimFile(calls.newNodeId(path, start));
+            calls.reuseNumber(file, path);
             calls.created(file, end, permissions);
             add(start, end, place, file, true);
             return new DiskFile(calls, file, path, FILE_BYTES_MAX);
@@ -178,6 +195,28 @@ public final class FileTree {
             }
         }
         throw new NotDirectoryException(path);
+    }
+
+    /** Returns sorted names in the order in which a program receives them. Ext4 orders them by a hash with a different key on each disk. */
+    public List<String> inListingOrder(String path, List<String> sorted) {
+        if (sorted.size() < 2 || !variations().use(Variation.LISTING_ORDER)) {
+            return sorted;
+        }
+        // The world's streams change with each episode, but the order of a directory must stay the same.
+        long key = Draws.of(calls.world.seed(), "disk.listing", calls.diskId).nextLong();
+        List<String> listed = new ArrayList<>(sorted);
+        listed.sort(Comparator.comparingLong(name -> Mixer.mix(key ^ Mixer.hash(name))));
+        if (!listed.equals(sorted)) {
+            String shown = String.join(", ", Iterables.limit(listed, NAMES_SHOWN))
+                    + (listed.size() > NAMES_SHOWN ? " and so on" : "");
+            variations().recordExample(Variation.LISTING_ORDER, path + " was listed as " + shown);
+        }
+        return listed;
+    }
+
+    /** Returns a function that lists a directory in no simulated time, even after the directory has been renamed. */
+    public Supplier<List<String>> followNames(String path) {
+        return peekNode(path, true) instanceof Folder folder ? () -> List.copyOf(folder.visible.keySet()) : List::of;
     }
 
     // Files, directories and links.

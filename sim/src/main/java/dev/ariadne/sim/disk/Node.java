@@ -12,6 +12,12 @@ abstract class Node {
     /** Identifies the node. Older nodes have lower IDs. */
     final long id;
 
+    /** The inode number that Java programs see. Unlike the ID, it can have belonged to a deleted file. */
+    long number;
+
+    /** How often the running process has opened this node without closing it. */
+    int openCount;
+
     private Stamps stamps = NONE;
 
     /** The extended attributes. Like times and permissions, they survive a power failure. */
@@ -24,6 +30,7 @@ abstract class Node {
 
     Node(long id) {
         this.id = id;
+        number = id;
     }
 
     /** Returns an independent copy. The copy of a directory has no entries. */
@@ -31,6 +38,7 @@ abstract class Node {
 
     final <N extends Node> N sameStamps(N copy) {
         Node node = copy;
+        node.number = number;
         node.stamps = stamps;
         node.userAttributes = userAttributes;
         node.before = before.isEmpty() ? before : new ArrayList<>(before);

@@ -159,7 +159,7 @@ public final class IoFiles {
         });
     }
 
-    /** The names in a directory, in ascending order. */
+    /** Returns the names in a directory. */
     public String @Nullable [] list(String path) {
         try {
             return files.list(known(path)).toArray(String[]::new);

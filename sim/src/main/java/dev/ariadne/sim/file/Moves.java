@@ -4,6 +4,7 @@ import dev.ariadne.sim.disk.Attributes;
 import dev.ariadne.sim.disk.Attributes.Kind;
 import dev.ariadne.sim.disk.FileTree;
 import dev.ariadne.sim.disk.FileTree.Opening;
+import dev.ariadne.sim.file.SimFiles.IoRun;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
@@ -11,7 +12,10 @@ import java.nio.file.CopyOption;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +38,11 @@ final class Moves {
 
     private enum Target {
         MISSING,
-        DELETED,
+        REPLACED,
         IS_SOURCE,
     }
+
+    private record Examined(Attributes source, Target target) {}
 
     private final SimFiles files;
     private final FileTree tree;
@@ -46,37 +52,77 @@ final class Moves {
         tree = files.tree();
     }
 
-    /** Moves a file. This method must run inside a disk call. */
+    /** Runs one system call, which is a disk call of its own unless {@link #group} has begun one. */
+    private void systemCall(IoRun call) throws IOException {
+        query(() -> {
+            call.run();
+            return this;
+        });
+    }
+
+    /** Like {@link #systemCall}, for a call with a result. */
+    private <T> T query(IoCall<T> call) throws IOException {
+        return tree.variations().separateSystemCalls() ? files.call(call) : call.run();
+    }
+
+    /** Runs several system calls. In the plans of earlier releases, they share one disk call. */
+    private <T> T group(IoCall<T> calls) throws IOException {
+        return tree.variations().separateSystemCalls() ? calls.run() : files.call(calls);
+    }
+
     void move(String source, String target, CopyOption... options) throws IOException {
-        List<CopyOption> asked = known(options);
-        if (asked.contains(StandardCopyOption.COPY_ATTRIBUTES)) {
-            throw unsupported(RELEASE >= 21 ? "option" : "copy option", StandardCopyOption.COPY_ATTRIBUTES);
+        if (Arrays.asList(options).contains(StandardCopyOption.ATOMIC_MOVE)) {
+            files.run(() -> {
+                checkMoveOptions(options);
+                files.rename(source, target);
+            });
+            return;
         }
-        if (asked.contains(StandardCopyOption.ATOMIC_MOVE)) {
-            files.rename(source, target);
-        } else if (clear(target, Lookups.run(() -> tree.attributes(source, false)), asked) != Target.IS_SOURCE) {
-            files.rename(source, target);
+        group(() -> {
+            checkMoveOptions(options);
+            Target found =
+                    query(() -> examine(target, Lookups.run(() -> tree.attributes(source, false)), List.of(options)));
+            if (found == Target.REPLACED) {
+                systemCall(() -> files.delete(target));
+            }
+            if (found != Target.IS_SOURCE) {
+                systemCall(() -> files.rename(source, target));
+            }
+            return found;
+        });
+    }
+
+    private static void checkMoveOptions(CopyOption... options) {
+        if (known(options).contains(StandardCopyOption.COPY_ATTRIBUTES)) {
+            throw unsupported(RELEASE >= 21 ? "option" : "copy option", StandardCopyOption.COPY_ATTRIBUTES);
         }
     }
 
-    /** Copies a file. Replacing a target takes a second disk call, before which other threads can find the target missing or create it. */
+    /** Copies a file. Meanwhile, other threads can find the target missing or empty, or can create it. */
     void copy(String source, String target, CopyOption... options) throws IOException {
         List<CopyOption> asked = known(options);
         if (asked.contains(StandardCopyOption.ATOMIC_MOVE)) {
             throw unsupported("copy option", StandardCopyOption.ATOMIC_MOVE);
         }
         boolean follows = !asked.contains(LinkOption.NOFOLLOW_LINKS);
-        Target found = files.call(() -> {
-            Attributes from = copiedAttributes(source, follows);
-            Target state = clear(target, from, asked);
-            if (state == Target.MISSING) {
-                create(target, source, from, asked);
+        Examined found = group(() -> {
+            Examined both = query(() -> {
+                Attributes from = copiedAttributes(source, follows);
+                return new Examined(from, examine(target, from, asked));
+            });
+            if (both.target == Target.MISSING) {
+                create(target, source, () -> both.source, asked);
+            } else if (both.target == Target.REPLACED) {
+                systemCall(() -> files.delete(target));
             }
-            return state;
+            return both;
         });
-        if (found == Target.DELETED) {
+        if (found.target == Target.REPLACED) {
             try {
-                files.run(() -> create(target, source, copiedAttributes(source, follows), asked));
+                group(() -> {
+                    create(target, source, () -> copiedAttributes(source, follows), asked);
+                    return this;
+                });
             } catch (FileAlreadyExistsException e) {
                 throw HIDES_EXISTING_TARGET ? new FileSystemException(target) : e;
             }
@@ -93,27 +139,58 @@ final class Moves {
         return from;
     }
 
-    private void create(String target, String source, Attributes from, List<CopyOption> options) throws IOException {
-        int permissions = from.stamps().permissions();
-        if (from.kind() == Kind.DIRECTORY) {
-            files.createDirectory(target, permissions);
-        } else if (from.kind() == Kind.SYMBOLIC_LINK) {
-            tree.symlink(target, tree.readLink(source));
-        } else {
-            copyBytes(files.openOnDisk(source, 0, Opening.READ), files.openOnDisk(target, permissions, Opening.NEW));
+    private void create(String target, String source, IoCall<Attributes> ofSource, List<CopyOption> options)
+            throws IOException {
+        List<DiskContent> opened = new ArrayList<>();
+        Attributes from = query(() -> {
+            Attributes found = ofSource.run();
+            int permissions = found.stamps().permissions();
+            if (found.kind() == Kind.DIRECTORY) {
+                files.createDirectory(target, permissions);
+            } else if (found.kind() == Kind.SYMBOLIC_LINK) {
+                tree.symlink(target, tree.readLink(source));
+            } else {
+                opened.add(files.openOnDisk(source, 0, Opening.READ));
+                opened.add(files.openOnDisk(target, permissions, Opening.NEW));
+            }
+            return found;
+        });
+        if (!opened.isEmpty()) {
+            fill(opened.get(0), opened.get(1));
         }
         if (options.contains(StandardCopyOption.COPY_ATTRIBUTES)) {
-            boolean follows = !options.contains(LinkOption.NOFOLLOW_LINKS);
+            systemCall(() -> copyAttributes(target, source, from, !options.contains(LinkOption.NOFOLLOW_LINKS)));
+        }
+    }
+
+    private void fill(DiskContent from, DiskContent to) throws IOException {
+        if (!tree.variations().separateSystemCalls()) {
+            copyBytes(from, to);
+            return;
+        }
+        try {
+            files.run(() -> copyBytes(from, to));
+        } catch (IOException e) {
+            new IoFiles(files).delete(to.path); // the JDK removes an incomplete copy, and ignores a further error
+            throw e;
+        }
+        from.close();
+        to.close();
+    }
+
+    private void copyAttributes(String target, String source, Attributes from, boolean follows) throws IOException {
+        try {
             for (Map.Entry<String, byte[]> attribute :
                     tree.userAttributes(source, follows).entrySet()) {
                 tree.setUserAttribute(target, false, attribute.getKey(), attribute.getValue());
             }
             tree.setStamps(target, false, from.stamps());
+        } catch (NoSuchFileException e) {
+            // Another thread has removed a name. The JDK uses the open files, so its copy succeeds.
         }
     }
 
-    /** Deletes a target that is to be replaced. */
-    private Target clear(String target, Attributes source, List<CopyOption> options) throws IOException {
+    private Target examine(String target, Attributes source, List<CopyOption> options) throws IOException {
         Attributes existing = find(target);
         if (existing == null) {
             return Target.MISSING;
@@ -124,8 +201,7 @@ final class Moves {
         if (!options.contains(StandardCopyOption.REPLACE_EXISTING)) {
             throw new FileAlreadyExistsException(target);
         }
-        files.delete(target);
-        return Target.DELETED;
+        return Target.REPLACED;
     }
 
     private @Nullable Attributes find(String path) throws IOException {

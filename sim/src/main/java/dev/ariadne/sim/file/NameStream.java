@@ -18,7 +18,6 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -26,14 +25,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that a directory had when it was opened, in order of their names. Operations on relative paths still refer to the directory
+ * The entries of an open directory. Operations on relative paths still refer to the directory
  * after it has been moved.
  */
 final class NameStream implements SecureDirectoryStream<Path> {
     private final FileSystemProvider provider;
     private final Path directory;
     private final Supplier<Optional<String>> movedTo;
-    private final List<Path> all;
+    private final Iterable<Path> all;
     private final Filter<? super Path> filter;
     private boolean isTaken;
     private boolean closed;
@@ -42,7 +41,7 @@ final class NameStream implements SecureDirectoryStream<Path> {
             FileSystemProvider provider,
             Path directory,
             Supplier<Optional<String>> movedTo,
-            List<Path> all,
+            Iterable<Path> all,
             Filter<? super Path> filter) {
         this.provider = provider;
         this.directory = directory;
@@ -64,7 +63,7 @@ final class NameStream implements SecureDirectoryStream<Path> {
         return new AbstractIterator<>() {
             @Override
             protected @Nullable Path computeNext() {
-                while (left.hasNext() && !closed) {
+                while (!closed && left.hasNext()) {
                     Path next = left.next();
                     if (accepts(next)) {
                         return next;

@@ -80,7 +80,7 @@ public final class PosixFiles {
         }
     }
 
-    /** Returns the names in a directory, in ascending order. */
+    /** Returns the names in a directory. They are in ascending order unless the run varies it. */
     public List<String> list(String path) throws IOException {
         return files.list(path);
     }

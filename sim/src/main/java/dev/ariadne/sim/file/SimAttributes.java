@@ -81,7 +81,7 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
 
     @Override
     public Object fileKey() {
-        return new FileKey(files, volume.number, disk.id());
+        return new FileKey(files, volume.number, disk.number());
     }
 
     @Override
@@ -148,7 +148,7 @@ record SimAttributes(SimFiles files, Volume volume, Attributes disk) implements 
             case "owner" -> owner();
             case "group" -> group();
             case "mode" -> mode();
-            case "ino" -> disk.id();
+            case "ino" -> disk.number();
             case "dev" -> volume.number;
             case "rdev" -> 0L;
             case "nlink" -> disk.links();

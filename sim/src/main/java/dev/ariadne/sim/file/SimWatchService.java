@@ -6,6 +6,8 @@ import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
 import static java.nio.file.StandardWatchEventKinds.OVERFLOW;
 
 import dev.ariadne.sim.disk.DirectoryListener;
+import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Variation;
 import java.io.IOException;
 import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.NotDirectoryException;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** A watch service for the simulated disk. It reports changes by the program and by the test. It needs no locks, since one thread runs at a time. */
 final class SimWatchService implements WatchService {
     private static final int EVENTS_MAX = 512;
+    private static final long DELAY_NANOS_MAX = 2_000_000;
 
     /**
      * A waiting thread parks with this timeout. The test may still change the directory, so the thread must not be
@@ -37,10 +40,13 @@ final class SimWatchService implements WatchService {
     private final Map<Object, Key> keys = new LinkedHashMap<>();
     private final ArrayDeque<Key> signalled = new ArrayDeque<>();
     private final List<Thread> waiting = new ArrayList<>();
+    private final ArrayDeque<Runnable> undelivered = new ArrayDeque<>();
+    private final Draws delays;
     private boolean isClosed;
 
     SimWatchService(SimFiles files) {
         this.files = files;
+        delays = files.tree().draws("disk.watch-delay");
     }
 
     WatchKey register(Path directory, WatchEvent.Kind<?>[] events, WatchEvent.Modifier[] modifiers) throws IOException {
@@ -121,6 +127,22 @@ final class SimWatchService implements WatchService {
         waiting.forEach(files.services::unpark);
     }
 
+    /** The JDK reads the kernel's events on a thread of its own, so they can arrive after the change has returned, and several at once. */
+    private void deliver(Runnable event) {
+        if (!files.tree().variations().use(Variation.LATE_WATCH_EVENTS)) {
+            event.run();
+            return;
+        }
+        undelivered.add(event);
+        if (undelivered.size() == 1) {
+            files.services.after(1 + delays.nextLong(DELAY_NANOS_MAX), () -> {
+                while (!undelivered.isEmpty()) {
+                    undelivered.remove().run();
+                }
+            });
+        }
+    }
+
     private void checkOpen() {
         if (isClosed) {
             throw new ClosedWatchServiceException();
@@ -149,27 +171,37 @@ final class SimWatchService implements WatchService {
 
         @Override
         public void created(String name) {
-            add(ENTRY_CREATE, name);
+            report(ENTRY_CREATE, name);
         }
 
         @Override
         public void deleted(String name) {
-            add(ENTRY_DELETE, name);
+            report(ENTRY_DELETE, name);
         }
 
         @Override
         public void modified(String name) {
-            add(ENTRY_MODIFY, name);
+            report(ENTRY_MODIFY, name);
         }
 
         @Override
         public void removed() {
-            cancel();
-            signal();
+            deliver(() -> {
+                if (isValid) {
+                    cancel();
+                    signal();
+                }
+            });
+        }
+
+        private void report(WatchEvent.Kind<Path> kind, String name) {
+            if (kinds.contains(kind)) {
+                deliver(() -> add(kind, name));
+            }
         }
 
         private void add(WatchEvent.Kind<Path> kind, String name) {
-            if (!kinds.contains(kind)) {
+            if (!isValid) {
                 return;
             }
             Path context = MachinePaths.of(name);

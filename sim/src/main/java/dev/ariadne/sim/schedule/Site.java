@@ -50,6 +50,9 @@ public final class Site {
     /** How often the {@link LagGenerator} has made a choice here. */
     int lagChoices;
 
+    /** How often the {@link FileHoldGenerator} has held a thread here. */
+    int fileHolds;
+
     /** The passes that {@link AccessSwitches} has counted, and the round in which it has counted them. */
     long contestedPasses;
 

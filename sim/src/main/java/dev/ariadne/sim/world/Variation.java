@@ -8,6 +8,11 @@ public enum Variation {
     // Files
 
     LISTING_ORDER("listing-order", "directories are not listed in alphabetical order"),
+    GROWING_LISTING("growing-listing", "a directory stream also returns files that were created after it was opened"),
+    INODE_REUSE("inode-reuse", "a new file gets the inode number and the file key of a deleted file"),
+    FILE_TIME_LAG("file-time-lag", "the time of a file is earlier than the clock was before the change"),
+    LATE_WATCH_EVENTS("late-watch-events", "a watch service reports changes after a short delay"),
+    FILE_SWITCHES("file-switches", "another thread runs just before a system call on a file"),
 
     // Network
 

@@ -96,7 +96,8 @@ class SimFilesTest {
         write(Path.of("new"), "new", StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         long start = world.now();
         cursor.open(start, start);
-        new Moves(files).move("new", "f", StandardCopyOption.REPLACE_EXISTING);
+        SimFiles direct = new SimFiles(disk, IoCall::run, "/srv/app", world.draws("names"), path -> false);
+        new Moves(direct).move("new", "f", StandardCopyOption.REPLACE_EXISTING);
         long end = cursor.close().end();
         SimDisk between = disk.fork();
         between.crash(end - 1, Crash.PROCESS_KILL, world.draws("none"));

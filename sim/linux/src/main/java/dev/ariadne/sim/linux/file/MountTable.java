@@ -85,11 +85,14 @@ public final class MountTable {
 
     /** Returns the names in a directory, including "." and ".." and the mount points. */
     public List<String> list(Inode directory) throws IOException {
-        Set<String> names = new TreeSet<>(directory.list());
+        List<String> own = directory.list();
+        Set<String> names = new TreeSet<>(own);
         mounts.keySet().stream()
                 .filter(name -> mountAt(directory, name) != null)
                 .forEach(names::add);
-        return Stream.concat(Stream.of(".", ".."), names.stream()).toList();
+        boolean hasOrderOfDisk = directory instanceof DiskInode && names.size() == own.size();
+        return Stream.concat(Stream.of(".", ".."), hasOrderOfDisk ? own.stream() : names.stream())
+                .toList();
     }
 
     /**
