@@ -1,6 +1,7 @@
 package searching;
 
 import static dev.ariadne.sim.nemesis.FaultKind.CRASH;
+import static dev.ariadne.sim.nemesis.FaultKind.KILL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
@@ -65,6 +66,29 @@ class MachineSamples {
                 }
             }
         }
+    }
+
+    /** Replaces a snapshot every second. The first replacement has no snapshot to lose. */
+    public static final class Checkpointer {
+        public static void main(String[] arguments) throws IOException, InterruptedException {
+            if (Files.exists(Path.of("has-snapshot"))) {
+                System.out.println(Files.size(Path.of("snapshot")));
+            }
+            while (true) {
+                Thread.sleep(1_000);
+                Files.move(
+                        Files.writeString(Path.of("new"), ""),
+                        Path.of("snapshot"),
+                        StandardCopyOption.REPLACE_EXISTING);
+                Files.writeString(Path.of("has-snapshot"), "");
+            }
+        }
+    }
+
+    @SimTest(seeds = 30)
+    void checkpoints_without_an_atomic_move(Sim sim) {
+        sim.server("server", Checkpointer.class);
+        sim.run(Faults.of(KILL).during(Duration.ofSeconds(4)));
     }
 
     /** Climbs a ladder of unlikely steps, and logs each. */

@@ -112,6 +112,21 @@ class SearchTest {
     }
 
     @Test
+    void crash_test_that_ends_early_does_not_claim_every_disk_call() throws IOException {
+        assertThat(machines.failures("deletes_before_renaming", "failures=1", "shrink=0"))
+                .hasSize(1);
+        assertThat(machines.summary("deletes_before_renaming"))
+                .contains("The crash test ended early")
+                .doesNotContain("every disk call");
+    }
+
+    @Test
+    void sweep_crashes_between_the_deletion_and_the_rename_of_a_move() {
+        assertThat(machines.report("checkpoints_without_an_atomic_move", "failures=1", "shrink=0"))
+                .contains("NoSuchFileException", "of the sweep");
+    }
+
+    @Test
     void crash_at_every_disk_call_does_not_pass_without_a_crash() {
         assertThat(machines.report("allows_no_faults")).contains("no server used its disk while faults were allowed");
     }

@@ -54,6 +54,11 @@ public record Step(String id, List<StackTraceElement> lines, boolean isDisk, lon
         }
     }
 
+    /** Returns the suffix of the ID, or an empty string for the first operation of a call. */
+    public String repetition() {
+        return id.contains(".") ? id.substring(id.indexOf('.')) : "";
+    }
+
     /** Returns the name under which a plan selects this step when it sends to the given peer. */
     public Name name(int peer, boolean isOfRole) {
         List<String> callers = callingLines(lines).stream()

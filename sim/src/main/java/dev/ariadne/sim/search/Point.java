@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * their machines, so the first two {@linkplain Stage stages} try only one of them.
  *
  * @param code see {@link Step#code}
- * @param id the step's ID if it has no frame of the user's code, and otherwise empty
+ * @param id the step's ID if it has no frame of the user's code. Otherwise it only distinguishes the directory changes of one call, such
+ *     as the deletion and the rename of {@code Files.move}.
  */
 record Point(FaultSpace space, long code, String id, List<DiskCall> calls, boolean hasEffect) {
 
@@ -26,7 +27,7 @@ record Point(FaultSpace space, long code, String id, List<DiskCall> calls, boole
         return new Point(
                 space,
                 step.code(),
-                step.lines().isEmpty() ? step.id() : "",
+                step.lines().isEmpty() ? step.id() : visits.makes(DiskCall.META) ? step.repetition() : "",
                 Stream.of(DiskCall.values()).filter(visits::makes).toList(),
                 visits.hasEffect());
     }

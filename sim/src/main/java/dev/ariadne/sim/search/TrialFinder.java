@@ -249,7 +249,38 @@ final class TrialFinder {
                         each.equals(choice) ? stage : Stage.COMBINATIONS,
                         rank + each.rank());
             }
+            if (step.isDisk() && seen.cause == null && earlierPassers == 0 && !isInternalToInfrastructure(visits)) {
+                addLaterCrash(seen, choice, rank + choice.rank());
+            }
         }
+    }
+
+    /**
+     * Repeats a crash at a later pass of a rare file change, such as a checkpoint. The usual trial can hit the first pass, which has no earlier file
+     * to lose. A frequent step needs no repetition, because its usual trial waits for the warm-up.
+     */
+    private void addLaterCrash(Sighting seen, Choice choice, int rank) {
+        List<Long> times = seen.times();
+        if (round.isRandom()
+                || !List.of(StepFaults.KILL, StepFaults.POWER_LOSS).contains(choice.label())
+                || seen.phase.space().isStartup()
+                || times.size() < 2
+                || times.get(0) < seen.phase.warmUp()) {
+            return;
+        }
+        int machine = seen.visits.machine();
+        String site =
+                seen.visits.step().name(Step.NO_PEER, /* isOfRole= */ false).toString();
+        List<Line> lines = List.of(
+                new Line(0, choice.kind(), new Fault.AtSite(machine, site, times.size() / 2 + 1, choice.fault())));
+        Group group = Group.of(seen.phase, machine, choice.label() + " at a later pass");
+        sink.accept(Trial.inExactRun(
+                Rule.AT_STEP,
+                group,
+                rank + Ranks.REPETITION,
+                lines,
+                choice.nanos(),
+                new Exact(seen.before.seed(), lines)));
     }
 
     /** Returns the faults that suit a step. A starting server gets only crashes. */

@@ -42,7 +42,8 @@
  *       widely. A {@code Pack} puts several trials into one run, with time to recover between them, and becomes that run's {@code Script}.
  *   <li>If a run passes, the steps that only its faults have reached get trials of their own. That is how the sweep crashes a recovery or the
  *       election of a leader. A step that only one machine passes belongs to a role, and its faults follow that role to another machine.
- *       {@code RecoveryTrials} adds a crash after the last file change of a recovery.
+ *       {@code RecoveryTrials} adds a crash after the last file change of a recovery. A rare file change also gets its crashes at a later
+ *       pass, because its first pass has no earlier file to lose.
  *   <li>When no trial is left, the next {@code Round} begins, with random passes and durations.
  * </ol>
  *

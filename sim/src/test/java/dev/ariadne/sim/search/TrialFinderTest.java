@@ -66,6 +66,24 @@ class TrialFinderTest {
     }
 
     @Test
+    void only_a_rare_file_change_gets_another_crash_at_a_later_pass() throws IOException {
+        RecordedRun run = new RecordedRun(KILL)
+                .writesAndSyncs(1, 1, 1)
+                .writesAndSyncs(1, 1, 5)
+                .writesAndSyncs(1, 2, 10)
+                .writesAndSyncs(1, 2, 20)
+                .writesAndSyncs(1, 3, 25);
+        finder.learnFromCalmRun(1, run.survey());
+
+        assertThat(trials)
+                .filteredOn(trial -> trial.rule() == Rule.AT_STEP && trial.goal() == null)
+                .map(TrialFinderTest::text)
+                .singleElement()
+                .asString()
+                .contains("App.java:2", "nth=2", KILL_1);
+    }
+
+    @Test
     void step_of_one_machine_belongs_to_a_role_and_a_shared_step_is_tried_on_each_machine() throws IOException {
         RecordedRun run =
                 new RecordedRun(KILL).sends(1, 2, 1, 5).sends(1, 3, 2, 6).sends(2, 3, 2, 7);

@@ -7,6 +7,7 @@ import dev.ariadne.sim.search.DiskCallTrials;
 import dev.ariadne.sim.settings.BadSettingException;
 import dev.ariadne.sim.text.Quantities;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -23,6 +24,11 @@ public final class DiskCallCrashes implements Scheduler.Source {
     private boolean awaitsCalls;
     private long runs;
     private long calls;
+    private long planned;
+    private long tried;
+
+    /** The crashes whose runs have begun and have no result yet. */
+    private final List<Branch> running = new ArrayList<>();
 
     /** @param option the option that selected this source, for error messages */
     public DiskCallCrashes(String option, SeedSupply seeds, Predicate<RunResult> isAccepted) {
@@ -39,7 +45,9 @@ public final class DiskCallCrashes implements Scheduler.Source {
     @Override
     public Optional<Branch> next() {
         if (!crashes.isEmpty() || awaitsCalls || !seeds.hasNext()) {
-            return Optional.ofNullable(crashes.poll());
+            Optional<Branch> crash = Optional.ofNullable(crashes.poll());
+            crash.ifPresent(running::add);
+            return crash;
         }
         awaitsCalls = true;
         return Optional.of(Branch.withoutFaults(seeds.take()));
@@ -47,6 +55,9 @@ public final class DiskCallCrashes implements Scheduler.Source {
 
     @Override
     public void ended(Branch branch, RunResult run) {
+        if (running.remove(branch) && !(run instanceof RunResult.Skipped)) {
+            tried++;
+        }
         if (!(branch instanceof Branch.Calm) || branch.hasRaces()) {
             return;
         }
@@ -68,6 +79,7 @@ public final class DiskCallCrashes implements Scheduler.Source {
         DiskCallTrials.crashesAt(all).stream()
                 .map(crash -> Branch.replaying(run.plan().withFaults(List.of(crash))))
                 .forEach(crashes::add);
+        planned += crashes.size();
         runs += 1 + crashes.size();
     }
 
@@ -77,6 +89,12 @@ public final class DiskCallCrashes implements Scheduler.Source {
     }
 
     public String summary() {
+        if (tried < planned || planned == 0) {
+            return "The crash test ended early, after " + tried + " of " + planned + " crashes at "
+                    + Quantities.count(calls, "disk call");
+        } else if (awaitsCalls || seeds.hasNext()) {
+            return "The crash test ended before its last seed, after " + Quantities.count(calls, "disk call");
+        }
         return "Crashed at every disk call: " + Quantities.count(calls, "call");
     }
 }
