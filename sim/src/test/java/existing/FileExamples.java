@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,26 @@ final class FileExamples {
 
     private static Path real(String name) {
         return Path.of(System.getProperty("existing.folder"), name);
+    }
+
+    static class Polled {
+        @TempDir
+        Path folder;
+
+        @Test
+        void poller_reads_the_whole_file() throws Exception {
+            Path file = folder.resolve("job");
+            FutureTask<String> poller = new FutureTask<>(() -> {
+                while (!Files.exists(file)) {
+                    Thread.sleep(20);
+                }
+                return Files.readString(file);
+            });
+            new Thread(poller).start();
+            Thread.sleep(30);
+            Files.writeString(file, "text");
+            assertThat(poller.get()).isEqualTo("text");
+        }
     }
 
     static class Destructive {

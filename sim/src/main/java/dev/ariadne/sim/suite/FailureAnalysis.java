@@ -297,7 +297,7 @@ final class FailureAnalysis {
         return verdict(outcome, cause + " " + first.headline() + ".", first, simulation, diagnosis, report);
     }
 
-    private Verdict verdict(
+    static Verdict verdict(
             Outcome outcome,
             String reason,
             Attempt failed,

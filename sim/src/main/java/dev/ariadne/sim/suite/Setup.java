@@ -1,7 +1,11 @@
 package dev.ariadne.sim.suite;
 
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.settings.Intensity;
+import dev.ariadne.sim.world.Variation;
 import java.util.List;
 
 /** The input of a run, apart from its seed. Setups are compared by identity, because their lists of tests can be long. */
@@ -12,21 +16,42 @@ final class Setup {
     final Conditions conditions;
     final Intensity intensity;
 
+    /** Whether the runs belong to a {@link VariedSearch}. */
+    final boolean isVaried;
+
     Setup(List<SelectedTest> tests, Conditions conditions, Intensity intensity) {
+        this(tests, conditions, intensity, /* isVaried= */ false);
+    }
+
+    private Setup(List<SelectedTest> tests, Conditions conditions, Intensity intensity, boolean isVaried) {
+        this.isVaried = isVaried;
         this.tests = List.copyOf(tests);
         this.conditions = conditions;
         this.intensity = intensity;
     }
 
     Setup with(List<SelectedTest> others) {
-        return new Setup(others, conditions, intensity);
+        return new Setup(others, conditions, intensity, isVaried);
     }
 
     Setup with(Conditions others) {
-        return new Setup(tests, others, intensity);
+        return new Setup(tests, others, intensity, isVaried);
     }
 
     Setup with(Intensity other) {
-        return new Setup(tests, conditions, other);
+        return new Setup(tests, conditions, other, isVaried);
+    }
+
+    Setup varied() {
+        return new Setup(tests, conditions, intensity, /* isVaried= */ true);
+    }
+
+    /** Many tests get only one varied run, so that run has all variations. */
+    Branch runOf(long seed) {
+        Branch run = Branch.ofSeed(seed);
+        return isVaried
+                ? run.withKnobs(
+                        Maps.toMap(Lists.transform(List.of(Variation.values()), each -> each.knob), knob -> "true"))
+                : run;
     }
 }

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import com.google.common.collect.Lists;
 import dev.ariadne.sim.check.FailureType;
 import dev.ariadne.sim.check.Violation;
 import dev.ariadne.sim.harness.Budget;
@@ -26,6 +27,7 @@ import dev.ariadne.sim.run.SeededTest;
 import dev.ariadne.sim.schedule.Schedule;
 import dev.ariadne.sim.settings.ReplayLine;
 import dev.ariadne.sim.text.Quantities;
+import dev.ariadne.sim.world.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,6 +60,9 @@ final class SimulatedTests implements SeededTest {
     private static final Duration LATE = Duration.ofHours(1);
 
     private static final long LATE_EVENTS_MAX = 1_000_000;
+
+    /** A write on a busy disk can take this long. A higher limit would reach slower pollers, but would also exceed the waits of more tests. */
+    private static final Duration LONGEST_FILE_HOLD = Duration.ofMillis(60);
 
     /** Each test has its own limits, so the run has none. */
     private static final Budget UNLIMITED = new Budget(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2);
@@ -137,7 +142,7 @@ final class SimulatedTests implements SeededTest {
         int threads = setup.tests.stream().map(SelectedTest::engineClass).anyMatch(TestLibraries::needsJvmAlone)
                 ? 1
                 : settings.options.threads();
-        Search.ofSeeds(runner, seeds, threads, listener);
+        Search.of(runner, Lists.transform(seeds, setup::runOf), listener).run(threads, Trace::new);
     }
 
     /** Runs a seed, and passes its readings of the clock to a listener. */
@@ -263,6 +268,9 @@ final class SimulatedTests implements SeededTest {
         void perform() {
             setup.intensity.applyTo(sim, true);
             Simulator.of(sim).schedule().chargeMockCalls();
+            if (settings.options.get(SimOption.HOLD_MILLIS).isEmpty()) {
+                Simulator.of(sim).schedule().longestFileHold(LONGEST_FILE_HOLD);
+            }
             Optional.ofNullable(clockListener).ifPresent(Simulator.of(sim).schedule()::listenToClocks);
             setup.tests.forEach(
                     test -> Simulator.of(sim).schedule().declareOwn(test.type().getName()));

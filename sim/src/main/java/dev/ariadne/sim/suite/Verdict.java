@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason the explanation for the summary; empty if the test passed
  * @param execution the execution whose dynamic tests are reported, or null
- * @param failure null unless the outcome is a failure
+ * @param failure null unless the outcome is a failure, or the verdict is a warning for the summary
  * @param otherCauses the further reasons for which the test has failed in a search
  */
 record Verdict(

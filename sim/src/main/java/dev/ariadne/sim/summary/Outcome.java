@@ -14,7 +14,9 @@ public enum Outcome {
     NO_VERDICT("No verdict: the test did not pass on a machine, and a plain JVM cannot run it", "no-verdict"),
     NOT_SIMULATED("Not simulated: the test passed on a plain JVM", "not-simulated"),
     SKIPPED("", ""),
-    PASSED("", "");
+
+    /** The summary lists only those passed tests that have a warning. */
+    PASSED("Warnings: the test fails in a varied run, which fails the build only with -Dsim.strict", "");
 
     static final String FLAKY = "flaky";
 

@@ -108,11 +108,13 @@ final class Summary {
                                 + ". A machine can miss data races, slow code, leaks, and dependence on the charset or on the order of files.");
     }
 
-    /** Groups the entries that are neither passed, skipped nor accepted. Within a group, the test that fails most often is first. */
+    /** Groups the entries that have a problem or a warning, unless they are accepted. Within a group, the test that fails most often is first. */
     Map<Outcome, List<Entry>> ranked() {
         return entries.stream()
                 .filter(entry -> !entry.result().outcome().heading.isEmpty()
                         && !entry.result().isAccepted())
+                .filter(entry -> entry.result().outcome() != Outcome.PASSED
+                        || !entry.result().replay().isEmpty())
                 .sorted(Comparator.comparingDouble(
                         entry -> -(double) entry.result().failedRuns()
                                 / Math.max(1, entry.result().runs())))

@@ -9,7 +9,7 @@ import java.util.List;
  * @param key the test's class with its package, and its method; see {@link AcceptedTests}
  * @param name the short name of the test
  * @param isSimulated whether a machine has run the test to its end, or to its failure
- * @param reason the explanation of the outcome; empty if the test passed
+ * @param reason the explanation of the outcome; empty if the test passed without a warning
  * @param message the message of the failure, or an empty string
  * @param replay the command that repeats the failure, or an empty string
  * @param page the absolute path of the failing run's page, or an empty string

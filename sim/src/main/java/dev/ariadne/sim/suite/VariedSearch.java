@@ -1,0 +1,137 @@
+package dev.ariadne.sim.suite;
+
+import dev.ariadne.sim.batch.Diagnoser;
+import dev.ariadne.sim.junit.launch.SelectedTest;
+import dev.ariadne.sim.report.Diagnosis;
+import dev.ariadne.sim.report.FailureReport;
+import dev.ariadne.sim.report.SimFailure;
+import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.summary.Outcome;
+import dev.ariadne.sim.world.Variation;
+import dev.ariadne.sim.world.Variations;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/**
+ * Repeats the tests that have passed with all {@linkplain Variation variations}. These runs stay out of the {@link Evidence}, because their failures
+ * must not change a verdict unless the build is strict.
+ */
+final class VariedSearch {
+    private static final int NAMED_MAX = 3;
+    private static final int USUAL_SEEDS = 3;
+    private static final int SEEDS_OF_SEARCH = 8;
+
+    /** Only this many failures are shrunk, because one variation can fail hundreds of tests. */
+    private static final int SHRUNK_MAX = 3;
+
+    private final Examination examination;
+    private final SuiteSettings settings;
+    private final Map<String, Attempt> failures = new LinkedHashMap<>();
+    private boolean switchesAtFiles;
+    private int explained;
+
+    VariedSearch(Examination examination) {
+        this.examination = examination;
+        settings = examination.settings;
+    }
+
+    /** Runs one seed of all tests. If threads use files, or in a search, the concurrent classes get further seeds. */
+    void run() {
+        settings.progress.setPhase("the variations");
+        int count = settings.isSearch() ? SEEDS_OF_SEARCH : USUAL_SEEDS;
+        List<Long> seeds = LongStream.iterate(settings.seeds.get(0), seed -> seed + 1)
+                .filter(seed -> Math.floorMod(seed, 3) != 1) // the other seeds hold no thread
+                .skip((settings.shard.index() - 1L) * count)
+                .limit(count)
+                .boxed()
+                .toList();
+        run(examination.runnable(), seeds.get(0));
+        boolean hasFileRaces = switchesAtFiles;
+        for (List<SelectedTest> unit : examination.units()) {
+            switchesAtFiles = hasFileRaces;
+            for (long seed : seeds.subList(1, count)) {
+                if (settings.isSearch() || (switchesAtFiles && examination.isConcurrent(unit))) {
+                    run(unit, seed);
+                }
+            }
+        }
+    }
+
+    /** If a test ends the run, the later classes continue in a new process. */
+    private void run(List<SelectedTest> tests, long seed) {
+        switchesAtFiles = false;
+        List<SelectedTest> remaining = new ArrayList<>(tests);
+        while (remaining.stream().anyMatch(this::isOpen) && !examination.isLate()) {
+            Setup setup =
+                    examination.ofBuild.with(settings.firstProcessOf(remaining)).varied();
+            SimulatedTests simulation = new SimulatedTests(setup, null, settings);
+            Set<String> reached = new HashSet<>(Set.of(remaining.get(0).group()));
+            simulation.runSeeds(List.of(seed), run -> {
+                switchesAtFiles |= Variations.in(run.plan().knobs()).contains(Variation.FILE_SWITCHES);
+                for (Attempt attempt : simulation.attemptsOf(run)) {
+                    reached.add(attempt.test().group());
+                    if (attempt.failure() != null && !attempt.hasObstacle() && isOpen(attempt.test())) {
+                        failures.put(attempt.test().id(), attempt);
+                    }
+                }
+                return false;
+            });
+            remaining.removeIf(test -> reached.contains(test.group()));
+        }
+    }
+
+    private boolean isOpen(SelectedTest test) {
+        return examination.of(test).hasOnlyPassed() && !failures.containsKey(test.id());
+    }
+
+    /** Returns the verdict on a test that has failed in this search. This performs further runs. */
+    Optional<Verdict> explain(SelectedTest test) {
+        Attempt first = failures.get(test.id());
+        if (first == null) {
+            return Optional.empty();
+        }
+        boolean shrinks = !first.doesNotEnd() && explained++ < SHRUNK_MAX;
+        Attempt failed = first.doesNotEnd() ? first : isolated(first);
+        SimulatedTests simulation = new SimulatedTests(failed.setup(), test, settings);
+        RunResult run = simulation.runner.run(failed.setup().runOf(failed.seed()));
+        if (run.failure() == null) {
+            return Optional.empty(); // the result depends on the state of the JVM, and not on the run
+        }
+        Diagnosis diagnosis = new Diagnoser(
+                        simulation.runner, shrinks ? settings.options.shrinkBudget(true) : 0, settings.options)
+                .until(settings.deadline)
+                .ofBatch(run);
+        String reason = failed.headline() + ". "
+                + describe(Variations.in(diagnosis.failed().plan().knobs()));
+        SimFailure report = FailureReport.publish(diagnosis, simulation.runner);
+        Outcome outcome = settings.isStrict ? Outcome.SEED : Outcome.PASSED;
+        return Optional.of(FailureAnalysis.verdict(outcome, reason, failed, simulation, diagnosis, report));
+    }
+
+    private static String describe(List<Variation> variations) {
+        return variations.isEmpty() || variations.size() > NAMED_MAX
+                ? "The failing run has " + variations.size() + " variations."
+                : variations.stream()
+                        .map(each -> each.condition)
+                        .collect(Collectors.joining(", and ", "In the failing run, ", "."));
+    }
+
+    /** Returns the same failure in a run without the other tests, if there is one. */
+    private Attempt isolated(Attempt failed) {
+        List<SelectedTest> alone = List.of(failed.test());
+        FailureExperiments reruns = new FailureExperiments(failed, settings);
+        if (failed.setup().tests.size() == 1 || !reruns.passes(examination.ofBuild.with(alone))) {
+            return failed;
+        }
+        return Objects.requireNonNullElse(
+                reruns.sample(failed.setup().with(alone), FailureExperiments.SEEDS).failed, failed);
+    }
+}
