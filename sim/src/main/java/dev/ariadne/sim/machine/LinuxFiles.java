@@ -181,7 +181,7 @@ final class LinuxFiles {
     }
 
     private long processId() {
-        return 1_000L * host.incarnation() + host.id();
+        return host.processId();
     }
 
     private static int threads() {

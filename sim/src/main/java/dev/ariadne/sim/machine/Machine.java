@@ -559,11 +559,15 @@ public final class Machine {
     }
 
     Map<String, String> environment() {
-        return body() instanceof Body.Installed installed ? merged(environment, installed.environment()) : environment;
+        return body != null && body() instanceof Body.Installed installed
+                ? merged(environment, installed.environment())
+                : environment;
     }
 
     Map<String, String> properties() {
-        return body() instanceof Body.Installed installed ? merged(properties, installed.properties()) : properties;
+        return body != null && body() instanceof Body.Installed installed
+                ? merged(properties, installed.properties())
+                : properties;
     }
 
     private static Map<String, String> merged(Map<String, String> defaults, Map<String, String> overrides) {

@@ -44,7 +44,7 @@ public final class Machines {
     private final Supervisor supervisor;
     private final SimNetwork network;
     private final TreeMap<Integer, MachineProgram> programs = new TreeMap<>();
-    private final HostNames names = new HostNames();
+    private final HostNames names;
 
     /** The monitors of objects that the JDK shares between machines. */
     private final Monitors monitors;
@@ -70,6 +70,7 @@ public final class Machines {
         this.world = world;
         this.supervisor = supervisor;
         this.network = network;
+        names = new HostNames(world.addresses());
         checks = new Checks(world::now);
         alarms = new Alarms(checks, Map.of(), () -> true);
         monitors = new Monitors(world.draws("thread.notify"), true);

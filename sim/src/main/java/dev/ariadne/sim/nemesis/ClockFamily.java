@@ -11,6 +11,7 @@ import static dev.ariadne.sim.text.Quantities.duration;
 
 import dev.ariadne.sim.nemesis.FaultVariants.Group;
 import dev.ariadne.sim.world.Draws;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.LongFunction;
 
@@ -28,6 +29,7 @@ final class ClockFamily implements FaultFamily {
     public List<FaultForm> forms() {
         return List.of(
                 new FaultForm("drift", Group.CLOCK, Fault.Drift.class, "node ppm for"),
+                new FaultForm("advance-date", Group.CLOCK, Fault.AdvanceDate.class, "epoch"),
                 new FaultForm("skip-clock", Group.CLOCK, Fault.SkipClock.class, "node by"),
                 new FaultForm("set-clock", Group.CLOCK, Fault.SetClock.class, "node by"));
     }
@@ -74,12 +76,14 @@ final class ClockFamily implements FaultFamily {
         } else if (fault instanceof Fault.SetClock f) {
             return "the wall clock of " + names.apply(f.node()) + " is set " + (f.nanos() < 0 ? "back" : "forward")
                     + " by " + duration(Math.abs(f.nanos()));
+        } else if (fault instanceof Fault.AdvanceDate f) {
+            return "the wall clocks of all machines advance to " + Instant.ofEpochMilli(f.epochNanos() / 1_000_000);
         }
         throw new AssertionError(fault);
     }
 
     @Override
     public boolean isPermanent(Fault fault) {
-        return fault instanceof Fault.SetClock;
+        return fault instanceof Fault.SetClock || fault instanceof Fault.AdvanceDate;
     }
 }

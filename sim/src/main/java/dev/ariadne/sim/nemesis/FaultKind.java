@@ -77,7 +77,12 @@ public enum FaultKind {
      * Drops all packets of one TCP connection without notifying either end, as a NAT or a load balancer can. The connection never works again, even
      * after the other faults have ended. New connections are not affected.
      */
-    BLACK_HOLE;
+    BLACK_HOLE,
+    /**
+     * Kills a server, and restarts it with the same disk under a new IP address, as Kubernetes does with a pod. Its name then resolves to the new
+     * address. Packets to the old address are lost, even after the other faults have ended.
+     */
+    NEW_ADDRESS;
 
     /** Returns whether this kind corrupts synced data, which a system survives only within the limits of a {@link FaultAtlas}. */
     public boolean damages() {

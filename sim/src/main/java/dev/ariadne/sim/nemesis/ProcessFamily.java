@@ -45,6 +45,7 @@ final class ProcessFamily implements FaultFamily {
                         SEND,
                         CHANGE),
                 row(FaultKind.ROLLING_RESTART, "Kills the servers in turn.", SERVER, NEVER, SEND, CHANGE),
+                row(FaultKind.NEW_ADDRESS, "Restarts a server under a new IP address.", SERVER, NEVER),
                 row(FaultKind.LATE_START, "Starts servers at different times.", SCENARIO, NEVER),
                 row(FaultKind.SLOW_CPU, "Slows a process.", NOTHING, NEVER));
     }
@@ -55,6 +56,7 @@ final class ProcessFamily implements FaultFamily {
                 new FaultForm("crash", Group.CRASH, Fault.Crash.class, "node kind down"),
                 new FaultForm(
                         "crash-in-recovery", Group.CRASH, Fault.CrashInRecovery.class, "node count permille kind down"),
+                new FaultForm("new-address", Group.CRASH, Fault.NewAddress.class, "node down"),
                 new FaultForm("stop", Group.STOP, Fault.Stop.class, "node down"),
                 new FaultForm("stop-target", Group.STOP, Fault.StopTarget.class, "target down"),
                 new FaultForm("restart", Group.OTHER, Fault.Restart.class, "node"),
@@ -73,6 +75,7 @@ final class ProcessFamily implements FaultFamily {
         Draws draws = random.draws();
         return switch (kind) {
             case CRASH -> new Fault.Crash(node, random.crash(), nanos);
+            case NEW_ADDRESS -> new Fault.NewAddress(node, nanos);
             case PAUSE -> new Fault.Pause(node, nanos);
             case POWER_LOSS -> new Fault.PowerLoss(nanos);
             case KILL -> new Fault.Crash(node, Crash.PROCESS_KILL, nanos);
@@ -167,6 +170,7 @@ final class ProcessFamily implements FaultFamily {
             Fault crash = new Fault.Crash(step.machine, Crash.PROCESS_KILL, step.outage);
             step.add("downtime", EARLY, crash, FaultKind.KILL, FaultKind.CRASH, FaultKind.ROLLING_RESTART);
             step.add("stop", LATE, new Fault.Stop(step.machine, step.outage), FaultKind.STOP);
+            step.add("new address", EARLY, new Fault.NewAddress(step.machine, step.outage), FaultKind.NEW_ADDRESS);
             step.add(StepFaults.POWER_LOSS, LAST, powerLoss(step, step.outage), FaultKind.POWER_LOSS);
         }
     }
@@ -186,6 +190,9 @@ final class ProcessFamily implements FaultFamily {
         } else if (fault instanceof Fault.CrashInRecovery f) {
             return crashOf(f.kind(), names.apply(f.node())) + ", and again in disk call " + f.count()
                     + " of its recovery" + restart(f.downNanos());
+        } else if (fault instanceof Fault.NewAddress f) {
+            return crashOf(Crash.PROCESS_KILL, names.apply(f.node())) + restart(f.downNanos())
+                    + " under a new IP address";
         } else if (fault instanceof Fault.PowerLoss f) {
             return "power loss on all nodes" + restart(f.downNanos());
         } else if (fault instanceof Fault.Stop f) {
@@ -212,5 +219,10 @@ final class ProcessFamily implements FaultFamily {
     @Override
     public boolean isOutage(Fault fault) {
         return FaultVariants.groupOf(fault) != Group.OTHER;
+    }
+
+    @Override
+    public boolean isPermanent(Fault fault) {
+        return fault instanceof Fault.NewAddress;
     }
 }

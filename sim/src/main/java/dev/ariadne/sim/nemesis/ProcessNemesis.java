@@ -4,6 +4,7 @@ import dev.ariadne.sim.disk.Crash;
 import dev.ariadne.sim.process.SimProcess;
 import dev.ariadne.sim.process.SimProcess.State;
 import dev.ariadne.sim.process.Supervisor;
+import dev.ariadne.sim.world.Variation;
 import dev.ariadne.sim.world.World;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,10 @@ final class ProcessNemesis {
         Fault fault = it.fault;
         if (fault instanceof Fault.Crash f) {
             crash(it, f.node(), f.kind(), f.downNanos());
+        } else if (fault instanceof Fault.NewAddress f) {
+            it.feel(true);
+            supervisor.moveAtNextStart(f.node());
+            crash(it, f.node(), Crash.PROCESS_KILL, f.downNanos());
         } else if (fault instanceof Fault.Stop f) {
             stop(it, f.node(), f.downNanos());
         } else if (fault instanceof Fault.StopTarget f) {
@@ -90,6 +95,11 @@ final class ProcessNemesis {
         } else if (fault instanceof Fault.SetClock f) {
             watchClock(it, f.node(), f.nanos() != 0);
             supervisor.setWallClock(f.node(), f.nanos());
+        } else if (fault instanceof Fault.AdvanceDate f) {
+            if (f.epochNanos() > supervisor.date() && world.variations().use(Variation.DATES)) {
+                it.feel(true);
+                supervisor.advanceDate(f.epochNanos() - supervisor.date());
+            }
         } else {
             return false;
         }
@@ -99,7 +109,7 @@ final class ProcessNemesis {
     /** Restores the clocks and the speed of a process, and resumes it. */
     void heal(int node) {
         supervisor.drift(node, 0);
-        long ahead = process(node).wallClockAhead();
+        long ahead = process(node).wallClockAhead() - supervisor.dateAhead();
         if (ahead != 0) {
             supervisor.setWallClock(node, -ahead);
         }

@@ -13,10 +13,13 @@ import dev.ariadne.sim.world.EventQueue;
 import dev.ariadne.sim.world.MovableEvent;
 import dev.ariadne.sim.world.Timer;
 import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.world.Variation;
+import dev.ariadne.sim.world.World;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -32,6 +35,9 @@ final class Incarnation implements ThreadedHost, Receiver {
      * overflow and the timer would then block all other timers.
      */
     private static final long DELAY_MAX_NANOS = Long.MAX_VALUE / 2;
+
+    /** The process ID of a program that a container's start script has launched. */
+    private static final long CONTAINER_PID = 7;
 
     final Supervisor supervisor;
     final SimProcess process;
@@ -375,6 +381,21 @@ final class Incarnation implements ThreadedHost, Receiver {
     }
 
     // ThreadedHost methods.
+
+    @Override
+    public World world() {
+        return supervisor.world;
+    }
+
+    @Override
+    public long processId() {
+        return world().variations().use(Variation.SAME_PID) ? CONTAINER_PID : 1_000L * number + id();
+    }
+
+    @Override
+    public OptionalLong rebootedAt() {
+        return process.rebootedAt;
+    }
 
     @Override
     public Trace trace() {

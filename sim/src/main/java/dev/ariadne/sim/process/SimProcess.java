@@ -1,6 +1,7 @@
 package dev.ariadne.sim.process;
 
 import dev.ariadne.sim.disk.SimDisk;
+import java.util.OptionalLong;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,12 @@ public final class SimProcess {
     boolean spared;
 
     boolean retired;
+
+    boolean isPoweredOff;
+    boolean movesAtNextStart;
+
+    /** See {@link ThreadedHost#rebootedAt}. */
+    OptionalLong rebootedAt = OptionalLong.empty();
 
     /** The number of incarnations that started before the current episode of the test. */
     int incarnationsBeforeEpisode;

@@ -16,16 +16,23 @@ import dev.ariadne.sim.world.World;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Starts, crashes and pauses simulated processes, and injects faults into their clocks. */
 public final class Supervisor {
+    /** The bounds of a machine's uptime when its program starts after a power loss. */
+    private static final long BOOT_MIN_NANOS = 2_000_000_000L;
+
+    private static final long BOOT_MAX_NANOS = 30_000_000_000L;
+
     final World world;
     final SimNetwork network;
     private SupervisorListener listener;
     private final TreeMap<Integer, SimProcess> processes = new TreeMap<>();
     private double jobsRunAt;
+    private long dateAhead;
 
     /** Decides which buggify points fire, for all processes. */
     Buggify buggify = Buggify.off();
@@ -57,6 +64,7 @@ public final class Supervisor {
         SimProcess process = new SimProcess(id, program, new SimDisk(world, id, timing));
         checkArgument(processes.putIfAbsent(id, process) == null, "there is a process %s already", id);
         process.clock.skip(0, world.draws("clock.origin", id).nextLong(1_000_000_000_000L));
+        process.wallClockAhead = dateAhead;
         return process;
     }
 
@@ -121,14 +129,30 @@ public final class Supervisor {
         checkArgument(process.current == null, "process %s is not down", id);
         Incarnation incarnation = new Incarnation(this, process, process.nextIncarnation());
         record(EventKind.START, incarnation, "");
+        if (process.isPoweredOff) {
+            process.isPoweredOff = false;
+            long uptime = incarnation.draws("clock.uptime").nextLong(BOOT_MIN_NANOS, BOOT_MAX_NANOS);
+            process.rebootedAt = OptionalLong.of(incarnation.now() - uptime);
+        }
+        if (process.movesAtNextStart) {
+            process.movesAtNextStart = false;
+            world.addresses().move(id);
+        }
         process.disk().attach(incarnation.cursor, incarnation.draws("disk.latency"));
         process.current = incarnation;
         incarnation.boot();
     }
 
+    /** Gives a process a new IP address when it next starts. */
+    @Internal
+    public void moveAtNextStart(int id) {
+        process(id).movesAtNextStart = true;
+    }
+
     /** Crashes a process. If the process is already down, a kill has no effect, but a power failure still affects the disk. */
     public void crash(int id, Crash crash) {
         SimProcess process = process(id);
+        process.isPoweredOff |= crash == Crash.POWER_FAILURE;
         Incarnation incarnation = process.current;
         if (incarnation != null) {
             end(incarnation, crash);
@@ -208,6 +232,25 @@ public final class Supervisor {
         SimProcess process = process(id);
         process.wallClockAhead += nanos;
         world.trace().record(world.now(), "set-clock", id, id, nanos, "");
+    }
+
+    /** Moves the wall clocks of all current and future processes forward. */
+    @Internal
+    public void advanceDate(long nanos) {
+        dateAhead += nanos;
+        processes.keySet().forEach(id -> setWallClock(id, nanos));
+    }
+
+    /** Returns the sum of all calls of {@link #advanceDate}. */
+    @Internal
+    public long dateAhead() {
+        return dateAhead;
+    }
+
+    /** Returns the time that a correct wall clock shows, in nanoseconds since the epoch. */
+    @Internal
+    public long date() {
+        return world.epochNanos() + world.now() + dateAhead;
     }
 
     /** Runs code as an event of a process. The event is dropped if the process is down or booting, and held if it is paused. */

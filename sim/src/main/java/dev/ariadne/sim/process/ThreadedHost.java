@@ -1,6 +1,8 @@
 package dev.ariadne.sim.process;
 
 import dev.ariadne.sim.world.Trace;
+import dev.ariadne.sim.world.World;
+import java.util.OptionalLong;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /** Extends {@link Host} for programs that have their own threads. The threads run on the event loop, one time slice at a time. */
@@ -14,6 +16,14 @@ public interface ThreadedHost extends Host {
 
     /** Returns the wall clock time at which the run began, in nanoseconds since the epoch. */
     long epochNanos();
+
+    World world();
+
+    /** Returns the ID that the operating system has given to this process. */
+    long processId();
+
+    /** Returns the time of the local clock at which the machine booted after its latest power loss, if it has had one. */
+    OptionalLong rebootedAt();
 
     /** Returns the world's trace. */
     Trace trace();

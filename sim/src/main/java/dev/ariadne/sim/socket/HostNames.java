@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Ascii;
 import dev.ariadne.sim.stack.IpAddress;
+import dev.ariadne.sim.world.Addresses;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collections;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names and addresses of all hosts of a run. Host 258 has the address 10.0.1.2, whether it has a name or not.
+ * The names and addresses of all hosts of a run. Host 258 has the address 10.0.1.2, whether it has a name or not, until a fault moves it.
  */
 public final class HostNames {
     /** The address at which every machine finds its name server. */
@@ -24,6 +25,12 @@ public final class HostNames {
 
     private final TreeMap<String, Integer> hosts = new TreeMap<>();
     private final TreeMap<Integer, String> names = new TreeMap<>();
+
+    private final Addresses addresses;
+
+    public HostNames(Addresses addresses) {
+        this.addresses = addresses;
+    }
 
     /** Gives a host a name. */
     public void add(int host, String name) {
@@ -47,12 +54,17 @@ public final class HostNames {
 
     /** Returns the address of a host. The address carries the host's name, if it has one, so using it causes no lookup. */
     public InetAddress namedAddress(int host) {
-        return address(names.get(host), NETWORK, 0, host >> 8, host & 0xff);
+        return currentAddress(names.get(host), host);
     }
 
-    /** Returns the address of a host, without a name. */
-    public static InetAddress address(int host) {
-        return address(null, NETWORK, 0, host >> 8, host & 0xff);
+    private InetAddress currentAddress(@Nullable String name, int host) {
+        int suffix = addresses.suffixOf(host);
+        return address(name, NETWORK, 0, suffix >> 8, suffix & 0xff);
+    }
+
+    /** Returns the host that has or once had an address, or -1. */
+    int hostAt(IpAddress address) {
+        return addresses.hostOf(address.host());
     }
 
     static InetAddress loopback(@Nullable String name) {
@@ -85,15 +97,13 @@ public final class HostNames {
             return address(name, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1);
         }
         Integer host = hosts.get(Ascii.toLowerCase(name.endsWith(".") ? name.substring(0, name.length() - 1) : name));
-        return host == null ? null : address(name, NETWORK, 0, host >> 8, host & 0xff);
+        return host == null ? null : currentAddress(name, host);
     }
 
     /** Returns the name for an address, or null if it has none. */
     @Nullable
     String name(InetAddress address) {
-        return address.isLoopbackAddress()
-                ? "localhost"
-                : names.get(IpAddress.of(address).host());
+        return address.isLoopbackAddress() ? "localhost" : names.get(hostAt(IpAddress.of(address)));
     }
 
     /** Returns the numbers of all named hosts. */

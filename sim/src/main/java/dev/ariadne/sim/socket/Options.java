@@ -21,6 +21,9 @@ final class Options {
     /** The size to which Linux grows the send buffer of a new local connection. */
     private static final int TCP_SEND_BUFFER = 1_313_280;
 
+    /** The size of the send buffer of a new connection on Ethernet. */
+    private static final int SMALL_SEND_BUFFER = 43_520;
+
     /** The size that Linux reports for the send buffer before a socket connects. */
     private static final int UNCONNECTED_SEND_BUFFER = 8_192;
 
@@ -48,8 +51,8 @@ final class Options {
     }
 
     /** Grows the send buffer of a new connection, unless the program has set its size. */
-    void connected() {
-        values.putIfAbsent("SO_SNDBUF", TCP_SEND_BUFFER);
+    void connected(boolean hasSmallBuffer) {
+        values.putIfAbsent("SO_SNDBUF", hasSmallBuffer ? SMALL_SEND_BUFFER : TCP_SEND_BUFFER);
     }
 
     @Nullable

@@ -4,10 +4,6 @@ import java.net.InetSocketAddress;
 
 /** An IP address and a port. Unlike a {@link HostPort}, an endpoint distinguishes the addresses of one host. */
 public record Endpoint(IpAddress address, int port) implements Comparable<Endpoint> {
-    static Endpoint of(HostPort place) {
-        return new Endpoint(IpAddress.ofHost(place.host()), place.port());
-    }
-
     public InetSocketAddress toSocketAddress() {
         return new InetSocketAddress(address.toInetAddress(), port);
     }

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 
 /**
  * An IPv4 or IPv6 address. IPv4 addresses are stored in their IPv4-mapped form. All hosts share the network 10.0.0.0/16, in which host
- * 258 has the address 10.0.1.2.
+ * 258 has the address 10.0.1.2. The methods {@link #ofHost} and {@link #host} do not know whether a fault has given a host a new address.
  *
  * @param high the first eight bytes
  * @param low the last eight bytes

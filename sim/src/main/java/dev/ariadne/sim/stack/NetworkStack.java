@@ -3,8 +3,11 @@ package dev.ariadne.sim.stack;
 import dev.ariadne.sim.process.Booted;
 import dev.ariadne.sim.process.Deputy;
 import dev.ariadne.sim.process.Host;
+import dev.ariadne.sim.process.ThreadedHost;
 import dev.ariadne.sim.stack.Memberships.Group;
+import dev.ariadne.sim.world.Addresses;
 import dev.ariadne.sim.world.Draws;
+import dev.ariadne.sim.world.Variation;
 import java.net.BindException;
 import java.net.SocketException;
 import java.util.ArrayList;
@@ -42,6 +45,8 @@ public final class NetworkStack implements Booted {
     private final Host host;
     private final StackSettings settings;
     private final IpAddress ownAddress;
+    private final Addresses addresses;
+    final VariedTcp varied;
 
     /** Whether this is the stack of a machine; see {@link #forMachine}. */
     private final boolean isMachine;
@@ -92,7 +97,9 @@ public final class NetworkStack implements Booted {
         this.settings = settings;
         this.isMachine = isMachine;
         this.neighbours = neighbours;
-        ownAddress = IpAddress.ofHost(host.id());
+        addresses = host instanceof ThreadedHost threaded ? threaded.world().addresses() : new Addresses();
+        varied = new VariedTcp(host, isMachine);
+        ownAddress = addressOf(host.id());
         places = host.draws("stack.places");
         tcpPorts = new Ports(host.draws("stack.tcp-ports"));
         udpPorts = new Ports(host.draws("stack.udp-ports"));
@@ -179,6 +186,12 @@ public final class NetworkStack implements Booted {
         return address.isLoopback() || address.equals(ownAddress);
     }
 
+    /** Returns whether a connection to an address keeps the send buffer with which Linux begins on Ethernet. */
+    @Internal
+    public boolean hasSmallSendBuffer(IpAddress peer) {
+        return !isLocal(peer) && varied.uses(Variation.SMALL_SEND_BUFFER);
+    }
+
     /** Throws the error that Linux would report if a socket bound to the given address cannot send to a unicast destination. */
     public void checkRoute(IpAddress bound, IpAddress destination) throws SocketException {
         boolean isOtherFamily = !bound.equals(IpAddress.ANY) && bound.isIpv4() != destination.isIpv4();
@@ -205,7 +218,7 @@ public final class NetworkStack implements Booted {
         if (packet == null || firewall.test(from, packet.toPort())) {
             return;
         }
-        IpAddress source = IpAddress.ofHost(from);
+        IpAddress source = addressOf(from);
         if (packet.group() == null) {
             if (!lost.dropsIncoming(from, packet) && !late.holds(from, packet)) {
                 receive(source, ownAddress, packet);
@@ -351,7 +364,7 @@ public final class NetworkStack implements Booted {
     @Internal
     public Runnable delayNextMessage(int peer, Runnable onHold) {
         LateMessages.Delay delay = late.begin(peer, onHold);
-        return () -> host.after(0, () -> late.end(delay).forEach(p -> receive(IpAddress.ofHost(peer), ownAddress, p)));
+        return () -> host.after(0, () -> late.end(delay).forEach(p -> receive(addressOf(peer), ownAddress, p)));
     }
 
     @Override
@@ -424,8 +437,16 @@ public final class NetworkStack implements Booted {
 
     /** Returns the host and port of an endpoint. Loopback and wildcard addresses stand for this host. */
     HostPort hostPort(Endpoint endpoint) {
-        int owner = endpoint.address().host();
+        int owner = addresses.hostOf(endpoint.address().host());
         return new HostPort(owner < 0 ? host.id() : owner, endpoint.port());
+    }
+
+    Endpoint endpoint(HostPort place) {
+        return new Endpoint(addressOf(place.host()), place.port());
+    }
+
+    private IpAddress addressOf(int id) {
+        return IpAddress.ofHost(addresses.suffixOf(id));
     }
 
     private TcpEnd add(TcpEnd end) {
@@ -506,8 +527,13 @@ public final class NetworkStack implements Booted {
     void send(IpAddress source, IpAddress destination, Packet p) {
         if (isLocal(destination)) {
             host.after(settings.loopbackNanos(), () -> receive(source, destination, p));
-        } else if (!lost.dropsOutgoing(destination.host(), p)) {
-            host.send(destination.host(), p.encode(), p.label());
+            return;
+        }
+        int peer = addresses.hostOf(destination.host());
+        if (!addresses.isAbandoned(destination.host()) && !lost.dropsOutgoing(peer, p)) {
+            for (Packet part : varied.split(p)) {
+                host.send(peer, part.encode(), part.label());
+            }
         }
     }
 

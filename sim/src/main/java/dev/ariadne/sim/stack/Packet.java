@@ -1,6 +1,7 @@
 package dev.ariadne.sim.stack;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,13 @@ record Packet(
     /** Returns an RST packet, which aborts or rejects a connection. */
     static Packet reset(int fromPort, int toPort, long position, long acknowledged) {
         return new Packet(RST | ACK, fromPort, toPort, position, acknowledged, 0, 0, 0, NO_DATA, null);
+    }
+
+    /** Returns a TCP packet with a range of this packet's data. */
+    Packet part(int from, int to) {
+        int flags = to == data.length ? kind : kind & ~(FIN | ACK_NOW);
+        byte[] range = Arrays.copyOfRange(data, from, to);
+        return new Packet(flags, fromPort, toPort, position + from, acknowledged, window, sentAt, echo, range, group);
     }
 
     /** Returns whether any of the given flags is set. */

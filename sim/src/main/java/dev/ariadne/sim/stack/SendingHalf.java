@@ -2,6 +2,7 @@ package dev.ariadne.sim.stack;
 
 import dev.ariadne.sim.process.Host;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /**
  * The sending side of a connection. The SYN, each data byte and the FIN have a sequence number, and are retransmitted until they are
@@ -13,6 +14,9 @@ import java.util.TreeSet;
 final class SendingHalf {
     private static final long NEVER = Long.MAX_VALUE;
     private static final int ANY = 1 << 30;
+
+    /** Linux acknowledges at most this many segments of a new connection without a delay. */
+    private static final int QUICK_ACKS_MAX = 16;
 
     private final Host host;
     private final StackSettings settings;
@@ -50,6 +54,11 @@ final class SendingHalf {
     private long waitingSince = NEVER;
 
     private boolean noDelay;
+
+    /** See {@link VariedTcp#sendsEarly}. */
+    BooleanSupplier sendsEarly = () -> false;
+
+    private int quickAcksLeft = QUICK_ACKS_MAX;
 
     /** Whether to request an immediate acknowledgement when a small send buffer is full. */
     private boolean hurriesWhenFull;
@@ -162,7 +171,13 @@ final class SendingHalf {
     /** Nagle's algorithm: a partial segment waits while data is in flight, unless {@link #noDelay} is set. */
     private boolean isWorthSending(int length, long waiting) {
         return length == settings.segmentBytes()
-                || (length > 0 && (next == acknowledged || (noDelay && length == waiting)));
+                || (length > 0 && (next == acknowledged || (length == waiting && (noDelay || takeQuickAck()))));
+    }
+
+    private boolean takeQuickAck() {
+        boolean isQuick = quickAcksLeft > 0 && sendsEarly.getAsBoolean();
+        quickAcksLeft -= isQuick ? 1 : 0;
+        return isQuick;
     }
 
     private void put(int mark, int length) {

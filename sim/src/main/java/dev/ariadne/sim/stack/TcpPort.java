@@ -43,7 +43,7 @@ public final class TcpPort {
 
     /** Starts to connect from this port. {@link TcpConnection#finishConnect} reports when the connection is established. */
     public TcpConnection connect(HostPort remote) throws BindException {
-        return connectTo(Endpoint.of(remote));
+        return connectTo(stack.endpoint(remote));
     }
 
     /** Connects to a particular address, which {@link NetworkStack#checkRoute} must accept. */

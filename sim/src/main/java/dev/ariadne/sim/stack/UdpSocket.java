@@ -46,7 +46,7 @@ public final class UdpSocket {
 
     /** Accepts datagrams only from the given peer, and reports when its port is unreachable. Null disconnects the socket. */
     public void connect(@Nullable HostPort to) {
-        connectTo(to == null ? null : Endpoint.of(to));
+        connectTo(to == null ? null : stack.endpoint(to));
     }
 
     /** Like {@link #connect}, for a peer at a particular address. */
@@ -73,7 +73,7 @@ public final class UdpSocket {
     }
 
     public void send(HostPort to, byte[] data) throws IOException {
-        sendTo(Endpoint.of(to), data);
+        sendTo(stack.endpoint(to), data);
     }
 
     /** Sends a datagram to a unicast address, which {@link NetworkStack#checkRoute} must accept. */

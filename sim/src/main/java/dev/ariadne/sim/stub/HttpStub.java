@@ -142,7 +142,9 @@ public final class HttpStub {
             byte[] request = exchange.getRequestBody().readAllBytes();
             InetSocketAddress client = exchange.getRemoteAddress();
             long connection = Activity.connectionId(
-                    IpAddress.of(client.getAddress()).host(),
+                    sim.world()
+                            .addresses()
+                            .hostOf(IpAddress.of(client.getAddress()).host()),
                     client.getPort(),
                     machine.id(),
                     exchange.getLocalAddress().getPort());

@@ -72,7 +72,7 @@ abstract class ProcessGuest extends Guest {
 
     @Override
     public long processId() {
-        return 1_000L * threads.host.incarnation() + threads.host.id();
+        return simulate(threads.host::processId);
     }
 
     @Override

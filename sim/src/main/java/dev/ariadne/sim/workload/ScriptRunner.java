@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkState;
 import static dev.ariadne.sim.workload.SharedSession.warn;
 
 import dev.ariadne.sim.machine.Services;
+import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.workload.ScriptRequest.Mismatch;
 import dev.ariadne.sim.workload.SharedSession.Dialect;
@@ -293,8 +294,9 @@ final class ScriptRunner implements Workload.Operation {
                         request + " returned " + response.status() + " after an acknowledged write."
                                 + " Add expectStatus to the request to make that a failure, or eventually() if the write may become visible later.");
             }
-            boolean mayHaveExpired =
-                    !progress.isPending && now() - progress.startedAt >= EXPIRY_NANOS_MIN && hasHadFault();
+            boolean mayHaveExpired = !progress.isPending
+                    && (now() - progress.startedAt >= EXPIRY_NANOS_MIN || hasDateAdvancedSince(progress.startedAt))
+                    && hasHadFault();
             boolean mayHaveForgotten = !script.isDurable
                     && (SimThread.simulate(context.starts::getAsLong) != progress.startsBefore || mayHaveExpired);
             if (!request.isWrite() && !mayHaveForgotten && context.load != null) {
@@ -308,6 +310,13 @@ final class ScriptRunner implements Workload.Operation {
 
     private boolean hasHadFault() {
         return !shared.isLegacy() && context.load != null && !SimThread.simulate(context.load.harness::isUndisturbed);
+    }
+
+    private boolean hasDateAdvancedSince(long time) {
+        Load load = context.load;
+        return load != null
+                && SimThread.simulate(() -> load.harness.faults().begun().stream()
+                        .anyMatch(each -> each.time() >= time && each.fault() instanceof Fault.AdvanceDate));
     }
 
     /** Returns whether a request names a resource that this operation has written, and that no request can have removed. */

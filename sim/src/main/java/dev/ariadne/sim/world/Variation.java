@@ -17,9 +17,16 @@ public enum Variation {
     // Network
 
     SMALL_SEGMENTS("small-segments", "the bytes of one write to a socket arrive in several parts"),
+    MERGED_WRITES("merged-writes", "several writes to a socket can arrive in one read"),
+    SMALL_SEND_BUFFER("small-send-buffer", "the send buffer of a socket holds only 85 KiB"),
+    READY_ORDER("ready-order", "a selector does not report its channels in the order in which they were opened"),
 
     // Clocks and the JVM
 
+    DATES("dates", "the date advances on all machines"),
+    COARSE_CLOCKS("coarse-clocks", "two readings of a clock can be equal"),
+    LATE_TIMERS("late-timers", "sleeps and timeouts end slightly late"),
+    SAME_PID("same-pid", "all processes have the same process ID, as they do in containers"),
     UPTIME("uptime", "System.nanoTime() begins anew when a machine boots");
 
     /** Saved plans contain this name, and it determines the random numbers. */

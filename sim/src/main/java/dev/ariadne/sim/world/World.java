@@ -47,6 +47,7 @@ public final class World {
     private long steps;
     private long epochNanos = USUAL_EPOCH_NANOS;
     private Variations variations = Variations.none();
+    private final Addresses addresses = new Addresses();
 
     /** The number of the latest episode that has begun, or 0. */
     private int episode;
@@ -125,6 +126,11 @@ public final class World {
     @Internal
     public void vary(Variations selected) {
         variations = selected;
+    }
+
+    @Internal
+    public Addresses addresses() {
+        return addresses;
     }
 
     public long now() {

@@ -38,6 +38,8 @@ class FaultMixTest {
                 .containsExactlyElementsOf(Arrays.stream(Fault.class.getPermittedSubclasses())
                         // Only Faults generates rollouts and faults at startup steps.
                         .filter(type -> type != Fault.Deploy.class && type != Fault.AtStep.class)
+                        // Only a varied run advances the date.
+                        .filter(type -> type != Fault.AdvanceDate.class)
                         // Only the sweep stalls a connection.
                         .filter(type -> type != Fault.StallConnection.class)
                         // Only a test can define custom faults, and only a run knows its code sites.
@@ -52,13 +54,14 @@ class FaultMixTest {
     @Test
     void disk_corruption_is_off_by_default() {
         assertThat(FaultLimits.upTo(1).onMachines().kinds())
-                .hasSize(FaultKind.values().length - 6)
+                .hasSize(FaultKind.values().length - 7)
                 .doesNotContain(
                         FaultKind.BIT_ROT,
                         FaultKind.MISDIRECTION,
                         FaultKind.WIPE,
                         FaultKind.LATE_DELIVERY,
                         FaultKind.KILL,
+                        FaultKind.NEW_ADDRESS,
                         FaultKind.BLACK_HOLE);
     }
 

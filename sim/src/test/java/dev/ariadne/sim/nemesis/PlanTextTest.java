@@ -68,6 +68,8 @@ class PlanTextTest {
             new Fault.Drift(0, -1_000_000, 13),
             new Fault.SkipClock(2, Long.MAX_VALUE),
             new Fault.SetClock(2, -14),
+            new Fault.AdvanceDate(1_798_761_599_000_000_000L),
+            new Fault.NewAddress(2, 11),
             new Fault.Deploy(1, 2, "shop-2.jar", true, 9, 5),
             new Fault.AtStep(1, "sync:/data/schema", 2, new Fault.Pause(1, 9)),
             new Fault.Custom("evict-cache", 1, 16),

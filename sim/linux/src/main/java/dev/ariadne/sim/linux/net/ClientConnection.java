@@ -47,7 +47,8 @@ public class ClientConnection {
         this.protocol = protocol;
         this.server = server;
         this.addresses = addresses;
-        client = IpAddress.of(addresses.client.getAddress()).host();
+        client = world.addresses()
+                .hostOf(IpAddress.of(addresses.client.getAddress()).host());
         acceptedAt = world.now();
         id = Activity.connectionId(client, addresses.client.getPort(), server, addresses.server.getPort());
     }
