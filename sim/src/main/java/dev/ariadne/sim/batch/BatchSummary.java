@@ -71,6 +71,7 @@ final class BatchSummary {
             lines.addAll(results.coverage.scheduleLines());
         }
         lines.addAll(exceptions());
+        results.tolerated.backlog().ifPresent(lines::add);
         results.warnings().stream().findFirst().ifPresent(lines::add);
         lines.addAll(findings());
         lines.addAll(coverage(/* namesHandlers= */ true));

@@ -33,6 +33,7 @@ import dev.ariadne.sim.shrink.RunBudget;
 import dev.ariadne.sim.shrink.ScheduleShrinker;
 import dev.ariadne.sim.shrink.Shrunk;
 import dev.ariadne.sim.shrink.Variants;
+import dev.ariadne.sim.shrink.VariationShrinker;
 import dev.ariadne.sim.story.InevitabilityPlot;
 import dev.ariadne.sim.text.Lines;
 import dev.ariadne.sim.text.Quantities;
@@ -53,6 +54,7 @@ public final class Diagnoser {
     private static final int FAULTS_PERCENT = 60;
 
     private static final int SWITCHES_PERCENT = 80;
+    private static final int VARIATIONS_PERCENT = 50;
 
     /** A run without machines has no experiments, and needs only the time for its trace. */
     private static final int WITHOUT_MACHINES_PERCENT = 95;
@@ -287,7 +289,10 @@ public final class Diagnoser {
     }
 
     private Diagnosis finish(RunResult whole, Examined ofFaults, String stem, Variants variants) {
-        Diagnosis diagnosis = describe(whole, withFewerSwitches(ofFaults, stem, variants), stem);
+        Optional<Section> variations = VariationShrinker.describe(
+                forShrinking(variants, VARIATIONS_PERCENT), ofFaults.shrunk().run());
+        Diagnosis described = describe(whole, withFewerSwitches(ofFaults, stem, variants), stem);
+        Diagnosis diagnosis = variations.map(described::withRemark).orElse(described);
         String advice = "complete this report. Add " + options.name(SimOption.SHRINK)
                 + "=true to the replay command for the rest.";
         return deadline.hasPassed() && options.shrinkBudget(true) > 0

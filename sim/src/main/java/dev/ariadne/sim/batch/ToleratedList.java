@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,8 @@ final class ToleratedList {
     private static final Set<Kind> OF_ALL_RUNS =
             EnumSet.of(Kind.SHARED_ENUM, Kind.OMITTED_DISK_FAULTS, Kind.MAPPED_FILE);
 
-    private static final Set<Kind> GAPS =
-            Sets.union(OF_ALL_RUNS, EnumSet.of(Kind.UNREACHED_THRESHOLD, Kind.UNCALLED_METHODS, Kind.WORKLOAD_GAP));
+    private static final Set<Kind> GAPS = Sets.union(
+            OF_ALL_RUNS, EnumSet.of(Kind.BACKLOG, Kind.UNREACHED_THRESHOLD, Kind.UNCALLED_METHODS, Kind.WORKLOAD_GAP));
 
     /** Bounds the memory for a program whose error messages never repeat. */
     private static final int ERRORS_MAX = 1_000;
@@ -111,6 +112,14 @@ final class ToleratedList {
             lines.add("Further errors and gaps that are not listed: " + (all.size() - ENTRIES_MAX));
         }
         return lines;
+    }
+
+    /** Returns the line for a collection that may have no limit. Unlike the other gaps, it suggests a bug, so the console shows it. */
+    Optional<String> backlog() {
+        return errors.values().stream()
+                .filter(entry -> entry.kind == Kind.BACKLOG)
+                .findFirst()
+                .map(entry -> "Not tested: " + describe(entry));
     }
 
     /** Returns the numbers of errors and of gaps, as phrases. */

@@ -46,8 +46,9 @@ public final class Consequences {
     /** An operation that never ends keeps its resources, and a system that has not recovered is not idle in the usual way. */
     private static Set<GenericCheck> impliedBy(GenericCheck check) {
         return switch (check) {
-            case UNFINISHED_OPERATION -> EnumSet.of(GenericCheck.LEAK, GenericCheck.TRAFFIC_COLLAPSE);
-            case RECOVERY -> EnumSet.of(GenericCheck.STUCK_THREAD);
+            case UNFINISHED_OPERATION ->
+                EnumSet.of(GenericCheck.LEAK, GenericCheck.GROWTH, GenericCheck.TRAFFIC_COLLAPSE);
+            case RECOVERY -> EnumSet.of(GenericCheck.STUCK_THREAD, GenericCheck.GROWTH);
             default -> EnumSet.noneOf(GenericCheck.class);
         };
     }

@@ -14,6 +14,7 @@ public record Tolerated(Kind kind, String key, String description) {
         SHARED_ENUM,
         OMITTED_DISK_FAULTS,
         MAPPED_FILE,
+        BACKLOG,
         SWALLOWED_WRITE_ERROR,
         ATTEMPT_WITHOUT_FAULT,
         FINAL_CHECK_ERROR,

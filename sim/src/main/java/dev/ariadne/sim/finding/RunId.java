@@ -6,6 +6,7 @@ import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.Runner;
 import dev.ariadne.sim.schedule.DenseStyle;
 import dev.ariadne.sim.settings.ReplayLine;
+import dev.ariadne.sim.world.Variations;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,8 @@ public record RunId(long seed, @Nullable Plan plan) {
     }
 
     public String name() {
-        return (isDense() ? "dense run " : "seed ") + seed;
+        boolean isVaried = plan != null && !Variations.in(plan.knobs()).isEmpty();
+        return (isDense() ? "dense run " : isVaried ? "varied run " : "seed ") + seed;
     }
 
     private SimOption option() {

@@ -1,5 +1,7 @@
 package dev.ariadne.sim.machine;
 
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import dev.ariadne.sim.agent.install.Agent;
 import dev.ariadne.sim.agent.install.ProgramClasses;
 import dev.ariadne.sim.check.Alarms;
@@ -53,6 +55,7 @@ public final class Machines {
     final ScriptedFaults scriptedFaults;
     final SwallowedAssertions swallowed = new SwallowedAssertions();
     final DroppedErrors dropped = new DroppedErrors();
+    final ListMultimap<Integer, Resources.Activities> activities = LinkedListMultimap.create();
     private final Map<String, Tolerated> tolerated = new LinkedHashMap<>();
     final RecordedOperations recorded = new RecordedOperations();
 
@@ -190,6 +193,7 @@ public final class Machines {
         lastProcesses().forEach(MachineProcess::ended);
         relay.end();
         dropped.clear();
+        activities.clear();
     }
 
     /** Returns the warnings of this run, each once, in the order in which they first occurred. */

@@ -14,6 +14,12 @@ public enum Choice {
     FILE_SWITCHES("file-switches"),
     /** The system idles after its recovery, so that leaks and stuck threads become visible. */
     IDLE_INSPECTION("idle-inspection"),
+    /** The system also idles if a process has far more resources than in the reference run. */
+    IDLE_AFTER_GROWTH("idle-after-growth"),
+
+    /** A fault explains only the failed operations of the machines that it can have affected. */
+    LOCAL_EXCUSES("local-excuses"),
+
     /** A script escapes its values, examines the pages to which it is redirected, and learns which cookies it needs. */
     STANDARD_HTTP("standard-http"),
     /** A script behaves as in version 0.4, which ignored cookies and redirects, and began each retry with the first request. */
@@ -50,8 +56,9 @@ public enum Choice {
     private boolean isDefaultIn(Branch run) {
         long seed = run.given().seed();
         return switch (this) {
-            case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP, MERGED_FINDINGS -> run.picksSettings();
+            case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP, MERGED_FINDINGS, LOCAL_EXCUSES -> run.picksSettings();
             case IDLE_INSPECTION -> Math.floorMod(seed, IDLE_ONE_IN) == FIRST_IDLE_SEED;
+            case IDLE_AFTER_GROWTH -> run.picksSettings() && run.isVaried();
             case REQUEST_RACES -> false;
             case POWER_LOSS_FIRST -> seed % 2 != 0;
             case PLAIN_HTTP -> !run.picksSettings() && predatesSavedKnobs(run.given());

@@ -12,23 +12,35 @@ public final class FaultShrinking {
 
     public static Shrunk shrink(Variants variants, Ended whole, int threads) {
         Runner runner = variants.runner;
-        Shrunk shrunk = PlanShrinker.shrink(variants, whole, threads);
+        Ended start = VariationShrinker.shrink(variants.share(30), whole);
+        Shrunk shrunk = PlanShrinker.shrink(variants, start, threads);
         // The further shrinkers often remove nothing, so they must leave most of the budget to the later stages.
         if (runner.plans().allowExperiments() && whole.sim().hasMachines()) {
-            shrunk = AnchoredShrinker.improve(variants.share(40), whole, shrunk);
+            shrunk = AnchoredShrinker.improve(variants.share(40), start, shrunk);
         }
         if (runner.plans().allowExperiments() && whole.given() == null) {
             shrunk = SweepShrinker.improve(variants.share(50), shrunk.run()).orElse(shrunk);
         }
-        return shrunk;
+        return shrunk.run().equals(start) ? shrunk : withFewerVariations(variants, shrunk);
+    }
+
+    /** A run with fewer faults depends less on its timing. */
+    private static Shrunk withFewerVariations(Variants variants, Shrunk shrunk) {
+        return new Shrunk(
+                VariationShrinker.shrink(variants, shrunk.run()),
+                shrunk.isMinimal(),
+                shrunk.otherFailures(),
+                shrunk.source());
     }
 
     /** Continues with a costly run that is partly shrunk. Faults at steps need no anchors, so their long original run is not repeated. */
     public static Shrunk resume(Variants variants, Ended whole, Shrunk first) {
         Shrunk shrunk = first.isMinimal() ? first : PlanShrinker.shrink(variants, first.run(), 1);
-        return whole.plan().faults().stream().anyMatch(line -> FaultVariants.waitsForStep(line.fault()))
-                ? shrunk
-                : AnchoredShrinker.improve(variants.share(40), whole, shrunk);
+        return withFewerVariations(
+                variants,
+                whole.plan().faults().stream().anyMatch(line -> FaultVariants.waitsForStep(line.fault()))
+                        ? shrunk
+                        : AnchoredShrinker.improve(variants.share(40), whole, shrunk));
     }
 
     /** The sweep's lines follow a role from machine to machine, which helps shrinking. A report needs the machines that they have hit. */

@@ -21,6 +21,8 @@ public final class OperationWaits {
     /** The number of operations in progress, which can be nested. */
     private int depth;
 
+    private String current = "";
+
     private @Nullable OperationSpan span;
 
     OperationWaits(SimThread thread) {
@@ -31,9 +33,15 @@ public final class OperationWaits {
         return depth > 0;
     }
 
+    /** Returns the ID of the operation in progress, or an empty string. */
+    public String operation() {
+        return depth > 0 ? current : "";
+    }
+
     /** @param id is empty if the operation has no ID */
     public void enter(String id) {
         if (depth++ == 0) {
+            current = id;
             span = thread.threads.activities().beginOperation(thread, id);
         }
     }

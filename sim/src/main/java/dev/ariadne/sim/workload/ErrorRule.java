@@ -1,6 +1,8 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.nemesis.Choice;
+import dev.ariadne.sim.nemesis.FaultReach;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.schedule.HeldTime;
 import dev.ariadne.sim.text.Quantities;
@@ -20,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies the rule that an error needs a fault that can explain it, to the failed and the late operations of one load. Times are nanoseconds.
  *
- * <p>A fault on any machine can make an operation fail, and its effects last until the system has recovered. Only a fault or a hold on the workload's
- * own machine can delay a timeout, and only for as long as it lasts.
+ * <p>A fault can make an operation fail if it {@linkplain FaultReach reaches} the workload, and its effects last until the system has recovered. Only a
+ * fault or a hold on the workload's own machine can delay a timeout, and only for as long as it lasts.
  */
 final class ErrorRule {
     /** Many timers check their deadlines only every 100 ms. */
@@ -45,6 +47,9 @@ final class ErrorRule {
     /** The failures long after the last fault. They are findings only if the load recovers. */
     private final List<Failure> lateFailures = new ArrayList<>();
 
+    /** The first failure that only a fault can explain. A machine that is down cannot connect, so the reach of a fault is known only at the end. */
+    private @Nullable Failure firstAfterFault;
+
     /** The operations that have raised an alarm because they were still running after their limit. */
     private final Set<String> overdue = new TreeSet<>();
 
@@ -65,7 +70,12 @@ final class ErrorRule {
         hasForcedTimeout |= held.hasForcedTimeoutSince(call.start());
         long recoveryNanos = Math.max(Recovery.LIMIT.toNanos(), load.workload.recoveryLimit.toNanos());
         if (hasForcedTimeout || hasFaultSince(call.start() - recoveryNanos)) {
-            return;
+            if (firstAfterFault == null
+                    && !hasForcedTimeout
+                    && !held.hasStalledSince(0)
+                    && !harness.hasUnlistedFaults()) {
+                firstAfterFault = failure;
+            }
         } else if (hasFaultSince(0) && harness.alarms().mergesFindings()) {
             lateFailures.add(failure);
         } else {
@@ -79,6 +89,19 @@ final class ErrorRule {
             lateFailures.forEach(failure ->
                     unexplained(failure, "No fault can explain that, because the last one had ended minutes earlier."));
         }
+        Failure first = firstAfterFault;
+        if (first != null && !load.isBroken && !isReachedByFault(first.at()) && harness.chooses(Choice.LOCAL_EXCUSES)) {
+            unexplained(
+                    first,
+                    "No fault can explain that, because the earlier faults hit no machine or link that "
+                            + load.workload.name + " depends on.");
+        }
+    }
+
+    private boolean isReachedByFault(long time) {
+        FaultReach reach = new FaultReach(harness.network(), load.workload.machine.id());
+        return harness.faults().begun().stream()
+                .anyMatch(begun -> begun.time() <= time && reach.includes(begun.fault()));
     }
 
     private void unexplained(Failure failure, String reason) {

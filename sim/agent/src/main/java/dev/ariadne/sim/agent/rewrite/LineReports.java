@@ -13,12 +13,16 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Makes a method of the user's code report each line that it executes, its return, and each exception that it catches or lets escape. Most runs ignore
- * the lines. The reports are not scheduling points.
+ * Makes a method of the user's code report each line that it executes, its return, each exception that it catches or lets escape, and each
+ * collection that it stores in a field. Most runs ignore the lines. The reports are not scheduling points.
  */
 final class LineReports extends MethodVisitor {
     private static final Set<String> GENERAL_TYPES =
             Set.of("java/lang/Throwable", "java/lang/Error", "java/lang/Exception", "java/lang/RuntimeException");
+
+    private static final String[] COLLECTION_ENDINGS = {
+        "List;", "Set;", "Map;", "Queue;", "Deque;", "Collection;", "Vector;", "Hashtable;"
+    };
 
     private final ProgramMethod method;
     private final String className;
@@ -150,7 +154,22 @@ final class LineReports extends MethodVisitor {
     @Override
     public void visitFieldInsn(int opcode, String type, String field, String descriptor) {
         beforeInstruction(opcode);
+        if (line != null && (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) && isCollection(descriptor)) {
+            method.output().visitInsn(Opcodes.DUP);
+            method.output().visitLdcInsn(type.replace('/', '.') + "." + field);
+            SwitchPoints.push(method.output(), line.index());
+            Rules.hook("CollectionFields.stores").emitCall(method.output(), "(Ljava/lang/Object;Ljava/lang/String;I)V");
+        }
         super.visitFieldInsn(opcode, type, field, descriptor);
+    }
+
+    private static boolean isCollection(String descriptor) {
+        for (String ending : COLLECTION_ENDINGS) {
+            if (descriptor.endsWith(ending)) {
+                return descriptor.startsWith("Ljava/util/");
+            }
+        }
+        return false;
     }
 
     @Override

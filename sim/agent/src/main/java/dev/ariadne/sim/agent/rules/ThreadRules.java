@@ -138,6 +138,10 @@ final class ThreadRules {
         rules.enter(task + "setException(" + thrown + ")V", "FailureHooks.captured");
         rules.enter(task + "report(I)Ljava/lang/Object;", "FailureHooks.retrieved");
         rules.enter(task + "exceptionNow()" + thrown, "FailureHooks.retrieved");
+        rules.enter(task + "cancel(Z)Z", "ExecutorHooks.cancels");
+        rules.enter(
+                "java/util/concurrent/ScheduledThreadPoolExecutor.delayedExecute(Ljava/util/concurrent/RunnableScheduledFuture;)V",
+                "ExecutorHooks.schedules");
 
         String forked = "java/util/concurrent/ForkJoinTask.";
         rules.enter(forked + "trySetThrown(" + thrown + ")I", "FailureHooks.captured");

@@ -20,7 +20,7 @@ public final class Heap {
     /** Each time the program has allocated this many bytes, a minor collection is counted. Only the management beans show it. */
     public static final long EDEN_BYTES = 256L << 20;
 
-    private static final String KEY = "heap";
+    static final String KEY = "heap";
     private static final long REFERENT_BYTES = 64L << 20;
     private static final long REFERENCES = 100_000;
     private static final long POLLS = 200_000;
@@ -34,6 +34,7 @@ public final class Heap {
     private static final int BACKOFF_MAX = 20;
 
     final Pins pins = new Pins();
+    final CollectionFields collections = new CollectionFields();
     final ReferenceQueues queues = new ReferenceQueues();
     public final Finalizers finalizers = new Finalizers(queues);
 
@@ -172,7 +173,9 @@ public final class Heap {
             RealCollector.awaitEndedThreads(guest);
             pins.beginCollection(clearsSoft);
             finalizers.beginCollection();
+            collections.beginCollection();
             hasRun = RealCollector.collect();
+            collections.endCollection();
             hasFound = pins.endCollection();
             hasFound |= finalizers.endCollection();
         } finally {

@@ -52,6 +52,9 @@ public final class FailureHooks {
 
     public static void captured(FutureTask<?> task, @Nullable Throwable thrown) {
         captured(thrown);
+        if (thrown != null && !(thrown instanceof Gone)) {
+            ExecutorHooks.fails(task, thrown);
+        }
     }
 
     /** Considers only tasks that were submitted to a pool as a Runnable or Callable. Subtasks report to their parent. */

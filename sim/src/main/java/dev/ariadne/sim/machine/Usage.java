@@ -1,0 +1,39 @@
+package dev.ariadne.sim.machine;
+
+import dev.ariadne.sim.Internal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The amount of one resource or activity of a process.
+ *
+ * @param name identifies the resource in all runs and on all machines
+ * @param text states the amount for a report
+ */
+@Internal
+public record Usage(
+        Kind kind,
+        String name,
+        long amount,
+        String text,
+        List<StackTraceElement> stack,
+        @Nullable Throwable cause) {
+    /** The things that faults can leave behind. */
+    public enum Kind {
+        THREADS,
+        SOCKETS,
+        ELEMENTS,
+
+        /** The elements of a queue with a fixed capacity. */
+        BOUNDED_ELEMENTS,
+
+        /** The repetitions of a request within one second. */
+        RETRIES,
+
+        ENDED_TASKS,
+    }
+
+    Usage(Kind kind, String name, long amount, String text, StackTraceElement... stack) {
+        this(kind, name, amount, text, List.of(stack), null);
+    }
+}

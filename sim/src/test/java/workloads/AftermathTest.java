@@ -1,0 +1,129 @@
+package workloads;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.sim.check.Tolerated;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.nemesis.PlanText;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import services.Runs;
+
+/** Tests what a run may look like after one outage. */
+@Tag("live")
+class AftermathTest {
+    private static final Runs RUNS = new Runs(AftermathTest.class);
+    private static final String OUTAGE = "cut-link from=2 to=1 for=7000000000";
+    private static final List<String> MODES = List.of(
+            "drains",
+            "keeps entries",
+            "leaks pools",
+            "grows one pool",
+            "loses heartbeat",
+            "replaces heartbeat",
+            "cancels heartbeat",
+            "shuts down heartbeat",
+            "repeats",
+            "repeats with pauses",
+            "catches up");
+
+    static void proxy(Sim sim) {
+        sim.server("server", Echo.class);
+        sim.server("proxy", Proxy.class, MODES.get((int) sim.pick("mode", 0, MODES.size() - 1)));
+        sim.workload("app", Proxy::call).threads(1).every(ofMillis(250));
+        sim.run(Faults.of(FaultKind.PARTITION).during(ofSeconds(12)));
+    }
+
+    /** In seed 5, the system idles. */
+    private static Sim run(String method, String knob, String fault) throws Exception {
+        Sim run = RUNS.plan(
+                method,
+                PlanText.read("ariadne-plan 1\nscenario sim\nseed 5\nknob %s\nfault 2000000000 %s\nend\n"
+                        .formatted(knob, fault)));
+        assertThat(Runs.describe(run)).isEqualTo("passed");
+        return run;
+    }
+
+    private static Sim run(String mode) throws Exception {
+        return run("proxy", "mode " + MODES.indexOf(mode), OUTAGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            keeps entries   | GROWTH: workloads.Proxy.pending on proxy has               | Proxy.<init>
+            leaks pools     | GROWTH: proxy has                                          | Proxy.failed
+            loses heartbeat | DEAD_TASK: The periodic task workloads.Proxy.beat on proxy | Proxy.beat
+            repeats         | RETRY_STORM: proxy repeated a request                      | Echo.call
+            """)
+    void lasting_effect_of_an_outage_warns(String mode, String start, String place) throws Exception {
+        assertThat(run(mode).warnings())
+                .singleElement()
+                .asString()
+                .startsWith(start)
+                .contains("\nat workloads." + place);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "grows one pool",
+                "replaces heartbeat",
+                "cancels heartbeat",
+                "shuts down heartbeat",
+                "repeats with pauses",
+                "catches up"
+            })
+    void correct_reaction_passes(String mode) throws Exception {
+        assertThat(run(mode).warnings()).isEmpty();
+    }
+
+    @Test
+    void queue_that_grows_only_during_the_outage_is_listed() throws Exception {
+        Sim run = run("drains");
+
+        assertThat(run.warnings()).isEmpty();
+        assertThat(Simulator.of(run).tolerated())
+                .filteredOn(each -> each.kind() == Tolerated.Kind.BACKLOG)
+                .extracting(Tolerated::key)
+                .containsExactly("workloads.Proxy.pending");
+    }
+
+    static void failsOnce(Sim sim) {
+        sim.server("server", Echo.class);
+        sim.server("proxy", Proxy.class, "drains");
+        sim.server("bystander", Echo.class);
+        sim.workload("app", id -> {
+                    Proxy.call(id);
+                    if (id.equals("app-20")) {
+                        throw new IOException("a race");
+                    }
+                })
+                .threads(1);
+        sim.run(Faults.of(FaultKind.PARTITION, FaultKind.PAUSE).during(ofSeconds(20)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            pause node=1         | 0
+            cut-link from=1 to=2 | 0
+            pause node=3         | 1
+            cut-link from=4 to=1 | 1
+            """)
+    void fault_explains_a_failure_only_if_the_workload_depends_on_its_victim(String fault, int warnings)
+            throws Exception {
+        assertThat(run("failsOnce", "workload.local-excuses true", fault + " for=1000000")
+                        .warnings())
+                .hasSize(warnings)
+                .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));
+    }
+}
