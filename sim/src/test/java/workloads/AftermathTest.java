@@ -98,6 +98,43 @@ class AftermathTest {
                 .containsExactly("workloads.Proxy.pending");
     }
 
+    /** After a reset, this client times out for a while, either before or after it reconnects. */
+    static void pausesAfterReset(Sim sim) {
+        boolean reconnectsFirst = sim.pick("reconnects", 0, 1) == 1;
+        sim.server("server", Echo.class);
+        sim.workload("app", () -> {
+            Echo[] echo = {new Echo(500)};
+            int[] timeouts = {0};
+            return id -> {
+                if (timeouts[0]-- > 0) {
+                    Thread.sleep(1_000);
+                    echo[0] = timeouts[0] == 0 && !reconnectsFirst ? new Echo(500) : echo[0];
+                    throw new IOException("timed out");
+                }
+                try {
+                    echo[0].call(id);
+                } catch (IOException e) {
+                    echo[0].close();
+                    timeouts[0] = 5;
+                    if (reconnectsFirst) {
+                        echo[0] = new Echo(500);
+                        echo[0].call("hello");
+                    }
+                    throw e;
+                }
+            };
+        }).threads(1);
+        sim.run(Faults.of(FaultKind.RESET).during(ofSeconds(15)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void reset_explains_timeouts_only_until_the_client_has_reconnected(int reconnects) throws Exception {
+        assertThat(run("pausesAfterReset", "reconnects " + reconnects, "reset one=1 other=2").warnings())
+                .hasSize(reconnects)
+                .allMatch(warning -> warning.contains("had reconnected, and then sent nothing"));
+    }
+
     static void failsOnce(Sim sim) {
         sim.server("server", Echo.class);
         sim.server("proxy", Proxy.class, "drains");
@@ -121,7 +158,7 @@ class AftermathTest {
             """)
     void fault_explains_a_failure_only_if_the_workload_depends_on_its_victim(String fault, int warnings)
             throws Exception {
-        assertThat(run("failsOnce", "workload.local-excuses true", fault + " for=1000000")
+        assertThat(run("failsOnce", "workload.idle-inspection false", fault + " for=1000000")
                         .warnings())
                 .hasSize(warnings)
                 .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));

@@ -17,9 +17,6 @@ public enum Choice {
     /** The system also idles if a process has far more resources than in the reference run. */
     IDLE_AFTER_GROWTH("idle-after-growth"),
 
-    /** A fault explains only the failed operations of the machines that it can have affected. */
-    LOCAL_EXCUSES("local-excuses"),
-
     /** A script escapes its values, examines the pages to which it is redirected, and learns which cookies it needs. */
     STANDARD_HTTP("standard-http"),
     /** A script behaves as in version 0.4, which ignored cookies and redirects, and began each retry with the first request. */
@@ -56,7 +53,7 @@ public enum Choice {
     private boolean isDefaultIn(Branch run) {
         long seed = run.given().seed();
         return switch (this) {
-            case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP, MERGED_FINDINGS, LOCAL_EXCUSES -> run.picksSettings();
+            case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP, MERGED_FINDINGS -> run.picksSettings();
             case IDLE_INSPECTION -> Math.floorMod(seed, IDLE_ONE_IN) == FIRST_IDLE_SEED;
             case IDLE_AFTER_GROWTH -> run.picksSettings() && run.isVaried();
             case REQUEST_RACES -> false;

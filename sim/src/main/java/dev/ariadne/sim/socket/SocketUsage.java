@@ -17,6 +17,7 @@ public record SocketUsage(long sentBytes, long silentNanos, List<Connection> con
      * @param peer the host name and port of the other end
      * @param hasEnded whether the program has read the end of the stream or received an error
      * @param unusedNanos the time since the program last sent data on the connection or noticed its end
+     * @param hasResponse whether the program has received data since it last sent any
      */
-    public record Connection(String peer, boolean isOutgoing, boolean hasEnded, long unusedNanos) {}
+    public record Connection(String peer, boolean isOutgoing, boolean hasEnded, long unusedNanos, long ageNanos, boolean hasResponse) {}
 }

@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The alarms wait for the end of the test. They neither hide a failed assertion nor change the failure of a saved plan.
  */
-@Internal
-public final class Aftermath {
+final class Aftermath {
     /** A pool or a cache may keep a few more entries after a burst. A lower value finds slower leaks, but raises false alarms. */
     private static final int SURPLUS_MIN = 5;
 
@@ -206,7 +205,7 @@ public final class Aftermath {
     }
 
     /** Must be called when the test has reached its end. */
-    public void report() {
+    void report() {
         if (!harness.alarms().isWatching()) {
             return;
         }

@@ -1,7 +1,6 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.check.GenericCheck;
-import dev.ariadne.sim.nemesis.Choice;
 import dev.ariadne.sim.nemesis.FaultReach;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.schedule.HeldTime;
@@ -37,6 +36,7 @@ final class ErrorRule {
     private final Harness harness;
     private final HeldTime held;
     final HeldTime heldLocally;
+    final SilentClient silence;
 
     /** Whether holds have made an operation time out. That can break a connection, like any other fault. */
     private boolean hasForcedTimeout;
@@ -50,12 +50,15 @@ final class ErrorRule {
     /** The first failure that only a fault can explain. A machine that is down cannot connect, so the reach of a fault is known only at the end. */
     private @Nullable Failure firstAfterFault;
 
+    private @Nullable Failure firstInSilence;
+
     /** The operations that have raised an alarm because they were still running after their limit. */
     private final Set<String> overdue = new TreeSet<>();
 
     ErrorRule(Load load, Harness harness) {
         this.load = load;
         this.harness = harness;
+        silence = new SilentClient(load, harness);
         held = harness.schedule().heldTime();
         heldLocally = harness.schedule().sitesOf(load.workload.machine.id()).heldTime;
     }
@@ -70,11 +73,9 @@ final class ErrorRule {
         hasForcedTimeout |= held.hasForcedTimeoutSince(call.start());
         long recoveryNanos = Math.max(Recovery.LIMIT.toNanos(), load.workload.recoveryLimit.toNanos());
         if (hasForcedTimeout || hasFaultSince(call.start() - recoveryNanos)) {
-            if (firstAfterFault == null
-                    && !hasForcedTimeout
-                    && !held.hasStalledSince(0)
-                    && !harness.hasUnlistedFaults()) {
-                firstAfterFault = failure;
+            if (!hasForcedTimeout && !held.hasStalledSince(0) && !harness.hasUnlistedFaults()) {
+                firstAfterFault = firstAfterFault == null ? failure : firstAfterFault;
+                firstInSilence = firstInSilence == null && silence.isShownBy(call) ? failure : firstInSilence;
             }
         } else if (hasFaultSince(0) && harness.alarms().mergesFindings()) {
             lateFailures.add(failure);
@@ -89,12 +90,16 @@ final class ErrorRule {
             lateFailures.forEach(failure ->
                     unexplained(failure, "No fault can explain that, because the last one had ended minutes earlier."));
         }
-        Failure first = firstAfterFault;
-        if (first != null && !load.isBroken && !isReachedByFault(first.at()) && harness.chooses(Choice.LOCAL_EXCUSES)) {
-            unexplained(
-                    first,
-                    "No fault can explain that, because the earlier faults hit no machine or link that "
-                            + load.workload.name + " depends on.");
+    }
+
+    /** Reports the failures that have followed faults which cannot have caused them. Must be called when the test has reached its end. */
+    void reportUnrelatedFailures() {
+        if (load.isBroken) {
+            return;
+        } else if (firstAfterFault != null && !isReachedByFault(firstAfterFault.at())) {
+            unexplained(firstAfterFault, "No fault can explain that, because the earlier faults hit no machine or link that " + load.workload.name + " depends on.");
+        } else if (firstInSilence != null) {
+            unexplained(firstInSilence, "No fault can explain that at " + Quantities.seconds(firstInSilence.at()) + ", because " + load.workload.name + " had reconnected, and then sent nothing for seconds.");
         }
     }
 
