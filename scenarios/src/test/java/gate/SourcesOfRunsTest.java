@@ -95,6 +95,7 @@ class SourcesOfRunsTest {
     private static String job(Path top, String... options) {
         var request = LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectClass(Sample.class));
         Stream.concat(Stream.of("top=" + top, "threads=1", "shrink=0", "failures=1"), Stream.of(options))
+                .flatMap(option -> Stream.of(option.split(" (?=vary=)")))
                 .map(option -> option.split("=", 2))
                 .forEach(option -> request.configurationParameter("sim." + option[0], option[1]));
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
@@ -131,10 +132,16 @@ class SourcesOfRunsTest {
             int before = tests.size();
             for (JsonObject run : findings()) {
                 String source = run.get("foundBy").toString();
-                for (boolean isStrict : seen.add(source) ? List.of(false, true) : List.<Boolean>of()) {
+                // A strict test gives its variations to other runs than the first job did.
+                boolean isVaried = source.contains("variations");
+                for (boolean isStrict :
+                        !seen.add(source) ? List.<Boolean>of() : isVaried ? List.of(false) : List.of(false, true)) {
                     tests.add(DynamicTest.dynamicTest(search + " " + source + " strict=" + isStrict, () -> {
                         System.setProperty(PLANTED, run.get("summary").getAsString());
-                        check(search, "strict=" + isStrict, isStrict || !source.contains("dense"));
+                        check(
+                                search,
+                                "strict=" + isStrict + " vary=" + !isStrict,
+                                isStrict || !(isVaried || source.contains("dense")));
                     }));
                 }
             }
@@ -147,6 +154,7 @@ class SourcesOfRunsTest {
                         "dense-holds",
                         "dense-stalls",
                         "request-races",
+                        "variations",
                         "[\"random\",\"data-races\"]");
         return tests;
     }

@@ -103,34 +103,36 @@ class AftermathTest {
         boolean reconnectsFirst = sim.pick("reconnects", 0, 1) == 1;
         sim.server("server", Echo.class);
         sim.workload("app", () -> {
-            Echo[] echo = {new Echo(500)};
-            int[] timeouts = {0};
-            return id -> {
-                if (timeouts[0]-- > 0) {
-                    Thread.sleep(1_000);
-                    echo[0] = timeouts[0] == 0 && !reconnectsFirst ? new Echo(500) : echo[0];
-                    throw new IOException("timed out");
-                }
-                try {
-                    echo[0].call(id);
-                } catch (IOException e) {
-                    echo[0].close();
-                    timeouts[0] = 5;
-                    if (reconnectsFirst) {
-                        echo[0] = new Echo(500);
-                        echo[0].call("hello");
-                    }
-                    throw e;
-                }
-            };
-        }).threads(1);
+                    Echo[] echo = {new Echo(500)};
+                    int[] timeouts = {0};
+                    return id -> {
+                        if (timeouts[0]-- > 0) {
+                            Thread.sleep(1_000);
+                            echo[0] = timeouts[0] == 0 && !reconnectsFirst ? new Echo(500) : echo[0];
+                            throw new IOException("timed out");
+                        }
+                        try {
+                            echo[0].call(id);
+                        } catch (IOException e) {
+                            echo[0].close();
+                            timeouts[0] = 5;
+                            if (reconnectsFirst) {
+                                echo[0] = new Echo(500);
+                                echo[0].call("hello");
+                            }
+                            throw e;
+                        }
+                    };
+                })
+                .threads(1);
         sim.run(Faults.of(FaultKind.RESET).during(ofSeconds(15)));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void reset_explains_timeouts_only_until_the_client_has_reconnected(int reconnects) throws Exception {
-        assertThat(run("pausesAfterReset", "reconnects " + reconnects, "reset one=1 other=2").warnings())
+        assertThat(run("pausesAfterReset", "reconnects " + reconnects, "reset one=1 other=2")
+                        .warnings())
                 .hasSize(reconnects)
                 .allMatch(warning -> warning.contains("had reconnected, and then sent nothing"));
     }

@@ -259,6 +259,9 @@ public sealed interface Branch {
         if (searchesDataRaces()) {
             origins.add("data-races");
         }
+        if (isVaried()) {
+            origins.add("variations");
+        }
         return origins.isEmpty() ? List.of("no-faults") : origins;
     }
 

@@ -19,5 +19,6 @@ public record SocketUsage(long sentBytes, long silentNanos, List<Connection> con
      * @param unusedNanos the time since the program last sent data on the connection or noticed its end
      * @param hasResponse whether the program has received data since it last sent any
      */
-    public record Connection(String peer, boolean isOutgoing, boolean hasEnded, long unusedNanos, long ageNanos, boolean hasResponse) {}
+    public record Connection(
+            String peer, boolean isOutgoing, boolean hasEnded, long unusedNanos, long ageNanos, boolean hasResponse) {}
 }

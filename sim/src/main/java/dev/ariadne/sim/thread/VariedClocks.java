@@ -22,7 +22,7 @@ final class VariedClocks {
     private final long origin;
     private final boolean isCoarse;
     private final boolean areTimersLate;
-    private final Draws lateness;
+    private final ThreadedHost host;
 
     /** @param isUnderTest false for Ariadne's own programs, which provide the clocks of native servers */
     VariedClocks(ThreadedHost host, boolean isUnderTest) {
@@ -31,7 +31,7 @@ final class VariedClocks {
         origin = isUnderTest && reboot.isPresent() && variations.use(Variation.UPTIME) ? reboot.getAsLong() : 0;
         isCoarse = isUnderTest && variations.use(Variation.COARSE_CLOCKS);
         areTimersLate = isUnderTest && variations.use(Variation.LATE_TIMERS);
-        lateness = host.draws("thread.timer-lateness");
+        this.host = host;
     }
 
     /** Returns the value that the program gets for an exact reading of a clock. */
@@ -45,6 +45,8 @@ final class VariedClocks {
         if (!areTimersLate || timeout <= 0 || timeout > Long.MAX_VALUE / 4) {
             return timeout;
         }
+        // Timers with equal deadlines still end together, because their threads could otherwise not race.
+        Draws lateness = host.world().draws("thread.timer-lateness", host.id(), (host.now() + timeout) / SLACK);
         return timeout + lateness.nextLong(SLACK, lateness.chance(BUSY_PROBABILITY) ? LATENESS_MAX : 2 * SLACK);
     }
 }

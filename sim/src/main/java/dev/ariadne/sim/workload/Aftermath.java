@@ -1,6 +1,5 @@
 package dev.ariadne.sim.workload;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.check.Alarm;
 import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.check.Tolerated;

@@ -97,9 +97,15 @@ final class ErrorRule {
         if (load.isBroken) {
             return;
         } else if (firstAfterFault != null && !isReachedByFault(firstAfterFault.at())) {
-            unexplained(firstAfterFault, "No fault can explain that, because the earlier faults hit no machine or link that " + load.workload.name + " depends on.");
+            unexplained(
+                    firstAfterFault,
+                    "No fault can explain that, because the earlier faults hit no machine or link that "
+                            + load.workload.name + " depends on.");
         } else if (firstInSilence != null) {
-            unexplained(firstInSilence, "No fault can explain that at " + Quantities.seconds(firstInSilence.at()) + ", because " + load.workload.name + " had reconnected, and then sent nothing for seconds.");
+            unexplained(
+                    firstInSilence,
+                    "No fault can explain that at " + Quantities.seconds(firstInSilence.at()) + ", because "
+                            + load.workload.name + " had reconnected, and then sent nothing for seconds.");
         }
     }
 

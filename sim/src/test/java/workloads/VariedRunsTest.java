@@ -1,0 +1,40 @@
+package workloads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static searching.Launches.find;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import searching.Launches;
+
+@Tag("live")
+class VariedRunsTest {
+    private static final String TEST = "relies_on_sorted_directory";
+
+    private final Launches samples = new Launches(VariedSamples.class);
+
+    @Test
+    void failure_that_needs_a_variation_only_warns_and_leaves_the_seeds_unchanged() throws IOException {
+        assertThat(samples.failures(TEST)).isEmpty();
+        String summary = samples.summary(TEST);
+        assertThat(summary).contains("10 seeds passed", "warning (varied run ", "[listing]");
+        assertThat(samples.report(TEST, "plan=" + find("Replay: .*-Dsim.plan=(\\S+)", summary)))
+                .contains("[listing]");
+
+        assertThat(samples.failures(TEST, "vary=false", "strict=true")).isEmpty();
+        assertThat(samples.summary(TEST)).contains(find("(hash \\w+)", summary));
+    }
+
+    @Test
+    void report_of_a_strict_test_names_only_the_necessary_variation() {
+        String report = samples.report(TEST, "strict=true", "failures=1");
+
+        assertThat(report)
+                .containsOnlyOnce("The run fails only if")
+                .contains("only if directories are not listed in alphabetical order", "data was listed as")
+                .doesNotContain("may not need");
+        assertThat(samples.report(TEST, "plan=" + find("Replay: .*-Dsim.plan=(\\S+)", report)))
+                .contains(find("(hash \\w+)", report));
+    }
+}
