@@ -1,5 +1,6 @@
 package dev.ariadne.sim.suite;
 
+import dev.ariadne.sim.run.SavedPlans;
 import dev.ariadne.sim.batch.Diagnoser;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.report.Diagnosis;
@@ -75,7 +76,7 @@ final class VariedSearch {
             SimulatedTests simulation = new SimulatedTests(setup, null, settings);
             Set<String> reached = new HashSet<>(Set.of(remaining.get(0).group()));
             simulation.runSeeds(List.of(seed), run -> {
-                switchesAtFiles |= Variations.in(run.plan().knobs()).contains(Variation.FILE_SWITCHES);
+                switchesAtFiles |= run instanceof RunResult.Ended && Variations.in(run.plan().knobs()).contains(Variation.FILE_SWITCHES);
                 for (Attempt attempt : simulation.attemptsOf(run)) {
                     reached.add(attempt.test().group());
                     if (attempt.failure() != null && !attempt.hasObstacle() && isOpen(attempt.test())) {
@@ -110,7 +111,7 @@ final class VariedSearch {
                 .until(settings.deadline)
                 .ofBatch(run);
         String reason = failed.headline() + ". "
-                + describe(Variations.in(diagnosis.failed().plan().knobs()));
+                + describe(Variations.in(SavedPlans.of(diagnosis.failed()).knobs()));
         SimFailure report = FailureReport.publish(diagnosis, simulation.runner);
         Outcome outcome = settings.isStrict ? Outcome.SEED : Outcome.PASSED;
         return Optional.of(FailureAnalysis.verdict(outcome, reason, failed, simulation, diagnosis, report));

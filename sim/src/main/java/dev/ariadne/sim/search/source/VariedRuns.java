@@ -1,5 +1,7 @@
 package dev.ariadne.sim.search.source;
 
+import java.util.TreeMap;
+import java.util.Map;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.RunResult.Ended;
@@ -27,6 +29,10 @@ public final class VariedRuns implements Scheduler.Source {
     private final boolean isOn;
     private final boolean variesSearch;
     private final Queue<Branch> controls = new ArrayDeque<>();
+
+    /** Whether each seed of the sweep is varied. The sweep uses a seed again to repeat its run exactly. */
+    private final Map<Long, Boolean> sweptSeeds = new TreeMap<>();
+
     private boolean repeatsSeeds;
     private boolean hasResult;
     private boolean hasMachines;
@@ -51,7 +57,8 @@ public final class VariedRuns implements Scheduler.Source {
             return denseRuns++ % 3 == 1 ? run.varied() : run; // the styles of dense runs have the periods 2 and 4
         }
         if (run instanceof Branch.Swept swept) {
-            return variesSearch && swept.script().size() > 0 && sweepRuns++ % 2 == 0 ? run.varied() : run;
+            boolean isVaried = variesSearch && sweptSeeds.computeIfAbsent(run.given().seed(), seed -> swept.script().size() > 0 && sweepRuns++ % 2 == 0);
+            return isVaried ? run.varied() : run;
         }
         // Only random runs generate the faults that a variation adds, and the leading ones are regular.
         return variesSearch && run instanceof Branch.Fresh && randomRuns++ % 4 != 3 ? run.varied() : run;
