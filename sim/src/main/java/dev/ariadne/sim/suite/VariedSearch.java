@@ -1,12 +1,12 @@
 package dev.ariadne.sim.suite;
 
-import dev.ariadne.sim.run.SavedPlans;
 import dev.ariadne.sim.batch.Diagnoser;
 import dev.ariadne.sim.junit.launch.SelectedTest;
 import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.SimFailure;
 import dev.ariadne.sim.run.RunResult;
+import dev.ariadne.sim.run.SavedPlans;
 import dev.ariadne.sim.summary.Outcome;
 import dev.ariadne.sim.world.Variation;
 import dev.ariadne.sim.world.Variations;
@@ -76,7 +76,8 @@ final class VariedSearch {
             SimulatedTests simulation = new SimulatedTests(setup, null, settings);
             Set<String> reached = new HashSet<>(Set.of(remaining.get(0).group()));
             simulation.runSeeds(List.of(seed), run -> {
-                switchesAtFiles |= run instanceof RunResult.Ended && Variations.in(run.plan().knobs()).contains(Variation.FILE_SWITCHES);
+                switchesAtFiles |= run instanceof RunResult.Ended
+                        && Variations.in(run.plan().knobs()).contains(Variation.FILE_SWITCHES);
                 for (Attempt attempt : simulation.attemptsOf(run)) {
                     reached.add(attempt.test().group());
                     if (attempt.failure() != null && !attempt.hasObstacle() && isOpen(attempt.test())) {

@@ -1,7 +1,5 @@
 package dev.ariadne.sim.search.source;
 
-import java.util.TreeMap;
-import java.util.Map;
 import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.run.RunResult;
 import dev.ariadne.sim.run.RunResult.Ended;
@@ -9,8 +7,10 @@ import dev.ariadne.sim.run.RunResult.Failed;
 import dev.ariadne.sim.run.RunResult.Skipped;
 import dev.ariadne.sim.world.Variations;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.TreeMap;
 
 /**
  * Decides which runs have {@linkplain Variations variations}.
@@ -57,7 +57,9 @@ public final class VariedRuns implements Scheduler.Source {
             return denseRuns++ % 3 == 1 ? run.varied() : run; // the styles of dense runs have the periods 2 and 4
         }
         if (run instanceof Branch.Swept swept) {
-            boolean isVaried = variesSearch && sweptSeeds.computeIfAbsent(run.given().seed(), seed -> swept.script().size() > 0 && sweepRuns++ % 2 == 0);
+            boolean isVaried = variesSearch
+                    && sweptSeeds.computeIfAbsent(
+                            run.given().seed(), seed -> swept.script().size() > 0 && sweepRuns++ % 2 == 0);
             return isVaried ? run.varied() : run;
         }
         // Only random runs generate the faults that a variation adds, and the leading ones are regular.
