@@ -50,6 +50,7 @@ public final class BatchResults {
     final BatchTally tally = new BatchTally();
     final Coverage coverage = new Coverage();
     final ToleratedList tolerated;
+    final RaceList races;
     final EffectsReport effects = new EffectsReport();
 
     /** A line with the seed and the hash of each run. */
@@ -113,6 +114,7 @@ public final class BatchResults {
         this.selection = selection;
         this.findings = findings;
         tolerated = new ToleratedList(runner);
+        races = new RaceList(runner);
     }
 
     /**
@@ -124,6 +126,7 @@ public final class BatchResults {
         Optional<Finding> failure = findings.add(branch, run);
         Sim sim = run instanceof Ended ended ? ended.sim() : null;
         coverage.addSchedule(branch, run);
+        races.add(run);
         if (sim != null && !(run instanceof Skipped)) {
             tolerated.add(RunId.of(run), sim);
             Simulator.of(sim)

@@ -51,6 +51,7 @@ final class BatchSummary {
         results.strategy().ifPresent(lines::add);
         lines.addAll(results.progressLines());
         lines.addAll(results.coverage.scheduleLines());
+        lines.addAll(results.races.report());
         lines.addAll(results.tolerated.summary());
         if (results.codeCoverage != null) {
             lines.addAll(results.codeCoverage.gapLines());
@@ -72,6 +73,7 @@ final class BatchSummary {
         }
         lines.addAll(exceptions());
         results.tolerated.backlog().ifPresent(lines::add);
+        results.races.summary().ifPresent(lines::add);
         results.warnings().stream().findFirst().ifPresent(lines::add);
         lines.addAll(findings());
         lines.addAll(coverage(/* namesHandlers= */ true));

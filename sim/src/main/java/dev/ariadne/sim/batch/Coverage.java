@@ -55,7 +55,7 @@ final class Coverage {
                             + " passed, with " + Quantities.count(stalls, "stall"));
         }
         if (passedDataRaceRuns > 0) {
-            lines.add("Data races: " + Quantities.count(passedDataRaceRuns, "further run") + " passed");
+            lines.add("Thread switches at fields: " + Quantities.count(passedDataRaceRuns, "further run") + " passed");
         }
         return lines;
     }

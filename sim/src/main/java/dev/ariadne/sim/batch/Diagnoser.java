@@ -386,7 +386,7 @@ public final class Diagnoser {
         evidence.addAll(conclusion.evidence());
         List<Section> remarks = new ArrayList<>();
         if (failsAgain) {
-            examined.lastEvents().ifPresent(evidence::add);
+            RaceList.stacksOfFailure(shown.asEnded()).or(examined::lastEvents).ifPresent(evidence::add);
             adviceOnOutages(shown.asEnded().sim()).ifPresent(remarks::add);
             PlanSections.ofDenseRun(shown.asEnded()).ifPresent(remarks::add);
             if (inevitabilityRuns > 0 && !isFirstReport && !deadline.hasPassed()) {

@@ -15,6 +15,8 @@ import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.race.Race;
+import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.report.Diagnosis;
 import dev.ariadne.sim.report.FailureReport;
 import dev.ariadne.sim.report.SimFailure;
@@ -38,6 +40,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -73,6 +76,7 @@ final class FixVerification {
     private final KeptPlans kept;
     private final Deadline deadline;
     private final SeedBatch batch;
+    private final RaceList races;
     private final List<String> passed = new ArrayList<>();
 
     /** The given plan, in which each missed line is replaced as soon as one of its neighbours has happened. */
@@ -83,6 +87,7 @@ final class FixVerification {
         this.options = options;
         this.named = named;
         kept = new KeptPlans(runner);
+        races = new RaceList(runner);
         given = kept.smallestLike(named, options);
         plan = given;
         acceptance = Acceptance.ofReplay(runner, options, given);
@@ -148,6 +153,7 @@ final class FixVerification {
                     "the search has not run " + batch.outcome().omissions.get(0));
         }
         passed.add("the test's usual search, whose summary is above");
+        requireNoRace();
         printSuccess();
 
         if (!lost.isEmpty()) {
@@ -161,7 +167,31 @@ final class FixVerification {
     }
 
     private RunResult run(Plan replayed) {
-        return acceptance.run(runner, Branch.replaying(replayed), () -> Trace.withCheckpoints(Fingerprint.EVERY));
+        RunResult run = acceptance.run(
+                runner, detecting(Branch.replaying(replayed)), () -> Trace.withCheckpoints(Fingerprint.EVERY));
+        races.add(run);
+        return run;
+    }
+
+    /** A run without knobs is a bare seed or a handwritten plan, and a knob would change how it is replayed. */
+    private static Branch detecting(Branch run) {
+        return run.given().knobs().isEmpty() ? run : run.withKnobs(RaceCheck.ON);
+    }
+
+    /** A remaining race can cause the failure through a stale read, which no run simulates. A harmful race may explain any failure that needs no fault. */
+    private void requireNoRace() {
+        races.addAll(batch.outcome().races);
+        Predicate<Race> isOnData = kept.isOnDataOf(named, options);
+        boolean mayBeRace =
+                Switches.otherFaults(given).isEmpty() || Branch.replaying(given).searchesDataRaces();
+        List<String> lines = races.describe(each -> isOnData.test(each.race()) || (mayBeRace && each.isHarmful()));
+        if (!lines.isEmpty()) {
+            lines.add(
+                    0,
+                    NOT_VERIFIED + "the runs pass, but a data race remains that can cause the failure on a real JVM.");
+            batch.reject(lines.get(0));
+            throw new SimFailure(lines, null);
+        }
     }
 
     private void trySearch() {
@@ -350,7 +380,8 @@ final class FixVerification {
         List<RunResult> failed = new ArrayList<>();
         ProgressLine progress = runner.progress(runs.size());
         progress.namePart("verification, part " + part);
-        Search.of(runner, runs, run -> {
+        Search.of(runner, Lists.transform(runs, FixVerification::detecting), run -> {
+                    races.add(run);
                     if (obstacleIn(run).isEmpty()) {
                         onPass.accept(run.asEnded().sim());
                         progress.done(0);

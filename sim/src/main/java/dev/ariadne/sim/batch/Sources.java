@@ -1,9 +1,13 @@
 package dev.ariadne.sim.batch;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import dev.ariadne.sim.finding.Findings;
 import dev.ariadne.sim.harness.Fingerprint;
 import dev.ariadne.sim.harness.Shard;
+import dev.ariadne.sim.nemesis.Branch;
 import dev.ariadne.sim.option.SimOption;
+import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.run.Plans;
 import dev.ariadne.sim.search.Sweep;
 import dev.ariadne.sim.search.SweepProgress;
@@ -43,9 +47,12 @@ final class Sources {
 
     private final @Nullable GuidedSearch guided;
     private final @Nullable DiskCallCrashes crashes;
+    private final boolean detectsRaces;
+    private final Multiset<Class<?>> runsOfKind = HashMultiset.create();
 
     Sources(SeedBatch batch, SweepProgress resumed, Findings findings) {
         Options options = batch.options;
+        detectsRaces = batch.runner.testClass().isPresent();
         SeedSelection selection = batch.selection;
         SeedSupply seeds = new SeedSupply(selection.seeds());
         crashes = batch.isCrashTest
@@ -97,7 +104,16 @@ final class Sources {
         }
         scheduler = new Scheduler(
                 all,
-                (run, isFirst) -> findings.continuePastKnown(isFirst ? run : varied.vary(run), isFirst || !sweeps));
+                (run, isFirst) ->
+                        findings.continuePastKnown(isFirst ? run : sample(varied.vary(run)), isFirst || !sweeps));
+    }
+
+    /** Gives some runs of the sweep and some runs without faults the detector of data races. The runner samples the random seeds. */
+    private Branch sample(Branch run) {
+        boolean isDue = runsOfKind.add(run.getClass(), 1) % RaceCheck.ONE_IN == 0 || run.searchesDataRaces();
+        return detectsRaces && isDue && (run instanceof Branch.Swept || run instanceof Branch.Calm)
+                ? run.withKnobs(RaceCheck.ON)
+                : run;
     }
 
     static boolean isCrashTest(SeedBatch.Settings settings, Options options, String test) {

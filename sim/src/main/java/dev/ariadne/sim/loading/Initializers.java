@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import dev.ariadne.sim.hook.Gone;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.Inspection;
+import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.hook.classes.InitHooks;
 import dev.ariadne.sim.hook.classes.StaticFields;
 import dev.ariadne.sim.thread.SimThread;
@@ -177,6 +178,7 @@ final class Initializers {
             entry.runner = thread;
             if (thread != null) {
                 thread.countInitializer();
+                RaceHooks.report(RaceHooks.Event.BEGIN_INITIALIZER, type);
             }
             return true;
         }
@@ -196,6 +198,7 @@ final class Initializers {
         entry.isRunning = false;
         entry.runner = null;
         entry.waiting.wakeAll();
+        RaceHooks.report(RaceHooks.Event.END_INITIALIZER, type);
         if (thrown == null) {
             entry.fields.mark(copy.owner);
             return;

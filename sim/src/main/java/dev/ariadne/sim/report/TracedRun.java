@@ -9,6 +9,7 @@ import dev.ariadne.sim.nemesis.EpisodePlan;
 import dev.ariadne.sim.nemesis.FaultWindow;
 import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.PlanText;
+import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.run.DebuggedJvm;
 import dev.ariadne.sim.run.OutputFolder;
 import dev.ariadne.sim.run.RunResult;
@@ -155,6 +156,7 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
                                     DiskModel.KNOB,
                                     Variations.SYSTEM_CALLS_KNOB,
                                     Scheduling.KNOB,
+                                    RaceCheck.KNOB,
                                     EpisodePlan.KNOB,
                                     FaultWindow.OVERRUN_KNOB,
                                     FaultWindow.EXTENDED_KNOB)

@@ -2,6 +2,7 @@ package dev.ariadne.sim.run;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.ariadne.sim.harness.Sim;
@@ -15,6 +16,7 @@ import dev.ariadne.sim.nemesis.Plan;
 import dev.ariadne.sim.nemesis.Plan.TimedFault;
 import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.nemesis.Switches;
+import dev.ariadne.sim.race.RaceCheck;
 import dev.ariadne.sim.run.RunResult.Ended;
 import dev.ariadne.sim.run.RunResult.Failed;
 import dev.ariadne.sim.schedule.Switch;
@@ -65,7 +67,10 @@ public final class SavedPlans {
      */
     public static Plan forNextJob(RunResult run) {
         if (run.given() == null) {
-            return Branch.ofSeed(run.seed()).asPlan();
+            boolean hasRace = run instanceof Ended && run.plan().knobs().containsKey(RaceCheck.KNOB);
+            return Branch.ofSeed(run.seed())
+                    .withKnobs(hasRace ? RaceCheck.ON : ImmutableMap.of())
+                    .asPlan();
         }
         Plan plan = of(run);
         return run instanceof Ended ended

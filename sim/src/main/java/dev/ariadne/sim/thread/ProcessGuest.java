@@ -5,6 +5,7 @@ import static dev.ariadne.sim.thread.SimThread.simulate;
 import dev.ariadne.sim.hook.FileCalls;
 import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.NetCalls;
+import dev.ariadne.sim.hook.RaceHooks;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -70,6 +71,14 @@ abstract class ProcessGuest extends Guest {
 
     // Resources.
 
+    /** Notifies the detector of data races directly, because a system call has already disabled the hooks. */
+    final void reportIo(RaceHooks.Event event, @Nullable Object medium) {
+        RaceHooks.Listener detector = races;
+        if (detector != null && !isKilled() && !isOutside()) {
+            simulate(() -> detector.on(event, medium, RaceHooks.ANY, 0));
+        }
+    }
+
     @Override
     public long processId() {
         return simulate(threads.host::processId);
@@ -107,12 +116,14 @@ abstract class ProcessGuest extends Guest {
 
     @Override
     public FileCalls files() {
+        reportIo(RaceHooks.Event.RELEASE, RaceHooks.FILES);
         return threads.owner.files();
     }
 
     @Override
     public NetCalls net() {
         checkAlive();
+        reportIo(RaceHooks.Event.NETWORK, null);
         return threads.owner.net();
     }
 

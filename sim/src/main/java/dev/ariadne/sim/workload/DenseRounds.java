@@ -1,5 +1,6 @@
 package dev.ariadne.sim.workload;
 
+import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.schedule.DenseSchedule;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.world.Draws;
@@ -56,6 +57,7 @@ final class DenseRounds implements Pace {
             } else {
                 load.pause();
             }
+            RaceHooks.report(RaceHooks.Event.BARRIER, null);
             SimThread.simulate(load.gate::wakeAll);
         }
         while (load.hasDenseRoundsLeft() && left == leftBefore) {

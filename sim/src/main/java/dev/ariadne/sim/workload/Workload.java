@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import dev.ariadne.sim.effects.DataStore;
+import dev.ariadne.sim.hook.RaceHooks;
 import dev.ariadne.sim.hook.TraceHooks;
 import dev.ariadne.sim.machine.Machine;
 import java.time.Duration;
@@ -219,6 +220,7 @@ public final class Workload {
 
     /** Returns the IDs of the operations that have succeeded, in the order in which they ended. */
     public List<String> acknowledged() {
+        RaceHooks.acquire(this, RaceHooks.ANY);
         return List.copyOf(completed.isEmpty() ? acknowledged : completed);
     }
 

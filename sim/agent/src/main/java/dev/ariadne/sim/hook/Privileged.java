@@ -61,6 +61,10 @@ public final class Privileged {
         return Guest.UNSAFE.getReference(object, Guest.UNSAFE.objectFieldOffset(type, name));
     }
 
+    public static boolean booleanField(Object object, Class<?> type, String name) {
+        return Guest.UNSAFE.getBoolean(object, Guest.UNSAFE.objectFieldOffset(type, name));
+    }
+
     private static IllegalStateException unsupported(Exception cause) {
         return new IllegalStateException(
                 "Unsupported JDK " + Runtime.version() + ": its internals have changed (" + cause.getMessage() + ")",

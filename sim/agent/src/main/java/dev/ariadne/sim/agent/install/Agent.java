@@ -148,7 +148,9 @@ public class Agent {
             registerIndirectCalls(rules);
             cache = RewriteCache.open();
             Transformer transformer = new Transformer(rules, hierarchy, cache);
-            transformer.warmUp(Objects.requireNonNull(file("java/util/Timer")));
+            transformer.warmUp(
+                    Objects.requireNonNull(file("java/util/Timer")),
+                    Objects.requireNonNull(file("java/util/concurrent/atomic/AtomicBoolean")));
             rules.load();
             instrumentation.addTransformer(transformer, true);
             List<Class<?>> loaded = new ArrayList<>();

@@ -64,7 +64,8 @@ final class Transformer implements ClassFileTransformer {
     }
 
     /** Loads every class that rewriting needs, because the JVM does not pass a transformer the classes that are loaded during a transformation. */
-    void warmUp(byte[] timer) {
+    void warmUp(byte[] timer, byte[] atomic) {
+        var unused = JdkClass.rewrite(atomic, rules, hierarchy, "java/util/concurrent/atomic/AtomicBoolean", true);
         cache.warmUp(timer, rules, hierarchy, new SharedRewriter("java/util/Timer", timer, true));
         rewriteShared("java/util/Timer", timer, true);
         isShared(ClassLoader.getSystemClassLoader(), "java/util/Timer");

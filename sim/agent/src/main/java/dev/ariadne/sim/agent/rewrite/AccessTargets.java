@@ -5,9 +5,6 @@ import dev.ariadne.sim.library.TestLibraries;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -17,19 +14,6 @@ import org.objectweb.asm.Type;
  * accessed part of the object, such as a field or an array element. The emitted code leaves the operand stack unchanged.
  */
 final class AccessTargets {
-    private static final Type OBJECT = Type.getObjectType("java/lang/Object");
-
-    /** The types of array elements on the operand stack, in the order of the opcodes that store them. */
-    private static final Type[] ELEMENTS = {
-        Type.INT_TYPE,
-        Type.LONG_TYPE,
-        Type.FLOAT_TYPE,
-        Type.DOUBLE_TYPE,
-        OBJECT,
-        Type.INT_TYPE,
-        Type.INT_TYPE,
-        Type.INT_TYPE
-    };
 
     private static final String VAR_HANDLE = "java/lang/invoke/VarHandle";
     private static final Set<String> MUTABLE_IN_JAVA_LANG =
@@ -40,37 +24,12 @@ final class AccessTargets {
 
     private final MethodVisitor out;
     private final Hierarchy hierarchy;
-    private final int firstFreeLocal;
+    private final Operands operands;
 
-    /** @param locals the number of the method's own locals */
-    AccessTargets(MethodVisitor out, Hierarchy hierarchy, int locals) {
+    AccessTargets(MethodVisitor out, Hierarchy hierarchy, Operands operands) {
         this.out = out;
         this.hierarchy = hierarchy;
-        firstFreeLocal = locals + LoopCounters.COUNTERS_MAX;
-    }
-
-    /** Returns the number of locals of each method that has code, by the method's name and descriptor. */
-    static Map<String, Integer> localsOf(ClassReader reader) {
-        Map<String, Integer> found = new HashMap<>();
-        reader.accept(
-                new ClassVisitor(Opcodes.ASM9) {
-                    @Override
-                    public MethodVisitor visitMethod(
-                            int access,
-                            String method,
-                            String descriptor,
-                            @Nullable String signature,
-                            String @Nullable [] thrown) {
-                        return new MethodVisitor(Opcodes.ASM9) {
-                            @Override
-                            public void visitMaxs(int stack, int locals) {
-                                found.put(method + descriptor, locals);
-                            }
-                        };
-                    }
-                },
-                ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-        return found;
+        this.operands = operands;
     }
 
     /** Returns whether calls on a type are accesses. Values such as strings and the objects of test libraries cannot explain a race. */
@@ -93,8 +52,7 @@ final class AccessTargets {
     void element(int opcode) {
         // The index stays on the stack, because the message of a NullPointerException names the variable that it came
         // from.
-        Type[] value = opcode >= Opcodes.IASTORE ? new Type[] {ELEMENTS[opcode - Opcodes.IASTORE]} : new Type[0];
-        below(value, () -> {
+        below(Operands.ofElement(opcode), () -> {
             out.visitInsn(Opcodes.DUP2);
             report();
         });
@@ -115,8 +73,8 @@ final class AccessTargets {
         Type[] arguments = Type.getArgumentTypes(descriptor);
         boolean isHandle = type.equals(VAR_HANDLE) || type.matches("java/util/concurrent/atomic/.*FieldUpdater");
         below(arguments, () -> {
-            if (isHandle && arguments.length > 0 && isReference(arguments[0])) {
-                out.visitVarInsn(Opcodes.ALOAD, firstFreeLocal);
+            if (isHandle && arguments.length > 0 && Operands.isReference(arguments[0])) {
+                out.visitVarInsn(Opcodes.ALOAD, operands.slotOf(arguments, 0));
                 report(handle);
             } else {
                 reportTop(hierarchy.isOfProgram(type) ? name + "()" : "");
@@ -133,28 +91,10 @@ final class AccessTargets {
     }
 
     /** Moves the topmost operands into unused locals while the given code is emitted. */
-    private void below(Type[] operands, Runnable emit) {
-        int slot = firstFreeLocal;
-        for (Type operand : operands) {
-            slot += operand.getSize();
-        }
-        for (int i = operands.length - 1; i >= 0; i--) {
-            slot -= operands[i].getSize();
-            out.visitVarInsn(operands[i].getOpcode(Opcodes.ISTORE), slot);
-        }
+    private void below(Type[] topmost, Runnable emit) {
+        operands.save(topmost);
         emit.run();
-        for (Type operand : operands) {
-            out.visitVarInsn(operand.getOpcode(Opcodes.ILOAD), slot);
-            if (isReference(operand)) { // the local must not keep the object from being collected
-                out.visitInsn(Opcodes.ACONST_NULL);
-                out.visitVarInsn(Opcodes.ASTORE, slot);
-            }
-            slot += operand.getSize();
-        }
-    }
-
-    private static boolean isReference(Type type) {
-        return type.getSort() == Type.OBJECT || type.getSort() == Type.ARRAY;
+        operands.restore(topmost);
     }
 
     private void reportTop(String part) {

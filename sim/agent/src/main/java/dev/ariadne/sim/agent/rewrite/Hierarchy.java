@@ -208,6 +208,23 @@ public final class Hierarchy {
         return true;
     }
 
+    /** Returns the class that declares a static or an instance field. The result has no name if that class is unknown. */
+    Info ownerOf(String type, String field) {
+        for (String at = type; at != null; at = info(at).parent) {
+            Info info = info(at);
+            if (info.variables.contains(field) || info.finals.contains(field)) {
+                return info;
+            }
+        }
+        return declaring(type, field);
+    }
+
+    /** Whether a field of any class is volatile, or has an unknown declaration. */
+    boolean mayBeVolatile(String type, String field) {
+        Info owner = ownerOf(type, field);
+        return owner == NOTHING || owner.volatiles.contains(field);
+    }
+
     boolean isPublic(String type) {
         return info(type).isPublic;
     }
@@ -280,6 +297,7 @@ public final class Hierarchy {
         final Set<String> natives = new HashSet<>();
 
         final Set<String> volatiles = new HashSet<>();
+        final Set<String> finals = new HashSet<>();
 
         /** The fields that are not final. */
         final Set<String> variables = new HashSet<>();
@@ -330,6 +348,8 @@ public final class Hierarchy {
                 int access, String name, String descriptor, @Nullable String signature, @Nullable Object value) {
             if ((access & Opcodes.ACC_FINAL) == 0) {
                 info.variables.add(name);
+            } else {
+                info.finals.add(name);
             }
             if ((access & Opcodes.ACC_VOLATILE) != 0) {
                 info.volatiles.add(name);

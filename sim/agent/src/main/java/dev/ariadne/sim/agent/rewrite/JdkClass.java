@@ -25,12 +25,20 @@ public final class JdkClass extends ClassVisitor {
     private final Hierarchy hierarchy;
     private final String name;
     private final boolean isThread;
+    private final Operands.Locals locals;
 
     /** Whether the class's monitors belong to one machine; see {@link Rules#waitOnMonitors}. */
     private final boolean waitsOnMonitors;
 
-    private JdkClass(ClassVisitor next, Rules rules, Hierarchy hierarchy, String name, boolean waitsOnMonitors) {
+    private JdkClass(
+            ClassVisitor next,
+            Rules rules,
+            Hierarchy hierarchy,
+            String name,
+            boolean waitsOnMonitors,
+            Operands.Locals locals) {
         super(Opcodes.ASM9, next);
+        this.locals = locals;
         this.rules = rules;
         this.hierarchy = hierarchy;
         this.name = name;
@@ -43,7 +51,8 @@ public final class JdkClass extends ClassVisitor {
         ClassReader reader = new ClassReader(file);
         ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
         boolean waits = rules.waitsOnMonitors(name) || References.toWaiting(reader);
-        ClassVisitor rewriter = new JdkClass(StackSizes.of(writer, isLoaded), rules, hierarchy, name, waits);
+        ClassVisitor rewriter = new JdkClass(
+                StackSizes.of(writer, isLoaded), rules, hierarchy, name, waits, new Operands.Locals(reader));
         boolean staysAsItIs = isLoaded && Rules.givesNoWay(name);
         reader.accept(staysAsItIs ? rewriter : new SynchronizedMethods(rewriter, name, isLoaded), 0);
         return writer.toByteArray();
@@ -54,6 +63,9 @@ public final class JdkClass extends ClassVisitor {
             int access, String method, String descriptor, @Nullable String signature, String @Nullable [] thrown) {
         MethodVisitor next = super.visitMethod(access, method, descriptor, signature, thrown);
         boolean hasBody = (access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) == 0;
+        if (hasBody && SynchronizationReports.concernsJdkClass(name) && !method.equals("<clinit>")) {
+            next = new SynchronizationReports(next, hierarchy, locals, name, method.concat(descriptor));
+        }
         return hasBody ? new Body(next, (access & Opcodes.ACC_STATIC) != 0, method, descriptor) : next;
     }
 

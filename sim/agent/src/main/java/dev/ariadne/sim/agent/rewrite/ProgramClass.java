@@ -6,7 +6,6 @@ import dev.ariadne.sim.agent.rules.Rules;
 import dev.ariadne.sim.agent.rules.Rules.Hook;
 import dev.ariadne.sim.hook.classes.ClassShape;
 import dev.ariadne.sim.library.JacocoProbes;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +38,9 @@ public final class ProgramClass extends ClassVisitor {
      *
      * @param interleavesFields whether every field access is a scheduling point
      * @param swapsStatics whether several processes use the class at once, each with its own static fields
-     * @param observedMethods the methods that report their accesses, each with the number of its locals; see {@link AccessTargets}
+     * @param observedMethods the methods that report their accesses; see {@link AccessTargets}
      * @param reportsLines returns whether a method reports its lines; see {@link LineReports}
+     * @param uncheckedMethods methods that are too large to report to the detector of data races
      * @param leanMethods methods that exceed the JVM's size limit unless optional code is left out
      * @param retainingBootstraps collects the bootstrap methods whose results could keep objects from an earlier process
      */
@@ -51,8 +51,10 @@ public final class ProgramClass extends ClassVisitor {
             ClassShape shape,
             boolean interleavesFields,
             boolean swapsStatics,
-            Map<String, Integer> observedMethods,
+            Operands.Locals locals,
+            Set<String> observedMethods,
             Predicate<String> reportsLines,
+            Set<String> uncheckedMethods,
             Set<String> leanMethods,
             Set<String> retainingBootstraps) {}
 
@@ -90,6 +92,7 @@ public final class ProgramClass extends ClassVisitor {
         ClassShape shape = new ClassShape();
         shape.isReusable = isReusable;
         shape.hasCheck = isReusable && hierarchy.isInitialized(reader.getClassName());
+        Operands.Locals locals = new Operands.Locals(reader);
         Context context = new Context(
                 rules,
                 hierarchy,
@@ -97,8 +100,10 @@ public final class ProgramClass extends ClassVisitor {
                 shape,
                 interleavesFields,
                 swapsStatics,
-                observesAccesses ? AccessTargets.localsOf(reader) : new HashMap<>(),
+                locals,
+                observesAccesses ? new HashSet<>(locals.counts().keySet()) : new HashSet<>(),
                 method -> isUserCode && !withoutLines.contains(method),
+                new HashSet<>(),
                 new HashSet<>(),
                 new HashSet<>());
         while (true) {
@@ -111,8 +116,9 @@ public final class ProgramClass extends ClassVisitor {
             } catch (MethodTooLargeException e) {
                 String method = e.getMethodName().startsWith(ClassShape.GENERATED) ? "<clinit>" : e.getMethodName();
                 // A method keeps its switch points if possible, because observing a run must not change it.
-                if (!(isUserCode && withoutLines.add(method + e.getDescriptor()))
-                        && context.observedMethods.remove(method + e.getDescriptor()) == null
+                if (!context.uncheckedMethods.add(method + e.getDescriptor())
+                        && !(isUserCode && withoutLines.add(method + e.getDescriptor()))
+                        && !context.observedMethods.remove(method + e.getDescriptor())
                         && !context.leanMethods.add(method + e.getDescriptor())) {
                     throw e;
                 }

@@ -68,13 +68,19 @@ final class ProgramMethod extends CallRewriter {
             @Nullable String source,
             @Nullable Loops loops) {
         super(
-                new InitializationChecks(
-                        new DynamicCalls(new HeapAccesses(next, context.hierarchy()), context.retainingBootstraps()),
+                withRaceReports(
+                        new InitializationChecks(
+                                new DynamicCalls(
+                                        new HeapAccesses(next, context.hierarchy()), context.retainingBootstraps()),
+                                context,
+                                access,
+                                method,
+                                context.leanMethods().contains(method + descriptor),
+                                version),
                         context,
-                        access,
                         method,
-                        context.leanMethods().contains(method + descriptor),
-                        version),
+                        descriptor,
+                        source),
                 context.rules(),
                 context.hierarchy(),
                 context.name(),
@@ -88,6 +94,25 @@ final class ProgramMethod extends CallRewriter {
         hasFrames = version >= Opcodes.V1_6;
         canLinkLate = version >= Opcodes.V1_7;
         counters = loops == null ? null : new LoopCounters(mv, loops);
+    }
+
+    /** The reports follow the switch point of their instruction, so that no other thread runs between a report and its instruction. */
+    private static MethodVisitor withRaceReports(
+            MethodVisitor next,
+            ProgramClass.Context context,
+            String method,
+            String descriptor,
+            @Nullable String source) {
+        if (context.uncheckedMethods().contains(method + descriptor)) {
+            return next;
+        }
+        boolean isChecked = context.reportsLines().test(method + descriptor)
+                && !method.equals("<clinit>")
+                && !method.startsWith("$");
+        return isChecked
+                ? new AccessReports(next, context, method, descriptor, source)
+                : new SynchronizationReports(
+                        next, context.hierarchy(), context.locals(), context.name(), method + descriptor);
     }
 
     @Override

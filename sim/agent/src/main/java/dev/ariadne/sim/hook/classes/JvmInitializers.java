@@ -1,6 +1,7 @@
 package dev.ariadne.sim.hook.classes;
 
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.RaceHooks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,6 +46,7 @@ public final class JvmInitializers {
             guest.enter(initializer);
             of(guest).add(initializer);
             RUNNING.incrementAndGet();
+            RaceHooks.report(RaceHooks.Event.BEGIN_INITIALIZER, type);
         }
     }
 
@@ -57,6 +59,7 @@ public final class JvmInitializers {
         for (Initializer initializer : of(guest)) {
             if (initializer.type == type) {
                 RUNNING.decrementAndGet();
+                RaceHooks.report(RaceHooks.Event.END_INITIALIZER, type);
                 of(guest).remove(initializer);
                 guest.leave(initializer);
                 return;

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.hook.memory;
 
 import dev.ariadne.sim.hook.Guest;
+import dev.ariadne.sim.hook.RaceHooks;
 import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
@@ -194,6 +195,7 @@ public final class Heap {
         references = 0;
         threadLocals = 0;
         polls = 0;
+        RaceHooks.report(RaceHooks.Event.BARRIER, null); // a cleaner follows the last use of its object
         queues.wakeWaiters(guest);
         finalizers.startIfNeeded();
         return hasFound;

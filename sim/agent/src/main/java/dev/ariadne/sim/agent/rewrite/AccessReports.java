@@ -1,0 +1,155 @@
+package dev.ariadne.sim.agent.rewrite;
+
+import dev.ariadne.sim.agent.CheckedSite;
+import dev.ariadne.sim.agent.CheckedSite.Kind;
+import dev.ariadne.sim.hook.RaceHooks;
+import dev.ariadne.sim.library.JacocoProbes;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ConstantDynamic;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+/** Makes a method of the user's code report its {@linkplain CheckedSite accesses} and its final fields, in addition to its synchronization. */
+final class AccessReports extends SynchronizationReports {
+    /** Matches the types through which a program can call an object of the JDK that is not thread-safe. */
+    private static final Pattern CHECKED_TYPES = Pattern.compile(
+            "java/(util(/regex|/zip|/random)?|text|security|nio(/charset)?)/(?!Iterator|Optional|UUID)\\w+"
+                    + "|javax/(crypto|xml)/.*|org/xml/sax/XMLReader|java/lang/(StringBuilder|Appendable|Iterable)|java/util/concurrent/locks/StampedLock");
+
+    private static final String ARRAY = "[";
+    private static final Map<String, Integer> FIELD_NUMBERS = new HashMap<>();
+
+    private final String className;
+    private final String method;
+    private final @Nullable String source;
+
+    /** For each type, the field that the current line has read most recently. */
+    private final Map<String, String> fieldsOnLine = new HashMap<>();
+
+    private int line = -1;
+    private boolean writesFinalField;
+
+    /** Whether the method has JaCoCo's probes, which all threads write without synchronization. */
+    private boolean hasProbes;
+
+    AccessReports(
+            MethodVisitor next,
+            ProgramClass.Context context,
+            String method,
+            String descriptor,
+            @Nullable String source) {
+        super(next, context.hierarchy(), context.locals(), context.name(), method + descriptor);
+        className = context.name().replace('/', '.');
+        this.method = method;
+        this.source = source;
+    }
+
+    @Override
+    public void visitLineNumber(int number, Label start) {
+        line = number;
+        fieldsOnLine.clear();
+        super.visitLineNumber(number, start);
+    }
+
+    @Override
+    public void visitLdcInsn(Object value) {
+        hasProbes |= value instanceof ConstantDynamic constant && JacocoProbes.isAdded(constant.getName());
+        super.visitLdcInsn(value);
+    }
+
+    @Override
+    public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
+        writesFinalField |= opcode == Opcodes.PUTFIELD && mayBeMutable(descriptor) && hierarchy.isFinal(type, name);
+        super.visitFieldInsn(opcode, type, name, descriptor);
+    }
+
+    private static boolean mayBeMutable(String descriptor) {
+        return descriptor.length() > 1 && !descriptor.equals("Ljava/lang/String;");
+    }
+
+    @Override
+    void reportField(int opcode, String type, String name, String descriptor) {
+        super.reportField(opcode, type, name, descriptor);
+        if (!hierarchy.isOfProgram(type) || name.startsWith("$")) { // compilers and agents add such fields
+            return;
+        }
+        Hierarchy.Info declaring = hierarchy.ownerOf(type, name);
+        String field = (declaring.name + "." + name).replace('/', '.');
+        boolean isRead = opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC;
+        boolean isFinal = !declaring.variables.contains(name);
+        if (isRead) {
+            fieldsOnLine.put(descriptor.startsWith(ARRAY) ? ARRAY : descriptor, field);
+        }
+        if (opcode == Opcodes.GETSTATIC && mayBeMutable(descriptor)) {
+            String holder = Objects.requireNonNullElse(hierarchy.holder(type, name), declaring.name);
+            mv.visitLdcInsn(holder.replace('/', '.'));
+            report("acquire", RaceHooks.INITIALIZED);
+        } else if (isRead && isFinal && mayBeMutable(descriptor)) {
+            pushOwner(opcode, descriptor);
+            report("acquire", RaceHooks.INITIALIZED);
+        }
+        if (!isFinal && !declaring.volatiles.contains(name)) {
+            pushOwner(opcode, descriptor);
+            push(numberOf(field));
+            access(!isRead ? Kind.WRITE : mayBeMutable(descriptor) ? Kind.READ_REFERENCE : Kind.READ, field, "");
+        }
+    }
+
+    private static synchronized int numberOf(String field) {
+        FIELD_NUMBERS.putIfAbsent(field, FIELD_NUMBERS.size());
+        return FIELD_NUMBERS.get(field);
+    }
+
+    @Override
+    public void visitInsn(int opcode) {
+        boolean loads = opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD;
+        boolean stores = opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
+        if (loads || (stores && !(hasProbes && opcode == Opcodes.BASTORE))) {
+            Type[] value = Operands.ofElement(opcode);
+            operands.save(value);
+            mv.visitInsn(Opcodes.DUP2);
+            access(loads ? Kind.READ_ELEMENT : Kind.WRITE_ELEMENT, fieldsOnLine.getOrDefault(ARRAY, ""), "");
+            operands.restore(value);
+        } else if (opcode == Opcodes.RETURN && writesFinalField && method.equals("<init>")) {
+            mv.visitVarInsn(Opcodes.ALOAD, 0);
+            report("release", RaceHooks.INITIALIZED);
+        }
+        super.visitInsn(opcode);
+    }
+
+    @Override
+    public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
+        hasProbes |= JacocoProbes.isAdded(name);
+        if ((opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE)
+                && CHECKED_TYPES.matcher(type).matches()) {
+            Type[] arguments = Type.getArgumentTypes(descriptor);
+            operands.save(arguments);
+            mv.visitInsn(Opcodes.DUP);
+            mv.visitInsn(Opcodes.ICONST_M1);
+            access(Kind.CALL, fieldsOnLine.getOrDefault("L" + type + ";", ""), name + descriptor);
+            operands.restore(arguments);
+        }
+        super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
+    }
+
+    /** The target and the index must be on the stack. */
+    private void access(Kind kind, String field, String called) {
+        push(CheckedSite.indexOf(
+                new CheckedSite(new StackTraceElement(className, method, source, line), kind, field, called)));
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "access", "(Ljava/lang/Object;II)V", false);
+    }
+
+    private void push(int number) {
+        if (number <= Short.MAX_VALUE) {
+            mv.visitIntInsn(Opcodes.SIPUSH, number);
+        } else {
+            SwitchPoints.push(mv, number);
+        }
+    }
+}

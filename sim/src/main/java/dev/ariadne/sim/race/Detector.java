@@ -1,0 +1,129 @@
+package dev.ariadne.sim.race;
+
+import dev.ariadne.sim.agent.CheckedSite;
+import dev.ariadne.sim.hook.RaceHooks;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The state that the threads of one run share, and the limits on its cost. Only the thread that has the turn uses it. */
+final class Detector {
+    /** A busy loop must not use up the accesses of the whole run. A dense run passes a site of its operation about 500 times. */
+    private static final int PASSES_MAX = 5_000;
+
+    /** The detector stops at either limit, which each cost less than a CPU-second. */
+    private static final int ACCESSES_MAX = 1_000_000;
+
+    private static final int EVENTS_MAX = 50_000_000;
+
+    /** Either limit causes a barrier. Higher values need more memory, and find races between more distant accesses. */
+    private static final int SHADOWS_MAX = 200_000;
+
+    private static final int SLOTS_MAX = 128;
+
+    /** After a race, the earlier site records this many stacks, so that a repetition of the race has both exact stacks. */
+    private static final int STACKS_AFTER_RACE = 50;
+
+    private final Consumer<Race> listener;
+    private final List<ThreadClock> slots = new ArrayList<>();
+    private @Nullable SiteState[] sites = new SiteState[0];
+    private int accesses;
+    private int events;
+
+    ShadowTable shadows = new ShadowTable();
+    VectorClock network = VectorClock.ZERO;
+    int barriers;
+
+    /** The sum of the published times of all threads. A clock with this sum has nothing to acquire. */
+    int ticks;
+
+    Detector(Consumer<Race> listener) {
+        this.listener = listener;
+        // A hook can run inside a class loader, where it must not load the detector's classes.
+        var unused = shadows.variableOf(shadows.of(this), 0);
+        new ThreadClock(this, this, "").on(RaceHooks.Event.ACQUIRE, null, 0, 0);
+        RaceHooks.countDetectors(1);
+    }
+
+    void close() {
+        RaceHooks.countDetectors(-1);
+        barrier();
+        events = EVENTS_MAX;
+        sites = new SiteState[0];
+    }
+
+    boolean isExhausted() {
+        return accesses >= ACCESSES_MAX || events >= EVENTS_MAX;
+    }
+
+    boolean admitsEvent() {
+        if (isExhausted()) {
+            return false;
+        } else if (shadows.created >= SHADOWS_MAX || slots.size() >= SLOTS_MAX) {
+            barrier();
+        }
+        events++;
+        return true;
+    }
+
+    boolean admitsAccess(SiteState site) {
+        boolean isAdmitted = site.passes++ < PASSES_MAX;
+        accesses += isAdmitted ? 1 : 0;
+        return isAdmitted;
+    }
+
+    void barrier() {
+        if (!slots.isEmpty()) {
+            shadows = new ShadowTable();
+            network = VectorClock.ZERO;
+            slots.clear();
+            ticks = 0;
+            barriers++;
+        }
+    }
+
+    int newSlot(ThreadClock thread) {
+        slots.add(thread);
+        return slots.size() - 1;
+    }
+
+    VectorClock publishAll() {
+        VectorClock all = VectorClock.ZERO;
+        for (int slot = 0; slot < slots.size(); slot++) {
+            all = all.join(slots.get(slot).publish());
+        }
+        return all;
+    }
+
+    SiteState site(int index) {
+        if (index >= sites.length) {
+            sites = Arrays.copyOf(sites, 2 * index + 1);
+        }
+        SiteState site = sites[index];
+        if (site == null) {
+            site = new SiteState(CheckedSite.at(index));
+            sites[index] = site;
+        }
+        return site;
+    }
+
+    /** Reports the first race between two sites, and the first one whose earlier access has its stack. */
+    void report(Shadow.Access earlier, ThreadClock thread, SiteState site) {
+        SiteState other = earlier.site();
+        boolean isExact = earlier.stack() != null;
+        Boolean wasExact = site.reported.get(other);
+        if (wasExact == null || (isExact && !wasExact)) {
+            site.reported.put(other, isExact);
+            other.wantedStacks = isExact ? other.wantedStacks : STACKS_AFTER_RACE;
+            Throwable stack = Objects.requireNonNull(isExact ? earlier.stack() : other.latestStack);
+            listener.accept(new Race(
+                    site.unsafeType,
+                    Race.Side.of(other, earlier.thread(), stack),
+                    Race.Side.of(site, thread, new Throwable()),
+                    isExact));
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package dev.ariadne.sim.race;
+
+import com.google.common.collect.ImmutableMap;
+import dev.ariadne.sim.check.Alarm;
+import dev.ariadne.sim.check.Alarms;
+import dev.ariadne.sim.check.GenericCheck;
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a run has the detector, and which of its races are listed, warn or fail. */
+public final class RaceCheck {
+    /** The knob of a run that has the detector. */
+    public static final String KNOB = "race-detector";
+
+    public static final ImmutableMap<String, String> ON = ImmutableMap.of(KNOB, "true");
+
+    /** The search samples one run in this many. The number shares no factor with the periods of the styles of schedules. */
+    public static final int ONE_IN = 5;
+
+    private final Alarms alarms;
+    private final Runnable saveKnob;
+    private final List<Race> found = new ArrayList<>();
+    private final Map<String, Listed> listed = new TreeMap<>();
+    private BooleanSupplier isSampled;
+    private @Nullable Class<?> testClass;
+    private @Nullable Detector detector;
+    private boolean hasThreads;
+    private boolean hasStoppedEarly;
+
+    /** @param isHarmful whether the program, and not its test, uses an object of the JDK in a way that can break it */
+    public record Listed(Race race, boolean isHarmful) {
+        /** Returns the more informative of two races on the same data. */
+        public Listed orBetter(Listed other) {
+            boolean isBetter = isHarmful == other.isHarmful
+                    ? other.race.hasExactStacks() && !race.hasExactStacks()
+                    : other.isHarmful;
+            return isBetter ? other : this;
+        }
+    }
+
+    public RaceCheck(Alarms alarms, Map<String, String> knobs, Runnable saveKnob) {
+        this.alarms = alarms;
+        this.saveKnob = saveKnob;
+        boolean hasKnob = Boolean.parseBoolean(knobs.get(KNOB));
+        isSampled = () -> hasKnob;
+    }
+
+    /** Names the run's test, and a further condition under which the run has the detector. The condition is evaluated when the first thread starts. */
+    public void belongTo(Class<?> test, BooleanSupplier isChosen) {
+        BooleanSupplier hasKnob = isSampled;
+        testClass = test;
+        isSampled = () -> hasKnob.getAsBoolean() || isChosen.getAsBoolean();
+    }
+
+    /** Returns the clock of a new thread, or null if the run has no detector. The first thread decides, because the detector must see all threads. */
+    public @Nullable ThreadClock clockFor(Object process, String thread) {
+        if (!hasThreads
+                && !alarms.isAccepted(GenericCheck.DATA_RACE)
+                && (alarms.isRequested(GenericCheck.DATA_RACE) || isSampled.getAsBoolean())) {
+            detector = new Detector(found::add);
+        }
+        hasThreads = true;
+        return detector == null ? null : new ThreadClock(detector, process, thread);
+    }
+
+    /** Orders everything that has happened so far before everything that follows. */
+    public void barrier() {
+        if (detector != null) {
+            detector.barrier();
+        }
+    }
+
+    /**
+     * Stops the detector, and reports its races. A run that has another failure reports none, and its plan gets no knob, because the experiments that
+     * explain that failure need passing runs.
+     */
+    public void endRun(boolean hasFailed) {
+        if (detector == null) {
+            return;
+        }
+        hasStoppedEarly = detector.isExhausted();
+        detector.close();
+        boolean isRequested = alarms.isRequested(GenericCheck.DATA_RACE);
+        for (Race race : found) {
+            if (!hasFailed
+                    && !alarms.ignores(GenericCheck.DATA_RACE, race.summary())
+                    && (isRequested || !race.sides().allMatch(this::isInTestClass))) {
+                boolean isHarmful = race.breaksJdkObject() && race.sides().noneMatch(this::isBesideTestClass);
+                listed.merge(race.subject(), new Listed(race, isHarmful), Listed::orBetter);
+            }
+        }
+        found.clear();
+        for (Listed each : listed.values()) {
+            saveKnob.run();
+            if (isRequested || each.isHarmful) {
+                // The alarm has no line, so that all races on one field are one finding.
+                String detail = each.race.summary() + "\n" + each.race.acceptance();
+                alarms.raise(
+                        GenericCheck.DATA_RACE,
+                        new Alarm(detail, new StackTraceElement[0], null).identifiedBy(each.race.subject()));
+            }
+        }
+    }
+
+    private boolean isInTestClass(Race.Side side) {
+        return testClass != null && side.className().equals(testClass.getName());
+    }
+
+    /** A test and its helpers may rely on the fact that only one thread runs at a time. */
+    private boolean isBesideTestClass(Race.Side side) {
+        return testClass == null || rootOf(testClass, side.className()).equals(rootOf(testClass, testClass.getName()));
+    }
+
+    private static String rootOf(Class<?> test, String className) {
+        URL file = test.getResource("/" + className.replace('.', '/') + ".class");
+        return String.valueOf(file).replaceFirst("(/[^/]*){" + className.split("\\.", -1).length + "}$", "");
+    }
+
+    public boolean hasDetector() {
+        return detector != null;
+    }
+
+    public boolean hasStoppedEarly() {
+        return hasStoppedEarly;
+    }
+
+    /** Returns one race for each subject that the test has not accepted. The run must have ended. */
+    public List<Listed> races() {
+        return List.copyOf(listed.values());
+    }
+}

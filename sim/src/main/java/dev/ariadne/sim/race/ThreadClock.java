@@ -1,0 +1,178 @@
+package dev.ariadne.sim.race;
+
+import dev.ariadne.sim.agent.CheckedSite;
+import dev.ariadne.sim.hook.RaceHooks;
+import java.util.Objects;
+import java.util.concurrent.locks.StampedLock;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the events of one thread to its vector clock. */
+public final class ThreadClock implements RaceHooks.Listener {
+    private static final int NO_SLOT = -1;
+
+    private final Detector detector;
+    final Object process;
+    final String name;
+
+    /** The state below is valid only until the detector's next barrier. */
+    private int barriers;
+
+    private VectorClock clock = VectorClock.ZERO;
+
+    /** The writes of references that this thread has read in a race. */
+    private VectorClock seenInRaces = VectorClock.ZERO;
+
+    private int slot = NO_SLOT;
+    private boolean hasUnreleasedAccess;
+
+    /** A call of the network can block, so it acquires at the thread's next event. */
+    private boolean isInNetworkCall;
+
+    private int initializers;
+    private boolean readsOptimistically;
+
+    ThreadClock(Detector detector, Object process, String name) {
+        this.detector = detector;
+        this.process = process;
+        this.name = name;
+    }
+
+    @Override
+    public void on(RaceHooks.Event event, @Nullable Object target, int key, int site) {
+        if (!detector.admitsEvent()) {
+            return;
+        }
+        catchUp();
+        if (isInNetworkCall) {
+            isInNetworkCall = false;
+            clock = clock.join(detector.network);
+        }
+        switch (event) {
+            case ACQUIRE -> acquire(target, key);
+            case RELEASE -> release(target, key);
+            case ACCESS -> access(target == null ? process : target, key, detector.site(site));
+            case NETWORK -> {
+                detector.network = detector.network.join(publish());
+                isInNetworkCall = true;
+            }
+            case BEGIN_INITIALIZER -> initializers++;
+            case END_INITIALIZER -> {
+                initializers--;
+                release(((Class<?>) Objects.requireNonNull(target)).getName().intern(), RaceHooks.INITIALIZED);
+            }
+            case BARRIER -> detector.barrier();
+        }
+    }
+
+    /** Orders this thread after the past of another thread, or of all threads if the other one is unknown. */
+    public void follow(@Nullable ThreadClock other) {
+        catchUp();
+        VectorClock past = other == null || other.detector != detector ? detector.publishAll() : other.publish();
+        clock = clock.join(other != null && other.isInNetworkCall ? past.join(detector.network) : past);
+    }
+
+    private void catchUp() {
+        if (barriers != detector.barriers) {
+            barriers = detector.barriers;
+            clock = VectorClock.ZERO;
+            seenInRaces = VectorClock.ZERO;
+            slot = NO_SLOT;
+            hasUnreleasedAccess = false;
+        }
+    }
+
+    /** Returns a clock that includes all accesses of this thread so far, and none of its later ones. */
+    VectorClock publish() {
+        catchUp();
+        if (hasUnreleasedAccess) {
+            clock = clock.advancedTo(slot, clock.timeOf(slot) + 1);
+            detector.ticks++;
+            hasUnreleasedAccess = false;
+        }
+        return clock;
+    }
+
+    /** All static fields share one object, because a handle for such a field does not reveal its class. */
+    private Object holderOf(@Nullable Object target, int key) {
+        return target == null || (key == RaceHooks.ANY && target instanceof Class) ? detector : target;
+    }
+
+    private void acquire(@Nullable Object target, int key) {
+        Shadow shadow = clock.sum == detector.ticks ? null : detector.shadows.find(holderOf(target, key));
+        if (shadow != null && key == RaceHooks.ANY) {
+            clock = clock.join(shadow.ofAllFields);
+        } else if (shadow != null) {
+            Shadow.Variable variable = shadow.find(key);
+            clock = variable == null ? clock : clock.join(variable.released);
+            clock = key < 0 ? clock : clock.join(shadow.ofUnknownField);
+        }
+    }
+
+    private void release(@Nullable Object target, int key) {
+        if (publish().sum == 0) {
+            return;
+        }
+        Shadow shadow = detector.shadows.of(holderOf(target, key));
+        if (key == RaceHooks.ANY) {
+            shadow.ofUnknownField = shadow.ofUnknownField.join(clock);
+        } else {
+            Shadow.Variable variable = detector.shadows.variableOf(shadow, key);
+            variable.released = variable.released.join(clock);
+        }
+        if (key >= RaceHooks.ANY) {
+            shadow.ofAllFields = shadow.ofAllFields.join(clock);
+        }
+    }
+
+    private void access(Object target, int key, SiteState site) {
+        boolean isCall = site.code.kind() == CheckedSite.Kind.CALL;
+        if (isCall && target instanceof StampedLock) { // the program discards an optimistic read that has raced
+            readsOptimistically = site.code.called().startsWith("tryOptimisticRead");
+        }
+        if (initializers > 0
+                || readsOptimistically
+                || !detector.admitsAccess(site)
+                || (isCall && !site.callsUnsafe(target))) {
+            return;
+        }
+        slot = slot == NO_SLOT ? detector.newSlot(this) : slot;
+        hasUnreleasedAccess = true;
+        Shadow shadow = detector.shadows.of(target);
+        shadow.creator = shadow.creator == null && target != process ? this : shadow.creator;
+        Shadow.Variable variable = detector.shadows.variableOf(shadow, key);
+        Shadow.Access write = variable.write;
+        if (write != null && racesWith(write, shadow)) {
+            detector.report(write, this, site);
+            if (site.code.kind() == CheckedSite.Kind.READ_REFERENCE || (target instanceof Object[] && !site.writes)) {
+                seenInRaces = seenInRaces.advancedTo(write.thread().slot, write.time());
+            }
+        }
+        int time = clock.timeOf(slot) + 1;
+        if (site.writes || (isCall && UnsafeTypes.reorders(target, site.code))) {
+            for (Shadow.Access read = variable.reads; read != null; read = read.next()) {
+                if (racesWith(read, shadow)) {
+                    detector.report(read, this, site);
+                }
+            }
+            variable.reads = null;
+            variable.write = new Shadow.Access(this, time, site, site.stackIfWanted(), null);
+        } else {
+            Shadow.Access others = variable.reads;
+            while (others != null && others.site() == site && isAfter(others)) {
+                others = others.next();
+            }
+            variable.reads = new Shadow.Access(this, time, site, site.stackIfWanted(), others);
+        }
+    }
+
+    private boolean isAfter(Shadow.Access earlier) {
+        return earlier.thread() == this || earlier.time() <= clock.timeOf(earlier.thread().slot);
+    }
+
+    private boolean racesWith(Shadow.Access earlier, Shadow object) {
+        ThreadClock other = earlier.thread();
+        return !isAfter(earlier)
+                && other.process == process
+                && !(other == object.creator && earlier.time() <= seenInRaces.timeOf(other.slot));
+    }
+}

@@ -1,0 +1,35 @@
+/**
+ * Detects data races in the user's code: two accesses to one variable, at least one of them a write, that have no happens-before order (JLS 17.4.5).
+ * The detector only observes a run. It simulates no stale read, and changes no hash.
+ *
+ * <p><b>Algorithm.</b> Each thread and each synchronization variable has a vector clock, and each checked variable remembers its last write and its
+ * unordered reads, as in FastTrack (Flanagan and Freund, PLDI 2009). A thread's time advances only if the thread has made a checked access, so most
+ * synchronization in libraries compares or copies one reference.
+ *
+ * <p><b>Instrumentation.</b> All classes always call {@link dev.ariadne.sim.hook.RaceHooks}, so a sampled run loads no class again. The user's code
+ * reports accesses. All programs and the JDK's concurrent packages report volatile fields and atomic operations, so executors, locks and futures need
+ * no models. The scheduler reports monitors and the lifecycle of threads.
+ *
+ * <p><b>A doubtful edge is added,</b> because it can hide a race but cannot cause a false one.
+ *
+ * <ul>
+ *   <li>A call of the network follows all earlier ones, and an observation of a file follows all earlier disk calls.
+ *   <li>A thread that the test or the simulator starts or wakes follows everything. A barrier separates the rounds of a dense run, and the steps of the
+ *       test method.
+ *   <li>A read of a final field follows its constructor, and a read of a static field follows its initializer. Initializers are not checked.
+ *   <li>If a race publishes an object, only that race is reported. The object may be safe behind a final field of the JDK or of a library.
+ *   <li>The clocks span all machines, because test code can share objects among them. Only the accesses of one process can race.
+ * </ul>
+ *
+ * <p><b>Limits.</b> Omitting an access is always safe, so a hot site is checked only for its first passes. Omitting an edge is not safe, so a full
+ * table acts as a barrier, after which the detector can forget everything.
+ *
+ * <p><b>Verdict.</b> {@link dev.ariadne.sim.race.RaceCheck} raises its alarms when the test has ended, so they hide no other failure. A knob marks the
+ * plan of a run with a race. Its replays and its shrunk variants therefore have the detector, and the plans of earlier releases do not.
+ */
+@Internal
+@NullMarked
+package dev.ariadne.sim.race;
+
+import dev.ariadne.sim.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,145 @@
+package races;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static searching.Launches.find;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.workload.Concurrently;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import searching.Launches;
+
+@Tag("live")
+class RaceReportsTest {
+    private final Launches samples = new Launches(Samples.class);
+
+    static final class Sessions {
+        private final Map<String, String> byId = new HashMap<>();
+        private int requests;
+
+        void open(String id, Object writeLock, Object readLock) {
+            requests++;
+            synchronized (writeLock) {
+                byId.put(id, id);
+            }
+            synchronized (readLock) {
+                assertThat(byId.get(id)).isEqualTo(id);
+            }
+        }
+    }
+
+    @EnabledIf(Launches.IS_LAUNCHED)
+    static class Samples {
+        @SimTest(seeds = 2, strict = true)
+        void helper_of_the_test(Sim sim) {
+            sim.client("app", () -> new Orderings().unlockedGet());
+            sim.run();
+        }
+
+        @SimTest(seeds = 1)
+        void requested(Sim sim) {
+            sim.failOn(GenericCheck.DATA_RACE);
+            sim.ignoreViolation("Orderings.total:");
+            sim.client("app", () -> {
+                new Orderings().staticField();
+                new Orderings().field();
+            });
+            sim.run();
+        }
+
+        @SimTest(seeds = 2, ownCode = "com.google.common.collect")
+        void program(Sim sim) {
+            sim.client("app", () -> {
+                Multiset<String> words = HashMultiset.create();
+                Concurrently.run(() -> words.add("a"), () -> {
+                    Thread.sleep(500);
+                    words.add("b");
+                });
+            });
+            sim.run();
+        }
+
+        @SimTest(seeds = 10, sweep = false)
+        void sessions(Sim sim) {
+            openSessions(sim, 0);
+        }
+
+        @SimTest(seeds = 2)
+        void sessions_with_locked_put(Sim sim) {
+            openSessions(sim, 1);
+        }
+
+        @SimTest(seeds = 2)
+        void sessions_with_both_locks(Sim sim) {
+            openSessions(sim, 2);
+        }
+
+        private static void openSessions(Sim sim, int locks) {
+            sim.client("app", () -> {
+                for (int round = 0; round < 5; round++) {
+                    Sessions all = new Sessions();
+                    Concurrently.run(
+                            () -> all.open("a", locks > 0 ? all : "a", locks > 1 ? all : "a"),
+                            () -> all.open("q", locks > 0 ? all : "q", locks > 1 ? all : "q"));
+                    assertThat(all.byId).hasSize(2);
+                    assertThat(all.requests).isPositive();
+                }
+            });
+            sim.run();
+        }
+    }
+
+    @Test
+    void race_in_test_code_is_only_listed_even_in_a_strict_test() throws IOException {
+        assertThat(samples.failures("helper_of_the_test")).isEmpty();
+        assertThat(samples.summary("helper_of_the_test"))
+                .containsSubsequence(
+                        "Data race on Orderings.map (HashMap)",
+                        "calls put",
+                        "at races.Orderings",
+                        "calls get",
+                        "at races.Orderings",
+                        "sim.ignoreViolation",
+                        "-Dsim.seed=2");
+    }
+
+    @Test
+    void requested_check_fails_at_a_race_that_is_not_accepted() {
+        assertThat(samples.report("requested"))
+                .startsWith("Data race")
+                .contains("Orderings.value", "The two accesses")
+                .doesNotContain("Orderings.total");
+    }
+
+    @Test
+    void race_on_a_hash_map_warns_and_fails_a_strict_test_and_its_replays() throws IOException {
+        assertThat(samples.failures("program")).isEmpty();
+        String id = find("warning +(\\S+) +DATA_RACE", samples.summary("program"));
+        String report = samples.report("program", "strict=true");
+
+        assertThat(report).contains(id, "backingMap (HashMap)");
+        assertThat(samples.report("program", "strict=true", "plan=" + find("-Dsim.verify=(\\S+plan)", report)))
+                .startsWith("Data race");
+        assertThat(samples.report("program", "strict=true", "seed=2")).startsWith("Data race");
+    }
+
+    @Test
+    void only_a_race_on_the_data_of_the_failure_prevents_a_verification() throws IOException {
+        String verify = "verify=" + find("-Dsim.verify=(\\S+plan)", samples.report("sessions", "failures=1"));
+
+        assertThat(samples.report("sessions_with_locked_put", verify))
+                .startsWith("The fix is not verified")
+                .contains("Sessions.byId (HashMap)")
+                .doesNotContain("Sessions.requests");
+        assertThat(samples.failures("sessions_with_both_locks", verify)).isEmpty();
+        assertThat(samples.summary("sessions_with_both_locks")).contains("Sessions.requests");
+    }
+}
