@@ -32,9 +32,10 @@ final class Detector {
     private @Nullable SiteState[] sites = new SiteState[0];
     private int accesses;
     private int events;
+private Shadow network = new Shadow(this);
 
     ShadowTable shadows = new ShadowTable();
-    VectorClock network = VectorClock.ZERO;
+    
     int barriers;
 
     /** The sum of the published times of all threads. A clock with this sum has nothing to acquire. */
@@ -76,16 +77,30 @@ final class Detector {
     }
 
     void barrier() {
-        if (!slots.isEmpty()) {
+        if (shadows.created > 0) {
             shadows = new ShadowTable();
-            network = VectorClock.ZERO;
+            network = new Shadow(this);
             slots.clear();
             ticks = 0;
             barriers++;
         }
     }
 
-    int newSlot(ThreadClock thread) {
+    void send(int connection, VectorClock clock) {
+network.ofAllFields = network.ofAllFields.join(clock);
+if (connection != RaceHooks.ANY) {
+Shadow.Variable sent = shadows.variableOf(network, connection);
+sent.released = sent.released.join(clock);
+}
+}
+
+/** An unknown sender may have learned anything that has been sent. */
+VectorClock sentOn(int connection) {
+Shadow.Variable sent = network.find(connection);
+return sent == null ? network.ofAllFields : sent.released;
+}
+
+int newSlot(ThreadClock thread) {
         slots.add(thread);
         return slots.size() - 1;
     }

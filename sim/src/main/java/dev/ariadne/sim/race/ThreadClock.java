@@ -25,8 +25,7 @@ public final class ThreadClock implements RaceHooks.Listener {
     private int slot = NO_SLOT;
     private boolean hasUnreleasedAccess;
 
-    /** A call of the network can block, so it acquires at the thread's next event. */
-    private boolean isInNetworkCall;
+    
 
     private int initializers;
     private boolean readsOptimistically;
@@ -43,18 +42,13 @@ public final class ThreadClock implements RaceHooks.Listener {
             return;
         }
         catchUp();
-        if (isInNetworkCall) {
-            isInNetworkCall = false;
-            clock = clock.join(detector.network);
-        }
+        
         switch (event) {
             case ACQUIRE -> acquire(target, key);
             case RELEASE -> release(target, key);
             case ACCESS -> access(target == null ? process : target, key, detector.site(site));
-            case NETWORK -> {
-                detector.network = detector.network.join(publish());
-                isInNetworkCall = true;
-            }
+            case SEND -> detector.send(key, publish());
+case RECEIVE -> clock = clock.join(detector.sentOn(key));
             case BEGIN_INITIALIZER -> initializers++;
             case END_INITIALIZER -> {
                 initializers--;
@@ -68,7 +62,7 @@ public final class ThreadClock implements RaceHooks.Listener {
     public void follow(@Nullable ThreadClock other) {
         catchUp();
         VectorClock past = other == null || other.detector != detector ? detector.publishAll() : other.publish();
-        clock = clock.join(other != null && other.isInNetworkCall ? past.join(detector.network) : past);
+        clock = clock.join(past);
     }
 
     private void catchUp() {

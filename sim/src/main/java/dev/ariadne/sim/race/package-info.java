@@ -13,7 +13,9 @@
  * <p><b>A doubtful edge is added,</b> because it can hide a race but cannot cause a false one.
  *
  * <ul>
- *   <li>A call of the network follows all earlier ones, and an observation of a file follows all earlier disk calls.
+ *   <li>Data from a TCP connection follows its sender. Any other input from the network follows all earlier network calls, and so does data from a
+ *       program whose synchronization is invisible, such as a database.
+ *   <li>An observation of a file follows all earlier disk calls.
  *   <li>A thread that the test or the simulator starts or wakes follows everything. A barrier separates the rounds of a dense run, and the steps of the
  *       test method.
  *   <li>A read of a final field follows its constructor, and a read of a static field follows its initializer. Initializers are not checked.

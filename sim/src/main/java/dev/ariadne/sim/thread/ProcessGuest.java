@@ -72,10 +72,10 @@ abstract class ProcessGuest extends Guest {
     // Resources.
 
     /** Notifies the detector of data races directly, because a system call has already disabled the hooks. */
-    final void reportIo(RaceHooks.Event event, @Nullable Object medium) {
+    final void reportIo(RaceHooks.Event event, @Nullable Object medium, int key) {
         RaceHooks.Listener detector = races;
         if (detector != null && !isKilled() && !isOutside()) {
-            simulate(() -> detector.on(event, medium, RaceHooks.ANY, 0));
+            simulate(() -> detector.on(event, medium, key, 0));
         }
     }
 
@@ -116,14 +116,14 @@ abstract class ProcessGuest extends Guest {
 
     @Override
     public FileCalls files() {
-        reportIo(RaceHooks.Event.RELEASE, RaceHooks.FILES);
+        reportIo(RaceHooks.Event.RELEASE, RaceHooks.FILES, RaceHooks.ANY);
         return threads.owner.files();
     }
 
     @Override
     public NetCalls net() {
         checkAlive();
-        reportIo(RaceHooks.Event.NETWORK, null);
+        reportIo(RaceHooks.Event.SEND, null, RaceHooks.ANY);
         return threads.owner.net();
     }
 

@@ -17,8 +17,9 @@ public final class RaceHooks {
         ACQUIRE,
         RELEASE,
         ACCESS,
-        /** The thread begins a call of the network, which may both send and receive. */
-        NETWORK,
+        /** The key of these two events identifies a direction of a connection, or is {@link RaceHooks#ANY}. */
+        SEND,
+        RECEIVE,
         BEGIN_INITIALIZER,
         END_INITIALIZER,
         /** Everything that any thread has done so far precedes everything that follows. */
