@@ -252,7 +252,7 @@ final class Orderings {
     void busyWait() throws Exception {
         inTurn(
                 () -> {
-                    for (int i = 0; i < 1_100_000; i++) {
+                    for (int i = 0; i < 1_700_000; i++) {
                         total += value;
                     }
                 },

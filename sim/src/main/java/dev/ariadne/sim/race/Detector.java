@@ -14,8 +14,8 @@ final class Detector {
     /** A busy loop must not use up the accesses of the whole run. A dense run passes a site of its operation about 500 times. */
     private static final int PASSES_MAX = 5_000;
 
-    /** The detector stops at either limit, which each cost less than a CPU-second. */
-    private static final int ACCESSES_MAX = 1_000_000;
+    /** The detector stops at either limit, so that it adds a bounded time to a long run. */
+    private static final int ACCESSES_MAX = 5_000_000;
 
     private static final int EVENTS_MAX = 50_000_000;
 
@@ -32,10 +32,10 @@ final class Detector {
     private @Nullable SiteState[] sites = new SiteState[0];
     private int accesses;
     private int events;
-private Shadow network = new Shadow(this);
+    private Shadow network = new Shadow(this);
 
     ShadowTable shadows = new ShadowTable();
-    
+
     int barriers;
 
     /** The sum of the published times of all threads. A clock with this sum has nothing to acquire. */
@@ -87,20 +87,20 @@ private Shadow network = new Shadow(this);
     }
 
     void send(int connection, VectorClock clock) {
-network.ofAllFields = network.ofAllFields.join(clock);
-if (connection != RaceHooks.ANY) {
-Shadow.Variable sent = shadows.variableOf(network, connection);
-sent.released = sent.released.join(clock);
-}
-}
+        network.ofAllFields = network.ofAllFields.join(clock);
+        if (connection != RaceHooks.ANY) {
+            Shadow.Variable sent = shadows.variableOf(network, connection);
+            sent.released = sent.released.join(clock);
+        }
+    }
 
-/** An unknown sender may have learned anything that has been sent. */
-VectorClock sentOn(int connection) {
-Shadow.Variable sent = network.find(connection);
-return sent == null ? network.ofAllFields : sent.released;
-}
+    /** An unknown sender may have learned anything that has been sent. */
+    VectorClock sentOn(int connection) {
+        Shadow.Variable sent = network.find(connection);
+        return sent == null ? network.ofAllFields : sent.released;
+    }
 
-int newSlot(ThreadClock thread) {
+    int newSlot(ThreadClock thread) {
         slots.add(thread);
         return slots.size() - 1;
     }

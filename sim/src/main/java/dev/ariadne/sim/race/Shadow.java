@@ -1,6 +1,8 @@
 package dev.ariadne.sim.race;
 
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The detector's state for one object. The reference is weak, because a program can observe the collection of its objects. */
@@ -27,9 +29,8 @@ final class Shadow extends WeakReference<Object> {
         @Nullable
         Access write;
 
-        /** The reads since that write. */
-        @Nullable
-        Access reads;
+        /** The reads since that write, without those that precede another one. */
+        final List<Access> reads = new ArrayList<>();
 
         Variable(int key) {
             this.key = key;
@@ -37,7 +38,7 @@ final class Shadow extends WeakReference<Object> {
     }
 
     /**
-     * An element of a list of accesses.
+     * A checked access.
      *
      * @param stack null for most accesses, because it is expensive
      */
@@ -45,8 +46,7 @@ final class Shadow extends WeakReference<Object> {
             ThreadClock thread,
             int time,
             SiteState site,
-            @Nullable Throwable stack,
-            @Nullable Access next) {}
+            @Nullable Throwable stack) {}
 
     Shadow(Object object) {
         super(object);

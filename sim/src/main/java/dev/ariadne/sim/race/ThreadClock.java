@@ -25,8 +25,6 @@ public final class ThreadClock implements RaceHooks.Listener {
     private int slot = NO_SLOT;
     private boolean hasUnreleasedAccess;
 
-    
-
     private int initializers;
     private boolean readsOptimistically;
 
@@ -42,13 +40,13 @@ public final class ThreadClock implements RaceHooks.Listener {
             return;
         }
         catchUp();
-        
+
         switch (event) {
             case ACQUIRE -> acquire(target, key);
             case RELEASE -> release(target, key);
             case ACCESS -> access(target == null ? process : target, key, detector.site(site));
             case SEND -> detector.send(key, publish());
-case RECEIVE -> clock = clock.join(detector.sentOn(key));
+            case RECEIVE -> clock = clock.join(detector.sentOn(key));
             case BEGIN_INITIALIZER -> initializers++;
             case END_INITIALIZER -> {
                 initializers--;
@@ -141,21 +139,22 @@ case RECEIVE -> clock = clock.join(detector.sentOn(key));
                 seenInRaces = seenInRaces.advancedTo(write.thread().slot, write.time());
             }
         }
-        int time = clock.timeOf(slot) + 1;
-        if (site.writes || (isCall && UnsafeTypes.reorders(target, site.code))) {
-            for (Shadow.Access read = variable.reads; read != null; read = read.next()) {
-                if (racesWith(read, shadow)) {
-                    detector.report(read, this, site);
-                }
+        boolean writes = site.writes || (isCall && UnsafeTypes.reorders(target, site.code));
+        for (int i = variable.reads.size() - 1; i >= 0; i--) {
+            Shadow.Access read = variable.reads.get(i);
+            if (writes && racesWith(read, shadow)) {
+                detector.report(read, this, site);
             }
-            variable.reads = null;
-            variable.write = new Shadow.Access(this, time, site, site.stackIfWanted(), null);
+            // A call of size must not replace a call of get, whose race is more serious.
+            if (writes || (isAfter(read) && (!isCall || read.site() == site))) {
+                variable.reads.remove(i);
+            }
+        }
+        Shadow.Access access = new Shadow.Access(this, clock.timeOf(slot) + 1, site, site.stackIfWanted());
+        if (writes) {
+            variable.write = access;
         } else {
-            Shadow.Access others = variable.reads;
-            while (others != null && others.site() == site && isAfter(others)) {
-                others = others.next();
-            }
-            variable.reads = new Shadow.Access(this, time, site, site.stackIfWanted(), others);
+            variable.reads.add(access);
         }
     }
 
