@@ -94,9 +94,12 @@ public record Backup(Path file, long clusterId, Snapshot snapshot, KvState state
     }
 
     /**
-     * Returns a revision beyond those of the backup's cluster. Each restore chooses its own start, which
-     * {@link #restore(int, List, String, long, Path)} returns.
+     * Returns a revision beyond those of the backup's cluster.
+     *
+     * @deprecated Each restore chooses its own range of revisions, so a watch after this revision fails. Watch after the
+     *     revision that {@link #restore(int, List, String, long, Path)} returns.
      */
+    @Deprecated
     public long firstRevision() {
         return NewCluster.beginning(snapshot.last()).index();
     }

@@ -12,6 +12,7 @@ import dev.ariadne.kvstore.command.KvOperation.Watch;
 import dev.ariadne.kvstore.command.KvReply;
 import dev.ariadne.kvstore.command.Result;
 import dev.ariadne.raft.log.Bytes;
+import dev.ariadne.raft.storage.Restoration;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Objects;
@@ -78,10 +79,13 @@ final class ScanApi {
             String problem = watch.after() > forgotten.oldest()
                     ? "revision " + watch.after() + " does not belong to this cluster"
                     : "changes up to revision " + forgotten.oldest() + " are no longer retained";
-            return ApiResponse.line(
-                    410,
-                    problem
-                            + ": read the current keys (GET /v1/kv?prefix=PREFIX) and watch after the revision of that response");
+            String remedy =
+                    "read the current keys (GET /v1/kv?prefix=PREFIX) and watch after the revision of that response";
+            if (watch.after() >= Restoration.GAP) { // only such a revision can come from Backup.firstRevision()
+                remedy += "; if you use Backup.firstRevision(), replace it with the result of"
+                        + " Backup.restore(id, cluster, name, after, directory)";
+            }
+            return ApiResponse.line(410, problem + ": " + remedy);
         } else if (outcome instanceof Outcome.Refused refused && refused.last() == KvReply.Reason.NOT_LEADER) {
             return ApiResponse.unavailable(
                     "this node has not caught up with a leader, so it may lack changes; retry on another node");
