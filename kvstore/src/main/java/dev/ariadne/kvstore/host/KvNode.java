@@ -18,6 +18,7 @@ import dev.ariadne.raft.membership.ConfChange.Transition;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.DigestHistory;
+import dev.ariadne.raft.node.VoterChanges;
 import dev.ariadne.raft.wiring.Discovery;
 import dev.ariadne.raft.wiring.HostConfig;
 import dev.ariadne.raft.wiring.HostedService;
@@ -293,6 +294,11 @@ public final class KvNode implements Closeable {
             NodeId self = config.nodeId();
             return new ChangeMembers(
                     Transition.AUTO, List.of(new Single(Kind.UPDATE, self)), AddressBook.of(self, own));
+        }
+
+        @Override
+        public VoterChanges<?> voterChanges() {
+            return server.voterChanges();
         }
 
         @Override

@@ -14,6 +14,7 @@ import dev.ariadne.raft.membership.Configuration;
 import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.membership.VoteResult;
+import dev.ariadne.raft.storage.Identity;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -93,6 +94,7 @@ public final class VoterChanges<T> {
     private final RaftNode node;
     private final Owner<T> owner;
     private final int patienceTicks;
+    private final UnwritableMembers unwritable;
 
     /** The pending changes in order of arrival. All of them were requested in {@link #term}. */
     private final Deque<Waiting<T>> waiting = new ArrayDeque<>();
@@ -117,6 +119,7 @@ public final class VoterChanges<T> {
         this.node = node;
         this.owner = owner;
         this.patienceTicks = patienceTicks;
+        unwritable = new UnwritableMembers(node.tickNanos());
         addresses = node.addresses();
     }
 
@@ -125,6 +128,15 @@ public final class VoterChanges<T> {
         return "no majority would remain, because the voters " + missing
                 + " are unreachable, lagging, unable to write or being moved; check the ID, and first start or repair"
                 + " them and wait until they are ready, or remove those that are permanently lost";
+    }
+
+    /** Reports that a member, which may be this node, has a full or hung disk. The report expires unless the host repeats it. */
+    public void reportUnwritable(long now, Identity member) {
+        if (member.clusterId() == node.identity().clusterId()
+                && node.addresses().get(member.nodeId()) != null
+                && !node.isStranger(member)) {
+            unwritable.add(now, member.nodeId());
+        }
     }
 
     public int size() {
@@ -222,7 +234,7 @@ public final class VoterChanges<T> {
         }
         automatic = node.configuration().learners().stream()
                 .filter(learner -> wantsToVote(learner) && hasCaughtUp(learner))
-                .min(Comparator.comparing(learner -> node.isReportedUnwritable(now, learner)))
+                .min(Comparator.comparing(learner -> unwritable.contains(now, learner)))
                 .map(this::promotion)
                 .orElse(null);
         return automatic;
@@ -291,7 +303,7 @@ public final class VoterChanges<T> {
         Change change = pending.change();
         List<NodeId> present = new ArrayList<>(node.present(pending.call()));
         List<NodeId> healthy = present.stream()
-                .filter(member -> !node.isReportedUnwritable(now, member))
+                .filter(member -> !unwritable.contains(now, member))
                 .toList();
         if (!isLate || !mayCountUnwritable(change, next, healthy)) {
             present.retainAll(healthy);

@@ -49,6 +49,10 @@ final class MemberRequests implements VoterChanges.Owner<MemberRequests.Attempt>
         voters = new VoterChanges<>(node, this, node.electionTicks());
     }
 
+    VoterChanges<?> voterChanges() {
+        return voters;
+    }
+
     void request(Request<@Nullable Void> request, MemberChange change, boolean forced) {
         queue.add(new Queued(request, change, forced));
     }

@@ -16,6 +16,7 @@ import dev.ariadne.raft.node.DigestHistory;
 import dev.ariadne.raft.node.MemberChange;
 import dev.ariadne.raft.node.RaftNode;
 import dev.ariadne.raft.node.StateMachine;
+import dev.ariadne.raft.node.VoterChanges;
 import dev.ariadne.raft.replica.ReplicaException.Reason;
 import dev.ariadne.raft.replica.Requests.Request;
 import dev.ariadne.raft.storage.Identity;
@@ -350,6 +351,11 @@ final class ReplicaService<R extends @Nullable Object> implements HostedService 
         } catch (IOException unreachable) {
             // The host repeats the registration until it is committed.
         }
+    }
+
+    @Override
+    public VoterChanges<?> voterChanges() {
+        return changes.voterChanges();
     }
 
     @Override

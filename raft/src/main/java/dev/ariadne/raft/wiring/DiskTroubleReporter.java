@@ -20,12 +20,14 @@ final class DiskTroubleReporter {
     private static final int PAUSE_TICKS = 3;
 
     private final RaftNode node;
+    private final HostedService service;
     private final Wire wire;
     private final Set<NodeId> inFlight = ConcurrentHashMap.newKeySet();
     private long unwritableTicks;
 
-    DiskTroubleReporter(RaftNode node, Wire wire) {
+    DiskTroubleReporter(RaftNode node, HostedService service, Wire wire) {
         this.node = node;
+        this.service = service;
         this.wire = wire;
     }
 
@@ -33,7 +35,7 @@ final class DiskTroubleReporter {
         if (!space.isExhausted() && !node.isDiskFull() && !node.isDiskHung()) {
             unwritableTicks = 0;
         } else if (unwritableTicks++ % PAUSE_TICKS == 0) {
-            node.reportUnwritable(now, node.identity());
+            service.voterChanges().reportUnwritable(now, node.identity());
             reportTo(node.addresses());
         }
     }

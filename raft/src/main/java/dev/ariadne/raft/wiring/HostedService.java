@@ -7,6 +7,7 @@ import dev.ariadne.raft.membership.Contact;
 import dev.ariadne.raft.membership.NodeId;
 import dev.ariadne.raft.node.DigestHistory;
 import dev.ariadne.raft.node.RaftNode;
+import dev.ariadne.raft.node.VoterChanges;
 import dev.ariadne.raft.storage.Identity;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,9 @@ public interface HostedService extends NodeLoop.Node {
 
     /** Handles the {@link Roster#register} request of a node. */
     default void registrationRequested(long now, Identity member) {}
+
+    /** Returns the guard of membership changes, to which the host reports full and hung disks. */
+    VoterChanges<?> voterChanges();
 
     /** Describes the settings that must be equal on all members, or returns an empty string. Thread-safe. */
     default String sharedSettings() {

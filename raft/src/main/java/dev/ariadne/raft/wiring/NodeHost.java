@@ -402,7 +402,7 @@ public final class NodeHost implements Closeable {
             this.node = node;
             this.service = service;
             this.slowLeader = slowLeader;
-            diskTrouble = new DiskTroubleReporter(node, config.wire());
+            diskTrouble = new DiskTroubleReporter(node, service, config.wire());
             follow(found);
         }
 
@@ -560,7 +560,7 @@ public final class NodeHost implements Closeable {
 
         @Override
         public void unwritableReported(Identity member) {
-            loop.offer(now -> node.reportUnwritable(now, member));
+            loop.offer(now -> service.voterChanges().reportUnwritable(now, member));
         }
     }
 }

@@ -73,11 +73,11 @@ class MemberChangeTest implements VoterChanges.Owner<Change> {
 
     @Test
     void reported_full_disk_blocks_a_change_only_if_the_quorum_does_not_need_it_yet() {
-        leader.node.reportUnwritable(leader.now, cluster.replica(3).node.identity());
+        changes.reportUnwritable(leader.now, cluster.replica(3).node.identity());
         request(new Remove(TWO, OptionalLong.empty()));
         tick(8);
         cluster.isolate(2);
-        leader.node.reportUnwritable(leader.now, cluster.replica(3).node.identity());
+        changes.reportUnwritable(leader.now, cluster.replica(3).node.identity());
         request(new Remove(TWO, OptionalLong.empty()));
         tick(8);
 
@@ -86,8 +86,8 @@ class MemberChangeTest implements VoterChanges.Owner<Change> {
 
     @Test
     void quorum_that_needs_a_full_disk_keeps_its_healthy_voter() {
-        leader.node.reportUnwritable(leader.now, cluster.replica(2).node.identity());
-        leader.node.reportUnwritable(leader.now, cluster.replica(3).node.identity());
+        changes.reportUnwritable(leader.now, cluster.replica(2).node.identity());
+        changes.reportUnwritable(leader.now, cluster.replica(3).node.identity());
         request(new Remove(leader.id, OptionalLong.empty()));
         tick(8);
 
