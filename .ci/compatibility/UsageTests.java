@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -25,11 +26,12 @@ public final class UsageTests implements TestExecutionListener {
     /** The arguments are a file with the known tests, a file for the verdict, and the classes. */
     public static void main(String[] arguments) throws IOException {
         List<String> known = Files.readAllLines(Path.of(arguments[0]));
+        List<String> classes = List.of(arguments).subList(2, arguments.length);
         UsageTests results = new UsageTests();
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
-                                .selectors(List.of(arguments).subList(2, arguments.length).stream()
+                                .selectors(classes.stream()
                                         .map(DiscoverySelectors::selectClass)
                                         .toList())
                                 .build(),
@@ -44,10 +46,15 @@ public final class UsageTests implements TestExecutionListener {
         known.stream()
                 .filter(results.passed::contains)
                 .forEach(test -> problems.append(test + " passes; remove it from the known differences\n"));
+        classes.stream()
+                .filter(type -> Stream.concat(results.passed.stream(), results.others.keySet().stream())
+                        .noneMatch(test -> test.split("[#$]", 2)[0].equals(type)))
+                .forEach(type -> problems.append(type + " has run no test\n"));
         Files.writeString(
                 Path.of(arguments[1]),
-                problems + "passed: " + results.passed.size() + ", did not pass: " + results.others.size() + "\n");
-        System.exit(problems.isEmpty() && !results.passed.isEmpty() ? 0 : 1);
+                problems + "classes run: " + classes.size() + ", tests passed: " + results.passed.size()
+                        + ", did not pass: " + results.others.size() + "\n");
+        System.exit(problems.isEmpty() ? 0 : 1);
     }
 
     @Override
