@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a run has the detector, and which of its races are listed, warn or fail. */
@@ -21,6 +22,9 @@ public final class RaceCheck {
 
     /** The search samples one run in this many. The number shares no factor with the periods of the styles of schedules. */
     public static final int ONE_IN = 5;
+
+    /** Matches the test classes of another module or language, as Maven and Gradle name them. */
+    private static final Pattern TEST_OUTPUT = Pattern.compile(".*(/test-classes|/test|/testFixtures|-tests\\.jar!)");
 
     private final Alarms alarms;
     private final Runnable saveKnob;
@@ -90,7 +94,7 @@ public final class RaceCheck {
             if (!hasFailed
                     && !alarms.ignores(GenericCheck.DATA_RACE, race.summary())
                     && (isRequested || !race.sides().allMatch(this::isInTestClass))) {
-                boolean isHarmful = race.breaksJdkObject() && race.sides().noneMatch(this::isBesideTestClass);
+                boolean isHarmful = race.breaksJdkObject() && race.sides().noneMatch(this::isInTestCode);
                 listed.merge(race.subject(), new Listed(race, isHarmful), Listed::orBetter);
             }
         }
@@ -112,8 +116,13 @@ public final class RaceCheck {
     }
 
     /** A test and its helpers may rely on the fact that only one thread runs at a time. */
-    private boolean isBesideTestClass(Race.Side side) {
-        return testClass == null || rootOf(testClass, side.className()).equals(rootOf(testClass, testClass.getName()));
+    private boolean isInTestCode(Race.Side side) {
+        if (testClass == null) {
+            return true;
+        }
+        String root = rootOf(testClass, side.className());
+        return root.equals(rootOf(testClass, testClass.getName()))
+                || TEST_OUTPUT.matcher(root).matches();
     }
 
     private static String rootOf(Class<?> test, String className) {

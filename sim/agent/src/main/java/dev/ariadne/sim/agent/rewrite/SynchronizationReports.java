@@ -22,7 +22,8 @@ class SynchronizationReports extends MethodVisitor {
         "java/nio/channels/",
         "sun/nio/ch/",
         "sun/net/httpserver/",
-        "jdk/internal/net/http/"
+        "jdk/internal/net/http/",
+        "jdk/internal/misc/ThreadFlock"
     };
 
     private static final String[] JDK_THREAD_STATE = {
