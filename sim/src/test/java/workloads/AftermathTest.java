@@ -11,7 +11,11 @@ import dev.ariadne.sim.nemesis.FaultKind;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.PlanText;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +100,64 @@ class AftermathTest {
                 .filteredOn(each -> each.kind() == Tolerated.Kind.BACKLOG)
                 .extracting(Tolerated::key)
                 .containsExactly("workloads.Proxy.pending");
+    }
+
+    private static void repeatFrom(long millis, Runnable task) {
+        var unused = Executors.newScheduledThreadPool(1).scheduleAtFixedRate(task, millis, 100, TimeUnit.MILLISECONDS);
+    }
+
+    static void pingsAtFixedRate(Sim sim) {
+        long pingsAfterDelay = sim.pick("pings", 1, 250);
+        sim.server("server", Echo.class);
+        sim.workload("app", () -> {
+                    Echo echo = new Echo(60_000);
+                    repeatFrom(0, () -> {
+                        try {
+                            long start = System.nanoTime();
+                            echo.call("ping");
+                            for (int i = 1; i < pingsAfterDelay && System.nanoTime() - start > 5e9; i++) {
+                                echo.call("ping");
+                            }
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    });
+                    return id -> Echo.once(id, 500);
+                })
+                .threads(1);
+        sim.run(Faults.of(FaultKind.PAUSE).during(ofSeconds(20)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "250, 1"})
+    void late_periodic_task_is_a_storm_only_if_one_execution_repeats_its_request(int pings, int warnings)
+            throws Exception {
+        assertThat(run("pingsAtFixedRate", "pings " + pings, "pause node=1 for=15000000000")
+                        .warnings())
+                .hasSize(warnings)
+                .allMatch(warning -> warning.startsWith("RETRY_STORM"));
+    }
+
+    static void endsTask(Sim sim) {
+        long millis = sim.pick("millis", 0, 3_000);
+        sim.server("server", Echo.class);
+        sim.client("app", client -> {
+            repeatFrom(millis, () -> {
+                throw new CancellationException("done");
+            });
+            Thread.sleep(5_000);
+            Echo.once("hello", 500);
+        });
+        sim.run(Faults.of(FaultKind.PAUSE).during(ofSeconds(5)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "3000, 1"})
+    void task_that_ends_before_the_first_fault_does_not_warn(int millis, int warnings) throws Exception {
+        assertThat(run("endsTask", "millis " + millis, "pause node=1 for=1000000000")
+                        .warnings())
+                .hasSize(warnings)
+                .allMatch(warning -> warning.startsWith("DEAD_TASK"));
     }
 
     /** After a reset, this client times out for a while, either before or after it reconnects. */

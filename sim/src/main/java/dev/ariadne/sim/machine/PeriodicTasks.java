@@ -77,9 +77,9 @@ final class PeriodicTasks implements ExecutorHooks.Listener {
     }
 
     /** Reading a stack can affect the program, so call this only when the test has ended. */
-    Stream<Usage> usage() {
+    Stream<Usage> usage(long since) {
         return ended.stream()
-                .filter(task -> hasProcessEnded || !isExcused(task))
+                .filter(task -> task.time >= since && (hasProcessEnded || !isExcused(task)))
                 .map(this::describe);
     }
 

@@ -108,10 +108,10 @@ public final class Resources {
     }
 
     /** Returns the retries and the ended periodic tasks of all processes that a machine has had. The test must have ended. */
-    public static Stream<Usage> activities(Machine machine) {
+    public static Stream<Usage> activities(Machine machine, long tasksEndedSince) {
         return machine.machines().activities.get(machine.id()).stream()
                 .flatMap(each -> Stream.concat(
-                        each.tasks.usage(),
+                        each.tasks.usage(tasksEndedSince),
                         Stream.of(new Usage(
                                 Usage.Kind.RETRIES,
                                 withoutNumbers(machine.name()),

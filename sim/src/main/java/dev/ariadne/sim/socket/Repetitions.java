@@ -1,6 +1,7 @@
 package dev.ariadne.sim.socket;
 
 import dev.ariadne.sim.Internal;
+import dev.ariadne.sim.hook.thread.ExecutorHooks;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class Repetitions {
 
     private final long[] distinct = new long[DISTINCT_MAX];
     private final int[] counts = new int[DISTINCT_MAX];
+    private final long[] executions = new long[DISTINCT_MAX];
     private int distinctCount;
     private long start;
     private int peak;
@@ -43,12 +45,20 @@ public final class Repetitions {
             counts[index] = 0;
             distinct[distinctCount++] = exchange;
         }
-        if (distinctCount < DISTINCT_MAX) {
+        if (distinctCount < DISTINCT_MAX && (counts[index] == 0 || !isNewScheduledExecution(index))) {
             peak = Math.max(peak, ++counts[index]);
         }
         if (peak >= STORM && stack == null) {
             stack = SimThread.simulate(() -> List.of(Stacks.ofCurrentThread()));
         }
+    }
+
+    /** After a delay, a task with a fixed rate makes up for its missed executions without a pause. Those are not retries. */
+    private boolean isNewScheduledExecution(int index) {
+        long previous = executions[index];
+        Thread thread = Thread.currentThread();
+        executions[index] = SimThread.simulate(() -> ExecutorHooks.scheduledExecutionsOf(thread));
+        return executions[index] >= 0 && executions[index] != previous;
     }
 
     public int peak() {

@@ -208,8 +208,9 @@ final class Aftermath {
         if (!harness.alarms().isWatching()) {
             return;
         }
-        List<Usage> activities =
-                harness.machines().stream().flatMap(Resources::activities).toList();
+        List<Usage> activities = harness.machines().stream()
+                .flatMap(machine -> Resources.activities(machine, earliestSuspectTime()))
+                .toList();
         if (harness.reference().isBeingMeasured()) {
             activities.forEach(this::measure);
         } else if (!harness.isUndisturbed()) {
@@ -220,6 +221,15 @@ final class Aftermath {
                     " when the system is idle after the faults, but at most " + usualAmount(usage)
                             + " without faults."));
         }
+    }
+
+    /** Without a reference run, only its time can show that no fault has ended a task. */
+    private long earliestSuspectTime() {
+        return harness.alarms().hasWorkload()
+                        || harness.hasUnlistedFaults()
+                        || harness.faults().begun().isEmpty()
+                ? 0
+                : harness.faults().begun().get(0).time();
     }
 
     /** Only a test with a workload has a reference run. A task that throws in that run too may do so on purpose. */
