@@ -1,7 +1,7 @@
 package dev.ariadne.sim.machine;
 
-import dev.ariadne.sim.Internal;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

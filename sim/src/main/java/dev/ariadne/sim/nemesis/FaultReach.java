@@ -1,9 +1,9 @@
 package dev.ariadne.sim.nemesis;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.network.SimNetwork;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
  * Decides whether a fault can have affected a machine. The effect of a fault spreads only through messages, or through their absence. It therefore

@@ -1,12 +1,12 @@
 package dev.ariadne.sim.socket;
 
-import dev.ariadne.sim.Internal;
 import dev.ariadne.sim.hook.thread.ExecutorHooks;
 import dev.ariadne.sim.thread.SimThread;
 import dev.ariadne.sim.thread.Stacks;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
