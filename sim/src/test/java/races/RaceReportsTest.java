@@ -36,11 +36,25 @@ class RaceReportsTest {
         }
     }
 
+    public static final class Server {
+        public static void main(String[] arguments) throws Exception {
+            new Orderings().unlockedGet();
+            Thread.sleep(Long.MAX_VALUE);
+        }
+    }
+
     @EnabledIf(Launches.IS_LAUNCHED)
     static class Samples {
         @SimTest(seeds = 2, strict = true)
         void helper_of_the_test(Sim sim) {
             sim.client("app", () -> new Orderings().unlockedGet());
+            sim.run();
+        }
+
+        @SimTest(seeds = 2, strict = true)
+        void server(Sim sim) {
+            sim.server("server", Server.class);
+            sim.client("app", () -> Thread.sleep(2_000));
             sim.run();
         }
 
@@ -109,6 +123,11 @@ class RaceReportsTest {
                         "at races.Orderings",
                         "sim.ignoreViolation",
                         "-Dsim.seed=2");
+    }
+
+    @Test
+    void same_race_in_a_server_fails_a_strict_test() {
+        assertThat(samples.report("server")).startsWith("Data race").contains("Orderings.map (HashMap)");
     }
 
     @Test

@@ -45,7 +45,7 @@ final class Detector {
         this.listener = listener;
         // A hook can run inside a class loader, where it must not load the detector's classes.
         var unused = shadows.variableOf(shadows.of(this), 0);
-        new ThreadClock(this, this, "").on(RaceHooks.Event.ACQUIRE, null, 0, 0);
+        new ThreadClock(this, this, "", /* runsTestCode= */ false).on(RaceHooks.Event.ACQUIRE, null, 0, 0);
         RaceHooks.countDetectors(1);
     }
 

@@ -18,12 +18,14 @@ public record Race(String unsafeType, Side earlier, Side later, boolean hasExact
     private static final int FRAMES_MAX = 12;
 
     /** One of the two accesses. */
-    public record Side(CheckedSite site, boolean writes, String thread, List<StackTraceElement> stack) {
+    public record Side(
+            CheckedSite site, boolean writes, String thread, boolean isInTestProcess, List<StackTraceElement> stack) {
         static Side of(SiteState site, ThreadClock thread, Throwable stack) {
             return new Side(
                     site.code,
                     site.writes,
                     thread.name,
+                    thread.runsTestCode,
                     Stream.of(stack.getStackTrace())
                             .takeWhile(frame -> !frame.getClassName().equals("java.lang.Thread"))
                             .filter(frame -> !Frames.isOfAriadne(frame))

@@ -62,14 +62,14 @@ public final class RaceCheck {
     }
 
     /** Returns the clock of a new thread, or null if the run has no detector. The first thread decides, because the detector must see all threads. */
-    public @Nullable ThreadClock clockFor(Object process, String thread) {
+    public @Nullable ThreadClock clockFor(Object process, String thread, boolean runsTestCode) {
         if (!hasThreads
                 && !alarms.isAccepted(GenericCheck.DATA_RACE)
                 && (alarms.isRequested(GenericCheck.DATA_RACE) || isSampled.getAsBoolean())) {
             detector = new Detector(found::add);
         }
         hasThreads = true;
-        return detector == null ? null : new ThreadClock(detector, process, thread);
+        return detector == null ? null : new ThreadClock(detector, process, thread, runsTestCode);
     }
 
     /** Orders everything that has happened so far before everything that follows. */
@@ -112,13 +112,13 @@ public final class RaceCheck {
     }
 
     private boolean isInTestClass(Race.Side side) {
-        return testClass != null && side.className().equals(testClass.getName());
+        return side.isInTestProcess() && testClass != null && side.className().equals(testClass.getName());
     }
 
     /** A test and its helpers may rely on the fact that only one thread runs at a time. */
     private boolean isInTestCode(Race.Side side) {
-        if (testClass == null) {
-            return true;
+        if (testClass == null || !side.isInTestProcess()) {
+            return side.isInTestProcess();
         }
         String root = rootOf(testClass, side.className());
         return root.equals(rootOf(testClass, testClass.getName()))

@@ -13,6 +13,7 @@ public final class ThreadClock implements RaceHooks.Listener {
     private final Detector detector;
     final Object process;
     final String name;
+    final boolean runsTestCode;
 
     /** The state below is valid only until the detector's next barrier. */
     private int barriers;
@@ -28,10 +29,11 @@ public final class ThreadClock implements RaceHooks.Listener {
     private int initializers;
     private boolean readsOptimistically;
 
-    ThreadClock(Detector detector, Object process, String name) {
+    ThreadClock(Detector detector, Object process, String name, boolean runsTestCode) {
         this.detector = detector;
         this.process = process;
         this.name = name;
+        this.runsTestCode = runsTestCode;
     }
 
     @Override

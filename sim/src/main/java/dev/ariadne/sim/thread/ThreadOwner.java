@@ -119,6 +119,11 @@ public interface ThreadOwner {
         return null;
     }
 
+    /** Returns false for a process that was started from a main class. */
+    default boolean runsTestCode() {
+        return true;
+    }
+
     /** Returns false for a program that Ariadne supplies, such as a database. */
     default boolean isUnderTest() {
         return true;
