@@ -40,7 +40,7 @@ class DenseRunsTest {
 
     @Test
     void stalls_explain_the_timeouts_of_a_correct_program_and_leave_its_seeds_unchanged() throws IOException {
-        assertThat(samples.failures("single_release")).isEmpty();
+        assertThat(samples.failures("single_release", "vary=false")).isEmpty();
         String summary = samples.summary("single_release");
 
         assertThat(summary).containsPattern("Dense runs: 8 of 8 further runs passed, with [\\d,]{3,} stalls");
