@@ -1,5 +1,6 @@
 package dev.ariadne.sim.machine;
 
+import java.util.Objects;
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.hook.thread.ExecutorHooks;
 import dev.ariadne.sim.text.Quantities;
@@ -64,7 +65,7 @@ final class PeriodicTasks implements ExecutorHooks.Listener {
     void processEnded() {
         hasProcessEnded = true;
         ended.removeIf(task -> isExcused(task)
-                || Iterables.getLast(ProgrammingErrors.chain(task.thrown))
+                || Objects.requireNonNull(Iterables.getLast(ProgrammingErrors.chain(task.thrown)))
                         .getClass()
                         .getName()
                         .startsWith("java.net."));

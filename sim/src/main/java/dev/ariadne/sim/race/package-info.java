@@ -33,5 +33,5 @@
 @NullMarked
 package dev.ariadne.sim.race;
 
-import dev.ariadne.sim.Internal;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.NullMarked;
