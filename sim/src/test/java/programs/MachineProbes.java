@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Simulations that record what a program sees of its network and its clocks. */
+@SuppressWarnings("AddressSelection") // a machine has one address
 public final class MachineProbes {
     private final List<Long> seen;
 

@@ -41,6 +41,7 @@ final class Orderings {
     private List<int[]> published;
     int value;
 
+    @SuppressWarnings("ArrayRecordComponent") // the final field must protect mutable data
     private record Frozen(int[] content) {}
 
     private static final class Holder {

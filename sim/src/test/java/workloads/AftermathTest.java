@@ -39,6 +39,7 @@ class AftermathTest {
             "shuts down heartbeat",
             "repeats",
             "repeats with pauses",
+            "polls in many threads",
             "catches up");
 
     static void proxy(Sim sim) {
@@ -85,6 +86,7 @@ class AftermathTest {
                 "cancels heartbeat",
                 "shuts down heartbeat",
                 "repeats with pauses",
+                "polls in many threads",
                 "catches up"
             })
     void correct_reaction_passes(String mode) throws Exception {

@@ -106,6 +106,17 @@ final class Proxy {
                     }
                 }
             }
+            case "polls in many threads" -> {
+                for (int thread = 0; thread < 16; thread++) {
+                    pool.submit(() -> {
+                        for (int i = 0; i < 20; i++) {
+                            Echo.once("ready?", TIMEOUT);
+                            Thread.sleep(100);
+                        }
+                        return null;
+                    });
+                }
+            }
             default -> {}
         }
     }

@@ -1,6 +1,5 @@
 package dev.ariadne.sim.machine;
 
-import java.util.Objects;
 import com.google.common.collect.Iterables;
 import dev.ariadne.sim.hook.thread.ExecutorHooks;
 import dev.ariadne.sim.text.Quantities;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;

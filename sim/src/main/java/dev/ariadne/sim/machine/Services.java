@@ -7,12 +7,9 @@ import dev.ariadne.sim.hook.Guest;
 import dev.ariadne.sim.hook.process.MachineHooks;
 import dev.ariadne.sim.socket.Routing;
 import dev.ariadne.sim.thread.FrozenTime;
-import dev.ariadne.sim.thread.SimThread;
 import java.nio.ByteBuffer;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
-import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -141,13 +138,6 @@ public final class Services {
         return machine.machines()
                 .program(machine.id())
                 .epochNanosAt(machine.machines().world());
-    }
-
-    /** Returns the time zone that the test has given to a machine, or else UTC. */
-    public static ZoneId zone(Machine machine) {
-        String name = machine.properties()
-                .getOrDefault("user.timezone", machine.environment().getOrDefault("TZ", "UTC"));
-        return SimThread.simulate(() -> TimeZone.getTimeZone(name).toZoneId());
     }
 
     /** Makes all files of a machine durable. */

@@ -275,7 +275,7 @@ public sealed interface Branch {
 
     /** Returns whether a program that works on its users' computers can fail this run. Such a failure only warns unless the test is strict. */
     default boolean isHarsh() {
-        return isDense() || isVaried();
+        return isDense() || isVaried() || Boolean.parseBoolean(given().knobs().get(Choice.IDLE_AFTER_GROWTH.knob));
     }
 
     default boolean isDense() {

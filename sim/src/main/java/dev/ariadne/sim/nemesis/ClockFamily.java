@@ -9,9 +9,9 @@ import static dev.ariadne.sim.nemesis.KindInfo.row;
 import static dev.ariadne.sim.nemesis.StepFaults.LATE;
 import static dev.ariadne.sim.text.Quantities.duration;
 
+import dev.ariadne.sim.machine.LocalCalendar;
 import dev.ariadne.sim.nemesis.FaultVariants.Group;
 import dev.ariadne.sim.world.Draws;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.LongFunction;
 
@@ -77,7 +77,7 @@ final class ClockFamily implements FaultFamily {
             return "the wall clock of " + names.apply(f.node()) + " is set " + (f.nanos() < 0 ? "back" : "forward")
                     + " by " + duration(Math.abs(f.nanos()));
         } else if (fault instanceof Fault.AdvanceDate f) {
-            return "the wall clocks of all machines advance to " + Instant.ofEpochMilli(f.epochNanos() / 1_000_000);
+            return "the wall clocks of all machines advance to " + LocalCalendar.format(f.epochNanos());
         }
         throw new AssertionError(fault);
     }

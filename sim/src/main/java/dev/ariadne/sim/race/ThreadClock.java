@@ -103,6 +103,7 @@ public final class ThreadClock implements RaceHooks.Listener {
     }
 
     private void release(@Nullable Object target, int key) {
+        readsOptimistically &= key == RaceHooks.INITIALIZED; // the program may never validate its stamp
         if (publish().sum == 0) {
             return;
         }
