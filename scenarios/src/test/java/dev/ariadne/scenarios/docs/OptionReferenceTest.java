@@ -2,24 +2,41 @@ package dev.ariadne.scenarios.docs;
 
 import dev.ariadne.sim.option.SimOption;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that {@code docs/options.md} shows the registered options. With {@code -Ddocs.update}, the test rewrites the page's generated part instead. */
 class OptionReferenceTest {
+    private static final String TABLE_HEAD = "| option | example values | effect |\n|---|---|---|\n";
+
+    private static final List<SimOption> COMMON = List.of(
+            SimOption.SEEDS,
+            SimOption.TIME,
+            SimOption.FAILURES,
+            SimOption.SEED,
+            SimOption.PLAN,
+            SimOption.VERIFY,
+            SimOption.ACCEPT,
+            SimOption.PROGRESS,
+            SimOption.STRICT,
+            SimOption.ALL);
+
     @Test
     void the_reference_matches_the_registry() throws IOException {
         GeneratedPage.check("options.md", getClass(), reference());
     }
 
     private static String reference() {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder("\n## Common options\n\n")
+                .append("Most users need only these options. The later sections list all options.\n\n")
+                .append(TABLE_HEAD);
+        COMMON.forEach(option -> text.append(row(option)));
         for (SimOption.Scope scope : SimOption.Scope.values()) {
             if (scope != SimOption.Scope.INTERNAL) {
-                text.append(
-                        "\n## %s\n\nThese options apply to %s.\n\n| option | example values | effect |\n|---|---|---|\n"
-                                .formatted(scope.title, scope.tests));
+                text.append("\n## %s\n\nThese options apply to %s.\n\n".formatted(scope.title, scope.tests))
+                        .append(TABLE_HEAD);
                 Stream.of(SimOption.values())
                         .filter(option -> option.scope == scope)
                         .forEach(option -> text.append(row(option)));

@@ -167,13 +167,13 @@ public enum SimOption {
             FLAG,
             Scope.ANNOTATED,
             "true false",
-            "Turns every warning of a run into a [failure](workloads.md#strict-tests). It replaces the annotation's setting."),
+            "Turns every warning of a run into a [failure](workloads.md#strict-tests). It replaces the annotation's setting. It also applies to the [varied runs](existing-tests.md#varied-runs) of `-Dsim.all`."),
     KEEP_GOING(
             "sim.keepGoing",
             FLAG,
             SIM_TEST,
             "",
-            "Runs the remaining seeds after a failure, to show how often it occurs. Ten kinds of failures end a test."),
+            "Runs the remaining seeds after a failure, to show how often it occurs. The test still ends once ten different checks have failed."),
     FAILURES("sim.failures", NUMBER, SIM_TEST, "3", "Stops after this number of failed runs."),
     STATS(
             "sim.stats",
@@ -188,7 +188,12 @@ public enum SimOption {
             "false",
             "With `false`, every run has the random faults of its seed, so there is no [sweep](search.md) and no dense run."),
     DENSE("sim.dense", FLAG, SIM_TEST, "false", "With `false`, workloads get no [dense runs](races.md#dense-runs)."),
-    VARY("sim.vary", FLAG, SIM_TEST, "false", "With `false`, no run has [variations](variations.md)."),
+    VARY(
+            "sim.vary",
+            FLAG,
+            SIM_TEST,
+            "false",
+            "With `false`, no run has [variations](variations.md). It also applies to `-Dsim.all`, where `true` adds [varied runs](existing-tests.md#varied-runs) to `fast` and `faults`."),
     PROGRESS("sim.progress", PATH, SIM_TEST, "DIR", "[Resumes the sweep](ci.md#resume-the-sweep) from this folder."),
     GUIDED("sim.guided", FLAG, SIM_TEST, "", "Turns the [guided search](search-reference.md#guided-search) on."),
     CORPUS(
