@@ -39,7 +39,6 @@ class TemplateTest {
         assertThat(javaOf("docs/first-test.md"))
                 .isNotEmpty()
                 .allSatisfy(block -> assertThat(template).contains(block));
-        assertThat(template).contains(javaOf("README.md").get(0)); // ReadmeExampleTest checks the other block
     }
 
     @Test

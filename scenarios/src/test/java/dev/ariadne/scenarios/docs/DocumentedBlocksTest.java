@@ -1,5 +1,6 @@
 package dev.ariadne.scenarios.docs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -53,10 +54,9 @@ class DocumentedBlocksTest {
     }
 
     private static final List<Runner> RUNNERS = Stream.of("""
-                    README.md | @SimTest | TemplateTest
+                    README.md | @SimTest | .ci/run
                     README.md | var members | ReadmeExampleTest
-                    README.md | Assertion failed | example
-                    README.md | Sweep: | example
+                    README.md | Wrong data | example
                     README.md | mvn test | .ci/run
                     README.md | mvn dev.ariadne | .ci/checks/existing-tests
                     README.md | mvn install | .ci/checks/clone
@@ -255,6 +255,15 @@ class DocumentedBlocksTest {
                 }
             }
         }
+    }
+
+    /** {@code BookShopTest} runs the test of that guide. */
+    @Test
+    void the_readme_shows_the_test_and_the_report_of_the_database_guide() {
+        assertThat(DocumentedBlock.of(TOP.resolve("README.md")).subList(0, 2))
+                .allSatisfy(block -> assertThat(TOP.resolve("docs/database-service.md"))
+                        .content(UTF_8)
+                        .containsIgnoringWhitespaces(block.text()));
     }
 
     /** Returns the text of the section that contains a block. */

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Runs the README's example of {@link Replica}. {@code TemplateTest} covers the README's first example. */
+/** Runs the README's example of {@link Replica}. */
 class ReadmeExampleTest {
     @Test
     @OnMachine
