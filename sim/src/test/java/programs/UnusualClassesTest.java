@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.Attribute;
 import org.objectweb.asm.ByteVector;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -109,6 +110,46 @@ class UnusualClassesTest {
                 .containsExactly("MethodParameters", "MethodParameters");
     }
 
+    /** An optimizer such as ProGuard reuses the local of {@code this}, or omits it from a frame. */
+    @Test
+    void constructor_may_discard_its_object_before_it_returns(@TempDir Path classes) throws Exception {
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        writer.visit(Opcodes.V17, Opcodes.ACC_PUBLIC, "Small", null, "java/lang/Object", null);
+        writer.visitField(Opcodes.ACC_FINAL, "data", "Ljava/lang/Object;", null, null);
+        for (String descriptor : List.of("()V", "(I)V")) {
+            MethodVisitor code = writer.visitMethod(0, "<init>", descriptor, null, null);
+            code.visitVarInsn(Opcodes.ALOAD, 0);
+            code.visitMethodInsn(Opcodes.INVOKESPECIAL, "java/lang/Object", "<init>", "()V", false);
+            code.visitVarInsn(Opcodes.ALOAD, 0);
+            code.visitInsn(Opcodes.ACONST_NULL);
+            code.visitFieldInsn(Opcodes.PUTFIELD, "Small", "data", "Ljava/lang/Object;");
+            if (descriptor.equals("()V")) {
+                code.visitLabel(new Label());
+                code.visitFrame(Opcodes.F_NEW, 0, new Object[0], 0, new Object[0]);
+            } else {
+                code.visitInsn(Opcodes.ICONST_0);
+                code.visitVarInsn(Opcodes.ISTORE, 0);
+            }
+            code.visitInsn(Opcodes.RETURN);
+            code.visitMaxs(0, 0);
+        }
+        addMain(writer, "verified").visitEnd();
+        Files.write(classes.resolve("Small.class"), writer.toByteArray());
+
+        assertThat(twice(new ProgramFiles(List.of(classes)), "Small")).containsExactly("verified", "verified");
+    }
+
+    private static MethodVisitor addMain(ClassWriter writer, String output) {
+        MethodVisitor main = writer.visitMethod(
+                Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, "main", "([Ljava/lang/String;)V", null, null);
+        main.visitFieldInsn(Opcodes.GETSTATIC, "java/lang/System", "out", "Ljava/io/PrintStream;");
+        main.visitLdcInsn(output);
+        main.visitMethodInsn(Opcodes.INVOKEVIRTUAL, "java/io/PrintStream", "println", "(Ljava/lang/String;)V", false);
+        main.visitInsn(Opcodes.RETURN);
+        main.visitMaxs(0, 0);
+        return main;
+    }
+
     /** Returns a class that prints the name of its malformed attribute, and whose main method also has a valid annotation. */
     private static byte[] malformed(String name) {
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
@@ -116,17 +157,11 @@ class UnusualClassesTest {
         writer.visitAttribute(raw(
                 "RuntimeInvisibleAnnotations",
                 new ByteVector().putShort(1).putShort(MISSING_CONSTANT).putShort(0)));
-        MethodVisitor main = writer.visitMethod(
-                Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, "main", "([Ljava/lang/String;)V", null, null);
+        MethodVisitor main = addMain(writer, "MethodParameters");
         main.visitAnnotation("Ljava/lang/Deprecated;", true).visitEnd();
         main.visitAttribute(raw(
                 "MethodParameters",
                 new ByteVector().putByte(1).putShort(MISSING_CONSTANT).putShort(0)));
-        main.visitFieldInsn(Opcodes.GETSTATIC, "java/lang/System", "out", "Ljava/io/PrintStream;");
-        main.visitLdcInsn("MethodParameters");
-        main.visitMethodInsn(Opcodes.INVOKEVIRTUAL, "java/io/PrintStream", "println", "(Ljava/lang/String;)V", false);
-        main.visitInsn(Opcodes.RETURN);
-        main.visitMaxs(0, 0);
         return writer.toByteArray();
     }
 

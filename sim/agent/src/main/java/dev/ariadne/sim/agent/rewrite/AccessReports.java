@@ -35,6 +35,9 @@ final class AccessReports extends SynchronizationReports {
     private int line = -1;
     private boolean writesFinalField;
 
+    /** Whether local 0 still holds the object of a constructor. An optimizer may reuse that local, or omit it from a frame. */
+    private boolean hasThis = true;
+
     /** Whether the method has JaCoCo's probes, which all threads write without synchronization. */
     private boolean hasProbes;
 
@@ -55,6 +58,18 @@ final class AccessReports extends SynchronizationReports {
         line = number;
         fieldsOnLine.clear();
         super.visitLineNumber(number, start);
+    }
+
+    @Override
+    public void visitFrame(int type, int localCount, Object[] locals, int stackCount, Object[] stack) {
+        hasThis &= localCount > 0 && (locals[0] instanceof String || Opcodes.UNINITIALIZED_THIS.equals(locals[0]));
+        super.visitFrame(type, localCount, locals, stackCount, stack);
+    }
+
+    @Override
+    public void visitVarInsn(int opcode, int slot) {
+        hasThis &= slot != 0 || opcode == Opcodes.ALOAD;
+        super.visitVarInsn(opcode, slot);
     }
 
     @Override
@@ -116,7 +131,7 @@ final class AccessReports extends SynchronizationReports {
             mv.visitInsn(Opcodes.DUP2);
             access(loads ? Kind.READ_ELEMENT : Kind.WRITE_ELEMENT, fieldsOnLine.getOrDefault(ARRAY, ""), "");
             operands.restore(value);
-        } else if (opcode == Opcodes.RETURN && writesFinalField && method.equals("<init>")) {
+        } else if (opcode == Opcodes.RETURN && writesFinalField && hasThis && method.equals("<init>")) {
             mv.visitVarInsn(Opcodes.ALOAD, 0);
             report("release", RaceHooks.INITIALIZED);
         }
