@@ -48,6 +48,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${maven.main.skip}</skip>
               <target>
                 <property name="classes" location="${project.build.outputDirectory}"/>
                 <uptodate property="compiled" targetfile="${classes}/dev/ariadne/checker/knossos/facade__init.class">
