@@ -52,6 +52,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <tests.run/>
+    <tests.area>all</tests.area>
     <tests.left.out>live,nightly</tests.left.out>
     <!-- Whether tests tagged `sampled` run all of their cases, or only a sample. -->
     <tests.full>false</tests.full>
@@ -578,7 +579,8 @@
                   <goal>run</goal>
                 </goals>
                 <configuration>
-                  <target>
+                  <!-- Ant writes a file with this name, which the concurrent builds of CI must not share. -->
+                  <target name="start-${tests.area}">
                     <echo file="${project.build.directory}/tests-started" message="Reports that are older than this file belong to earlier builds."/>
                   </target>
                 </configuration>
