@@ -205,7 +205,9 @@ final class TestClassifier {
         return switch (type.getKind()) {
             case EXECUTABLE -> {
                 ExecutableType method = (ExecutableType) type;
-                yield method.getParameterTypes().stream().map(this::descriptorOf).collect(joining("", "(", ")"))
+                yield method.getParameterTypes().stream()
+                                .map(this::descriptorOf)
+                                .collect(joining("", "(", ")"))
                         + descriptorOf(method.getReturnType());
             }
             case ARRAY -> "[" + descriptorOf(((ArrayType) type).getComponentType());

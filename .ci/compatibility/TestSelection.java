@@ -33,7 +33,8 @@ final class TestSelection {
      * releases, newest first. Today's checkout is an empty string if its tests do not cover the libraries under test.
      */
     public static void main(String[] arguments) {
-        TestSelection selection = new TestSelection(Path.of(arguments[0]), arguments[2].lines().toList());
+        TestSelection selection =
+                new TestSelection(Path.of(arguments[0]), arguments[2].lines().toList());
         if (!arguments[1].isEmpty()) {
             for (TestModule module : TestModule.allOf(Path.of(arguments[1]))) {
                 Covered today = new Covered(module, new HashMap<>());
@@ -62,10 +63,12 @@ final class TestSelection {
                 String decision = isAdded || kept.contains(test)
                         ? SELECTED
                         : decide(test, kinds.getOrDefault(module.folder + " " + test, ""));
-                List<String> differences =
-                        known.stream().filter(name -> name.startsWith(test + "#")).toList();
+                List<String> differences = known.stream()
+                        .filter(name -> name.startsWith(test + "#"))
+                        .toList();
                 if (!named.isEmpty()) {
-                    decision = named.stream().anyMatch(name -> ("." + test).endsWith("." + name)) ? SELECTED : "not named";
+                    decision =
+                            named.stream().anyMatch(name -> ("." + test).endsWith("." + name)) ? SELECTED : "not named";
                 } else if (known.contains(test)) {
                     decision = "listed in 'known'";
                 } else if (decision.equals(SELECTED) && isRepeated(module, test, differences)) {
@@ -79,7 +82,8 @@ final class TestSelection {
                         List.of(release + ":" + module.folder, test, decision, isInPool ? "pool" : "other"));
                 if (decision.equals(SELECTED)) {
                     module.withHelpers(test)
-                            .forEach(name -> columns.add(module.sources.get(name).toString()));
+                            .forEach(
+                                    name -> columns.add(module.sources.get(name).toString()));
                 }
                 System.out.println(String.join("\t", columns));
             }

@@ -28,7 +28,7 @@ public final class Resources {
 
     private Resources() {}
 
-    /** What a process has done. It is kept after the process has ended. */
+    /** The periodic tasks and the requests of one process, which are kept after the process has ended. */
     record Activities(PeriodicTasks tasks, Repetitions requests) {}
 
     private static Stream<MachineProcess> processOf(Machine machine) {
