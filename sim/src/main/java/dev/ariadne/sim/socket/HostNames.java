@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,11 @@ public final class HostNames {
 
     private final Addresses addresses;
 
+    public HostNames() {
+        this(new Addresses());
+    }
+
+    @Internal
     public HostNames(Addresses addresses) {
         this.addresses = addresses;
     }
@@ -60,6 +66,11 @@ public final class HostNames {
     private InetAddress currentAddress(@Nullable String name, int host) {
         int suffix = addresses.suffixOf(host);
         return address(name, NETWORK, 0, suffix >> 8, suffix & 0xff);
+    }
+
+    /** Returns the first address of a host, without a name. */
+    public static InetAddress address(int host) {
+        return address(null, NETWORK, 0, host >> 8, host & 0xff);
     }
 
     /** Returns the host that has or once had an address, or -1. */

@@ -6,7 +6,6 @@ import dev.ariadne.sim.Played;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.machine.Machine;
-import dev.ariadne.sim.world.Addresses;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -78,7 +77,7 @@ class MachineNetworkTest {
 
     @Test
     void name_server_survives_malformed_queries() {
-        NameServer server = new NameServer(new HostNames(new Addresses()));
+        NameServer server = new NameServer(new HostNames());
         assertThat(server.respond(new byte[5])).isNull();
         byte[] truncatedName = {0, 7, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 9, 'a'};
         assertThat(server.respond(truncatedName)).hasSize(12).startsWith(0, 7, 0x84, 0x81);
