@@ -8,11 +8,15 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Hashtable;
 import java.util.List;
+import java.util.Objects;
 import java.util.Vector;
 import java.util.stream.IntStream;
 
@@ -38,8 +42,27 @@ public final class MonitorCases {
         tell("streams, one in the other", MonitorCases::streams);
         tell("piped", MonitorCases::pipe);
         tell("many behind a slow one", MonitorCases::behind);
+        Method annotated = MonitorCases.class.getDeclaredMethod("behind");
+        tell("annotations", () -> {
+            together(() -> Objects.requireNonNull(annotated.getAnnotation(Marked.class)));
+            return annotated.getAnnotation(Marked.class).value();
+        });
         tell("list", () -> isLocked(Collections.synchronizedList(new ArrayList<>())));
         tell("vector", () -> isLocked(new Vector<>()));
+    }
+
+    /** The JDK initializes this class while it holds the monitor of the annotated method. */
+    enum SlowConstant {
+        ONLY;
+
+        static {
+            pause();
+        }
+    }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Marked {
+        SlowConstant value();
     }
 
     private interface Step {
@@ -66,6 +89,7 @@ public final class MonitorCases {
     }
 
     /** Runs threads that all have to wait for a monitor, and then hold it only briefly. */
+    @Marked(SlowConstant.ONLY)
     private static int behind() throws InterruptedException {
         StringBuffer text = new StringBuffer();
         Thread slow = new Thread(() -> text.append(new Slow()));

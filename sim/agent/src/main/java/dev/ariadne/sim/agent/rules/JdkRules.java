@@ -59,6 +59,9 @@ public final class JdkRules {
         rules.search(
                 "java/io/*",
                 "java/lang/StringBuffer",
+                // These classes parse annotations under a monitor, which can initialize an enum of the program.
+                "java/lang/reflect/Executable",
+                "java/lang/reflect/RecordComponent",
                 "java/security/*",
                 "java/text/*",
                 "java/util/*",
