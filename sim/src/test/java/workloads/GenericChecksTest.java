@@ -11,8 +11,10 @@ import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Task;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.workload.Concurrently;
 import dev.ariadne.sim.workload.Workload;
 import java.io.IOException;
 import java.io.InputStream;
@@ -357,6 +359,38 @@ class GenericChecksTest {
         assertThat(RUNS.failure("mustHaveTimeouts")).startsWith("Missing timeout: app");
     }
 
+    private static void awaitTask(Sim sim, Task task) {
+        sim.server("server", Echo.class);
+        sim.client(
+                "app",
+                client -> client.retry(() -> {
+                    Echo.once("hello", TIMEOUT);
+                    Concurrently.run(task);
+                }));
+        sim.run();
+    }
+
+    static void taskHasLongTimeout(Sim sim) {
+        awaitTask(
+                sim,
+                () -> assertThat(new CountDownLatch(1).await(40, TimeUnit.SECONDS))
+                        .isFalse());
+    }
+
+    static void taskHasNoTimeout(Sim sim) {
+        awaitTask(
+                sim,
+                () -> new CompletableFuture<>()
+                        .completeOnTimeout("late", 40, TimeUnit.SECONDS)
+                        .get());
+    }
+
+    @Test
+    void wait_for_concurrent_tasks_lacks_a_timeout_only_if_a_task_does() {
+        assertThat(warnings("taskHasLongTimeout", 1)).isEmpty();
+        assertThat(warnings("taskHasNoTimeout", 1)).singleElement().asString().startsWith("MISSING_TIMEOUT");
+    }
+
     static void isPausedDuringAShortWait(Sim sim) {
         sim.server("server", Echo.class);
         Machine app = sim.client(
@@ -615,8 +649,25 @@ class GenericChecksTest {
         killServer(sim);
     }
 
+    /** Every fourth operation is large, but the recovery has fewer operations than that. */
+    static void recoversWithFewOperations(Sim sim) {
+        AtomicInteger calls = new AtomicInteger();
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        against(sim, () -> id -> {
+            try {
+                Echo.once(calls.incrementAndGet() % 4 == 1 && !hasFailed.get() ? id.repeat(400) : id, TIMEOUT);
+                Thread.sleep(hasFailed.get() ? 3_000 : 0);
+            } catch (IOException e) {
+                hasFailed.set(true);
+                throw e;
+            }
+        });
+        killServer(sim);
+    }
+
     @Test
     void series_of_small_operations_is_not_a_collapse() {
+        assertThat(warnings("recoversWithFewOperations", 1)).noneMatch(warning -> warning.startsWith("TRAFFIC"));
         assertThat(warnings("sendsSmallRequestsLast", 1)).isEmpty();
     }
 

@@ -36,6 +36,15 @@ public final class AwaitedTasks {
         }
     }
 
+    /** Returns the longest wait without a timeout that a task has completed, or {@link Long#MAX_VALUE} if the caller awaits no task. */
+    long longestUntimedNanos() {
+        return tasks.isEmpty()
+                ? Long.MAX_VALUE
+                : tasks.stream()
+                        .mapToLong(task -> task.operationWaits.longestUntimedNanos)
+                        .reduce(0, Math::max);
+    }
+
     public boolean areFinished() {
         return tasks.stream().noneMatch(SimThread::isAlive);
     }

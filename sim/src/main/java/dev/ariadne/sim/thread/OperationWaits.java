@@ -25,6 +25,9 @@ public final class OperationWaits {
 
     private @Nullable OperationSpan span;
 
+    /** The longest wait without a timeout that the thread has completed, even outside an operation. */
+    long longestUntimedNanos;
+
     OperationWaits(SimThread thread) {
         this.thread = thread;
     }
@@ -60,13 +63,16 @@ public final class OperationWaits {
     /** @param timeout {@link Long#MAX_VALUE} for none */
     void waited(long timeout, long nanos) {
         Threads threads = thread.threads;
+        // Concurrently.run waits without a timeout, but its tasks may all have one.
+        long untimed = timeout == Long.MAX_VALUE ? Math.min(nanos, thread.awaitedTasks.longestUntimedNanos()) : 0;
+        longestUntimedNanos = Math.max(longestUntimedNanos, untimed);
         if (depth == 0) {
             return;
         } else if (Timeouts.isRelevant(timeout)) {
             threads.longestOperationTimeout = Math.max(threads.longestOperationTimeout, timeout);
         }
         long usual = threads.longestOperationTimeout;
-        if (timeout == Long.MAX_VALUE && usual > 0 && nanos > Math.max(LONG_WAIT_NANOS, 3 * usual)) {
+        if (usual > 0 && untimed > Math.max(LONG_WAIT_NANOS, 3 * usual)) {
             thread.raise(
                     GenericCheck.MISSING_TIMEOUT,
                     "an operation waited for " + TimeUnit.NANOSECONDS.toSeconds(nanos)

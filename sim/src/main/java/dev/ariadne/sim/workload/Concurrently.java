@@ -46,6 +46,7 @@ public final class Concurrently {
                 throw e;
             }
         }
+        AwaitedTasks.abandon();
         if (!failures.isEmpty()) {
             throwWorst(failures);
         }

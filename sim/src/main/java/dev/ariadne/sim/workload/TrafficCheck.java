@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 /** Detects operations that still succeed after the faults but no longer send their data, for example because they only fill a buffer. */
 final class TrafficCheck {
     private static final String BYTES = "bytes-per-operation";
+    private static final int SHORT_SERIES_MAX = 100;
 
     private final Load load;
     private final Harness harness;
@@ -42,13 +43,18 @@ final class TrafficCheck {
     void check() {
         OptionalLong before = atEndOfFaults.bytesPerSuccessSince(atStart);
         OptionalLong after = totals().bytesPerSuccessSince(atEndOfFaults);
+        int length = (int) (totals().successes - atEndOfFaults.successes);
         if (load.isEmbedded || before.isEmpty() || after.isEmpty()) {
             return; // a crash resets the count of bytes
         } else if (harness.reference().isBeingMeasured()) {
-            harness.reference().put(load.measurement(BYTES), leastBytesPerSuccess(after.getAsLong()));
+            harness.reference().put(load.measurement(BYTES), leastBytesPerSuccess(length, after.getAsLong()));
+            for (int shorter = 1; shorter < Math.min(length, SHORT_SERIES_MAX); shorter++) {
+                harness.reference()
+                        .put(load.measurement(BYTES + shorter), leastBytesPerSuccess(shorter, after.getAsLong()));
+            }
         } else if (2 * after.getAsLong() <= before.getAsLong() && before.getAsLong() > 0) {
             long usual = harness.reference().get(load.measurement(BYTES)).orElse(0);
-            if (4 * after.getAsLong() < usual) {
+            if (4 * after.getAsLong() < usual && isQuieterThanEverySeries(length, after.getAsLong())) {
                 harness.alarms()
                         .raise(
                                 GenericCheck.TRAFFIC_COLLAPSE,
@@ -59,10 +65,18 @@ final class TrafficCheck {
         }
     }
 
+    /** A recovery from faults can have fewer operations than that of the reference run, so it may lack the large ones. */
+    private boolean isQuieterThanEverySeries(int length, long bytes) {
+        return bytes == 0
+                || 4 * bytes
+                        < harness.reference()
+                                .get(load.measurement(BYTES + length))
+                                .orElse(Long.MAX_VALUE);
+    }
+
     /** Operations differ in size, and a recovery has only a few. It is therefore compared with the quietest series of that length in the reference run. */
-    private long leastBytesPerSuccess(long ofLastSeries) {
+    private long leastBytesPerSuccess(int length, long ofLastSeries) {
         List<Long> sent = load.bytesAtSuccesses;
-        int length = (int) (totals().successes - atEndOfFaults.successes);
         return IntStream.range(length, sent.size())
                 .mapToLong(end -> (sent.get(end) - sent.get(end - length)) / length)
                 .reduce(ofLastSeries, Math::min);
