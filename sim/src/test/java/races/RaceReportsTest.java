@@ -10,15 +10,19 @@ import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.workload.Concurrently;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
 import searching.Launches;
 
 @Tag("live")
 class RaceReportsTest {
+    private static final String IGNORES_RACES = "races.ignored";
+
     private final Launches samples = new Launches(Samples.class);
 
     static final class Sessions {
@@ -56,6 +60,17 @@ class RaceReportsTest {
             sim.server("server", Server.class);
             sim.client("app", () -> Thread.sleep(2_000));
             sim.run();
+        }
+
+        @SimTest(seeds = 2, strict = true)
+        void server_with_known_bug(Sim sim) {
+            sim.server("server", Server.class);
+            sim.client("app", () -> Thread.sleep(2_000));
+            if (Boolean.getBoolean(IGNORES_RACES)) {
+                sim.accept(GenericCheck.DATA_RACE, "The race stands for a later change of the server.");
+            }
+            sim.run();
+            assertThat(sim.seed()).as("known bug").isOdd();
         }
 
         @SimTest(seeds = 1)
@@ -128,6 +143,21 @@ class RaceReportsTest {
     @Test
     void same_race_in_a_server_fails_a_strict_test() {
         assertThat(samples.report("server")).startsWith("Data race").contains("Orderings.map (HashMap)");
+    }
+
+    @Test
+    void accepted_failure_of_the_sampled_run_does_not_hide_a_race(@TempDir Path top) {
+        System.setProperty(IGNORES_RACES, "true");
+        try {
+            assertThat(samples.failures("server_with_known_bug", "top=" + top, "accept=true"))
+                    .isEmpty();
+            assertThat(samples.failures("server_with_known_bug", "top=" + top)).isEmpty();
+        } finally {
+            System.clearProperty(IGNORES_RACES);
+        }
+        assertThat(samples.report("server_with_known_bug", "top=" + top))
+                .startsWith("Data race")
+                .contains("The two accesses");
     }
 
     @Test

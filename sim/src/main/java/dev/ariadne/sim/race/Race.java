@@ -79,7 +79,7 @@ public record Race(String unsafeType, Side earlier, Side later, boolean hasExact
     }
 
     private static String withoutPackage(String className) {
-        return className.substring(className.lastIndexOf('.') + 1).replace('$', '.');
+        return className.substring(className.lastIndexOf('.') + 1).replaceAll("(?<=[^$])\\$", ".");
     }
 
     /** Returns whether the race can corrupt an object of the JDK, or see it in the middle of a change. */

@@ -80,8 +80,8 @@ public final class RaceCheck {
     }
 
     /**
-     * Stops the detector, and reports its races. A run that has another failure reports none, and its plan gets no knob, because the experiments that
-     * explain that failure need passing runs.
+     * Stops the detector, and reports its races. A run that has another failure lists none, and its plan gets no knob, because the experiments that
+     * explain that failure need passing runs. It still raises the alarms, because the team may have accepted that failure.
      */
     public void endRun(boolean hasFailed) {
         if (detector == null) {
@@ -91,23 +91,31 @@ public final class RaceCheck {
         detector.close();
         boolean isRequested = alarms.isRequested(GenericCheck.DATA_RACE);
         for (Race race : found) {
-            if (!hasFailed
-                    && !alarms.ignores(GenericCheck.DATA_RACE, race.summary())
+            if (!alarms.ignores(GenericCheck.DATA_RACE, race.summary())
                     && (isRequested || !race.sides().allMatch(this::isInTestClass))) {
                 boolean isHarmful = race.breaksJdkObject() && race.sides().noneMatch(this::isInTestCode);
                 listed.merge(race.subject(), new Listed(race, isHarmful), Listed::orBetter);
             }
         }
         found.clear();
+        boolean hasOtherFailure = hasFailed;
         for (Listed each : listed.values()) {
-            saveKnob.run();
             if (isRequested || each.isHarmful) {
                 // The alarm has no line, so that all races on one field are one finding.
                 String detail = each.race.summary() + "\n" + each.race.acceptance();
-                alarms.raise(
-                        GenericCheck.DATA_RACE,
-                        new Alarm(detail, new StackTraceElement[0], null).identifiedBy(each.race.subject()));
+                Alarm alarm = new Alarm(detail, new StackTraceElement[0], null).identifiedBy(each.race.subject());
+                if (hasFailed) {
+                    alarms.raiseAtEnd(GenericCheck.DATA_RACE, alarm);
+                    hasOtherFailure &= alarms.hasViolationOtherThan(alarm);
+                } else {
+                    alarms.raise(GenericCheck.DATA_RACE, alarm);
+                }
             }
+        }
+        if (hasOtherFailure) {
+            listed.clear();
+        } else if (!listed.isEmpty()) {
+            saveKnob.run();
         }
     }
 
