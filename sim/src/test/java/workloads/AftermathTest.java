@@ -12,7 +12,9 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.PlanText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -228,5 +230,32 @@ class AftermathTest {
                         .warnings())
                 .hasSize(warnings)
                 .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));
+    }
+
+    static void failsMinutesLater(Sim sim) {
+        Queue<Integer> seconds = new ArrayDeque<>(List.of(10, 500));
+        sim.server("server", Echo.class);
+        sim.server("bystander", Echo.class);
+        sim.workload("app", id -> {
+                    Echo.once(id, 500);
+                    if (!seconds.isEmpty()
+                            && sim.world().now() > ofSeconds(seconds.element()).toNanos()) {
+                        throw new IOException("a race after " + seconds.remove());
+                    }
+                })
+                .threads(1)
+                .every(ofSeconds(10));
+        sim.run(Faults.of(FaultKind.PAUSE).during(ofSeconds(700)));
+    }
+
+    @Test
+    void unrelated_fault_does_not_extend_the_time_that_an_earlier_fault_explains() throws Exception {
+        String faults = "pause node=1 for=1000000\nfault 390000000000 pause node=2 for=1000000";
+
+        assertThat(run("failsMinutesLater", "workload.idle-inspection false", faults)
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("a race after 500", "hit no machine or link that app depends on");
     }
 }

@@ -1,6 +1,7 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultReach;
 import dev.ariadne.sim.nemesis.FaultVariants;
 import dev.ariadne.sim.schedule.HeldTime;
@@ -11,11 +12,13 @@ import dev.ariadne.sim.workload.Load.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,13 +50,16 @@ final class ErrorRule {
     /** The failures long after the last fault. They are findings only if the load recovers. */
     private final List<Failure> lateFailures = new ArrayList<>();
 
-    /** The first failure that only a fault can explain. A machine that is down cannot connect, so the reach of a fault is known only at the end. */
-    private @Nullable Failure firstAfterFault;
+    /** A machine that is down cannot connect, so the reach of a fault is known only at the end. */
+    private final List<Excused> afterFaults = new ArrayList<>();
 
     private @Nullable Failure firstInSilence;
 
     /** The operations that have raised an alarm because they were still running after their limit. */
     private final Set<String> overdue = new TreeSet<>();
+
+    /** A failure, and the recent faults of which one must explain it. */
+    private record Excused(Failure failure, List<Fault> faults) {}
 
     ErrorRule(Load load, Harness harness) {
         this.load = load;
@@ -74,7 +80,10 @@ final class ErrorRule {
         long recoveryNanos = Math.max(Recovery.LIMIT.toNanos(), load.workload.recoveryLimit.toNanos());
         if (hasForcedTimeout || hasFaultSince(call.start() - recoveryNanos)) {
             if (!hasForcedTimeout && !held.hasStalledSince(0) && !harness.hasUnlistedFaults()) {
-                firstAfterFault = firstAfterFault == null ? failure : firstAfterFault;
+                List<Fault> faults = faultsSince(call.start() - recoveryNanos).toList();
+                if (afterFaults.isEmpty() || !faults.containsAll(afterFaults.get(afterFaults.size() - 1).faults)) {
+                    afterFaults.add(new Excused(failure, faults));
+                }
                 firstInSilence = firstInSilence == null && silence.isShownBy(call) ? failure : firstInSilence;
             }
         } else if (hasFaultSince(0) && harness.alarms().mergesFindings()) {
@@ -96,10 +105,14 @@ final class ErrorRule {
     void reportUnrelatedFailures() {
         if (load.isBroken) {
             return;
-        } else if (firstAfterFault != null && !isReachedByFault(firstAfterFault.at())) {
+        }
+        Optional<Excused> unrelated = afterFaults.stream()
+                .filter(each -> !isReachedByAny(each.faults))
+                .findFirst();
+        if (unrelated.isPresent()) {
             unexplained(
-                    firstAfterFault,
-                    "No fault can explain that, because the earlier faults hit no machine or link that "
+                    unrelated.get().failure,
+                    "No fault can explain that, because the recent faults hit no machine or link that "
                             + load.workload.name + " depends on.");
         } else if (firstInSilence != null) {
             unexplained(
@@ -109,10 +122,9 @@ final class ErrorRule {
         }
     }
 
-    private boolean isReachedByFault(long time) {
+    private boolean isReachedByAny(List<Fault> faults) {
         FaultReach reach = new FaultReach(harness.network(), load.workload.machine.id());
-        return harness.faults().begun().stream()
-                .anyMatch(begun -> begun.time() <= time && reach.includes(begun.fault()));
+        return faults.stream().anyMatch(reach::includes);
     }
 
     private void unexplained(Failure failure, String reason) {
@@ -122,9 +134,14 @@ final class ErrorRule {
     private boolean hasFaultSince(long time) {
         return held.hasStalledSince(time)
                 || harness.hasUnlistedFaults()
-                || harness.faults().begun().stream()
-                        .anyMatch(fault -> fault.end() >= time
-                                || FaultVariants.isPermanent(FaultVariants.immediate(fault.fault())));
+                || faultsSince(time).findAny().isPresent();
+    }
+
+    private Stream<Fault> faultsSince(long time) {
+        return harness.faults().begun().stream()
+                .filter(begun ->
+                        begun.end() >= time || FaultVariants.isPermanent(FaultVariants.immediate(begun.fault())))
+                .map(begun -> begun.fault());
     }
 
     /** Must be called when a recovery has accepted failures because the reference run has some too. */
