@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static searching.Launches.find;
 
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import searching.Launches;
@@ -24,6 +25,15 @@ class VariedRunsTest {
 
         assertThat(samples.failures(TEST, "vary=false", "strict=true")).isEmpty();
         assertThat(samples.summary(TEST)).contains(find("(hash \\w+)", summary));
+    }
+
+    @Test
+    void summary_says_if_the_time_limit_has_prevented_all_varied_runs() throws IOException {
+        for (String strict : List.of("strict=false", "strict=true")) {
+            assertThat(samples.failures("outlasts_a_second", strict, "time=1s", "seeds=10", "threads=1"))
+                    .isEmpty();
+            assertThat(samples.summary("outlasts_a_second")).contains("Not run: the varied runs");
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package workloads;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.FaultKind;
@@ -16,6 +17,13 @@ import searching.Launches;
 /** The tests that {@link VariedRunsTest} launches. */
 @EnabledIf(Launches.IS_LAUNCHED)
 class VariedSamples {
+    @SimTest(seeds = 10)
+    void outlasts_a_second(Sim sim) {
+        Uninterruptibles.sleepUninterruptibly(ofSeconds(1));
+        sim.client("client", () -> Thread.sleep(1));
+        sim.run();
+    }
+
     @SimTest(seeds = 10)
     void relies_on_sorted_directory(Sim sim) {
         sim.server("server", Echo.class);

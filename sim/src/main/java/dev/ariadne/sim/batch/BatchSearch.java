@@ -182,6 +182,9 @@ final class BatchSearch {
         if (search.peek().isPresent()) {
             String runs = left > 0 ? Quantities.count(left, "seed") : "the last runs";
             results.omissions.add(0, runs + OUT_OF_TIME);
+            if (sources.varied.areLacking()) {
+                results.omissions.add("the varied runs" + OUT_OF_TIME);
+            }
             if (progressFile != null && sources.sweep.awaitsFirstTrials()) {
                 results.remarks.add(
                         "warning: This job was too short to advance the sweep. Raise -Dsim.time or -Dsim.cpu until this warning disappears.");

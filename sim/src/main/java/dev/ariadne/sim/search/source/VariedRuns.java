@@ -36,6 +36,7 @@ public final class VariedRuns implements Scheduler.Source {
     private boolean repeatsSeeds;
     private boolean hasResult;
     private boolean hasMachines;
+    private boolean hasVariedResult;
     private int repetitions;
     private int sweepRuns;
     private int randomRuns;
@@ -64,6 +65,11 @@ public final class VariedRuns implements Scheduler.Source {
         }
         // Only random runs generate the faults that a variation adds, and the leading ones are regular.
         return variesSearch && run instanceof Branch.Fresh && randomRuns++ % 4 != 3 ? run.varied() : run;
+    }
+
+    /** Returns whether a complete search would have varied runs, but none has ended so far. */
+    public boolean areLacking() {
+        return isOn && hasMachines && (repeatsSeeds || variesSearch) && !hasVariedResult;
     }
 
     @Override
@@ -97,6 +103,7 @@ public final class VariedRuns implements Scheduler.Source {
             repeatsSeeds = false; // each further run could take the whole time limit too
             return;
         }
+        hasVariedResult |= branch.isVaried();
         hasMachines |= ended.sim().hasMachines();
         // The sweep may have taken this seed. If its regular run fails too, the failure is more than a warning.
         if (repeatsSeeds && run instanceof Failed && branch instanceof Branch.Fresh && branch.isVaried()) {
