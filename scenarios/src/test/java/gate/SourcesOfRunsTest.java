@@ -85,6 +85,7 @@ class SourcesOfRunsTest {
                     .mapToObj(digit -> Character.toString('a' + Character.digit(digit, 16)))
                     .collect(Collectors.joining());
             if (System.getProperty(PLANTED) == null) {
+                sim.ignoreViolation(name); // otherwise, the warning would fail a strict test
                 Simulator.of(sim).warn(name);
             }
             assertThat(name.equals(System.getProperty(PLANTED))).as("planted").isFalse();
@@ -95,7 +96,6 @@ class SourcesOfRunsTest {
     private static String job(Path top, String... options) {
         var request = LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectClass(Sample.class));
         Stream.concat(Stream.of("top=" + top, "threads=1", "shrink=0", "failures=1"), Stream.of(options))
-                .flatMap(option -> Stream.of(option.split(" (?=vary=)")))
                 .map(option -> option.split("=", 2))
                 .forEach(option -> request.configurationParameter("sim." + option[0], option[1]));
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
@@ -124,24 +124,29 @@ class SourcesOfRunsTest {
 
     @TestFactory
     List<DynamicTest> every_reader_sees_a_failure_of_every_source() throws IOException {
+        return testsOfAllSources(/* isStrict= */ false);
+    }
+
+    /** A strict test has other runs, because it adds variations to those of each source. */
+    @TestFactory
+    List<DynamicTest> every_reader_sees_a_failure_of_every_source_of_a_strict_test() throws IOException {
+        return testsOfAllSources(/* isStrict= */ true);
+    }
+
+    private List<DynamicTest> testsOfAllSources(boolean isStrict) throws IOException {
+        String strict = "strict=" + isStrict;
         List<DynamicTest> tests = new ArrayList<>();
         Set<String> ofDefault = new TreeSet<>();
         for (String search : SEARCHES) {
-            assertThat(job(folder, search)).isEmpty();
+            assertThat(job(folder, search, strict)).isEmpty();
             Set<String> seen = ofDefault.isEmpty() ? ofDefault : new TreeSet<>(ofDefault);
             int before = tests.size();
             for (JsonObject run : findings()) {
                 String source = run.get("foundBy").toString();
-                // A strict test gives its variations to other runs than the first job did.
-                boolean isVaried = source.contains("variations");
-                for (boolean isStrict :
-                        !seen.add(source) ? List.<Boolean>of() : isVaried ? List.of(false) : List.of(false, true)) {
-                    tests.add(DynamicTest.dynamicTest(search + " " + source + " strict=" + isStrict, () -> {
+                if (seen.add(source)) {
+                    tests.add(DynamicTest.dynamicTest(search + " " + source, () -> {
                         System.setProperty(PLANTED, run.get("summary").getAsString());
-                        check(
-                                search,
-                                "strict=" + isStrict + " vary=" + !isStrict,
-                                isStrict || !(isVaried || source.contains("dense")));
+                        check(search, strict, isStrict || !(source.contains("variations") || source.contains("dense")));
                     }));
                 }
             }
