@@ -130,7 +130,7 @@ public final class BlockingKvClient {
 
     private CompletableFuture<KvReply> transmit(Attempt attempt) {
         if (calls instanceof HttpCalls http) {
-            return CompletableFuture.supplyAsync(() -> http.send(attempt), SENDERS);
+            return http.sendOn(SENDERS, attempt);
         } else if (calls instanceof BatchingCalls batching) {
             return batching.sendAsync(attempt);
         }

@@ -104,7 +104,7 @@ public final class HttpCalls implements Calls, AsyncCalls {
 
     @Override
     public KvReply call(NodeId to, KvRequest request, long nanosMax) {
-        return send(Attempt.direct(to, request, nanosMax));
+        return send(addresses.apply(to), Attempt.direct(to, request, nanosMax));
     }
 
     @Override
@@ -112,8 +112,13 @@ public final class HttpCalls implements Calls, AsyncCalls {
         return sendAsync(Attempt.direct(to, request, nanosMax));
     }
 
-    KvReply send(Attempt attempt) {
+    /** Looks the address up on the calling thread, because the user's function may need that thread's locks. */
+    CompletableFuture<KvReply> sendOn(Executor sender, Attempt attempt) {
         Address address = addresses.apply(attempt.to());
+        return CompletableFuture.supplyAsync(() -> send(address, attempt), sender);
+    }
+
+    private KvReply send(@Nullable Address address, Attempt attempt) {
         if (address == null) {
             return withoutAddress(attempt);
         }
