@@ -43,7 +43,9 @@ record DestinationRule(HttpScript script, SharedSession shared, HttpSession sess
                 ? "That is a login page, which acknowledges nothing. Log in with asLogin(), or list the redirect in expectStatus if it means success."
                 : "The service does not usually redirect this request. Call followingRedirects(true) if that page is its result.";
         boolean isOutage = isUnusual
-                && (isLoginPage || shared.faultsAreActive() || Redirects.isNotice(response.uri(), response.body()));
+                && (isLoginPage
+                        || shared.faultsAreActive()
+                        || (Redirects.isNotice(response.uri(), response.body()) && shared.mayStillRecover()));
         if (!passes || isOutage || request.isLogin || shared.isStrict()) {
             return response.diverted(reason, !isLoginPage);
         }

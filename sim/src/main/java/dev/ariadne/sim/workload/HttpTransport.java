@@ -109,10 +109,11 @@ record HttpTransport(HttpScript script, SharedSession shared, HttpSession sessio
     /** Only a script in the form of version 0.5, which sent credentials everywhere, may rely on such a demand. */
     private boolean demandsCredentials(ScriptRequest request, Response response) {
         int status = response.status();
-        return !request.accepts(status)
-                && (status == HttpURLConnection.HTTP_UNAUTHORIZED
-                        || status == HttpURLConnection.HTTP_FORBIDDEN
-                        || redirectsToLogin(request, response))
+        boolean hasNoEffect = status / 100 == 4 || (status / 100 == 2 && (!request.isWrite() || response.isSeeOther()));
+        boolean isWrong = hasNoEffect
+                ? !response.isTemporary() && !SimThread.simulate(() -> session.wouldPass(request, response))
+                : !request.accepts(status) && redirectsToLogin(request, response);
+        return isWrong
                 && script.sharedRequests.isEmpty()
                 && script.urls.size() == 1
                 && script.followsRedirects == null

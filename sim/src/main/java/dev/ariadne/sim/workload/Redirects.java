@@ -20,7 +20,7 @@ final class Redirects {
     private static final Pattern NOTICE = Pattern.compile(
             "(?i)maintenance|unavailable|offline|starting|warming|busy|/error|sorry|try again|back soon");
     private static final Pattern CREDENTIAL =
-            Pattern.compile("(?i)auth|cookie|token|secret|password|session|api[-_]?key");
+            Pattern.compile("(?i)auth(?!or(?!i[sz]))|cookie|token|secret|password|session|api[-_]?key");
 
     private Redirects() {}
 

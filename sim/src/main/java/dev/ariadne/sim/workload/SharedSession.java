@@ -53,6 +53,9 @@ final class SharedSession {
     private final String id;
     private boolean isLoggingIn;
 
+    /** The time of the first page that has announced an outage although no fault was active, or -1. */
+    private long firstNoticeAt = -1;
+
     /** The replay of a plan must send the same bytes as the release that saved the plan. */
     enum Dialect {
         RELEASE_0_4,
@@ -108,6 +111,15 @@ final class SharedSession {
 
     boolean faultsAreActive() {
         return load != null && SimThread.simulate(load.harness::faultsAreActive);
+    }
+
+    /** Records a page that seems to announce an outage. A page that outlasts the recovery may be an ordinary result with similar words. */
+    boolean mayStillRecover() {
+        if (load == null) {
+            return true;
+        }
+        firstNoticeAt = firstNoticeAt < 0 ? load.now() : firstNoticeAt;
+        return load.now() - firstNoticeAt < load.workload.recoveryLimit.toNanos() / 4 * 3;
     }
 
     void reportGap(String topic, String phrase) {
