@@ -33,8 +33,11 @@ public final class Acceptance {
 
     private final Map<FindingId, Set<Qualifier>> entries = new LinkedHashMap<>();
 
+    /** With {@code -Dsim.all}, the user wants to accept flaky tests, which must not hide the failure of a simulation. */
     public static Acceptance ofSearch(Runner runner, Options options) {
-        return new Acceptance(runner, options, runner.isUsersTest() && options.isOn(SimOption.ACCEPT, false));
+        boolean acceptsAll = options.isOn(SimOption.ACCEPT, false)
+                && options.get(SimOption.ALL).orElse("false").equals("false");
+        return new Acceptance(runner, options, runner.isUsersTest() && acceptsAll);
     }
 
     /** The finding that a plan has shown must not occur again, even if it is still in the file. */

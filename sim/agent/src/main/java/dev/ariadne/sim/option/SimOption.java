@@ -37,7 +37,7 @@ public enum SimOption {
             FLAG,
             BATCH,
             "",
-            "Accepts the [findings](findings.md#accept-known-findings) of each `@SimTest`, and the [flaky and unsimulated tests](existing-tests.md#accept-known-problems) of `-Dsim.all`."),
+            "Accepts the [findings](findings.md#accept-known-findings) of each `@SimTest`. With `-Dsim.all`, it accepts the [flaky and unsimulated tests](existing-tests.md#accept-known-problems) instead."),
     THREADS(
             "sim.threads",
             NUMBER,
