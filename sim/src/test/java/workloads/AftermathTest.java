@@ -15,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -147,7 +146,7 @@ class AftermathTest {
         sim.server("server", Echo.class);
         sim.client("app", client -> {
             repeatFrom(millis, () -> {
-                throw new CancellationException("done");
+                throw new UncheckedIOException(new IOException("failed"));
             });
             Thread.sleep(5_000);
             Echo.once("hello", 500);

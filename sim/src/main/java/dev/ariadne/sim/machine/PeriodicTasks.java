@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -81,7 +82,14 @@ final class PeriodicTasks implements ExecutorHooks.Listener {
     Stream<Usage> usage(long since) {
         return ended.stream()
                 .filter(task -> task.time >= since && (hasProcessEnded || !isExcused(task)))
+                .filter(task -> !hasCancelledItself(task))
                 .map(this::describe);
+    }
+
+    /** The exception of a cancelled future does not count, because the JDK creates it. */
+    private static boolean hasCancelledItself(Ended task) {
+        return task.thrown instanceof CancellationException
+                && Arrays.stream(Stacks.of(task.thrown)).limit(1).anyMatch(Stacks::isOfProgram);
     }
 
     private Usage describe(Ended task) {

@@ -24,13 +24,18 @@ final class VariedClocks {
     private final boolean areTimersLate;
     private final ThreadedHost host;
 
-    /** @param isUnderTest false for Ariadne's own programs, which provide the clocks of native servers */
-    VariedClocks(ThreadedHost host, boolean isUnderTest) {
+    /**
+     * Selects the variations of a process.
+     *
+     * @param isUnderTest false for Ariadne's own programs, which provide the clocks of native servers
+     * @param mayDelayThreads false if the test has turned the holds off, so that it can measure exact times
+     */
+    VariedClocks(ThreadedHost host, boolean isUnderTest, boolean mayDelayThreads) {
         Variations variations = host.world().variations();
         OptionalLong reboot = host.rebootedAt();
         origin = isUnderTest && reboot.isPresent() && variations.use(Variation.UPTIME) ? reboot.getAsLong() : 0;
         isCoarse = isUnderTest && variations.use(Variation.COARSE_CLOCKS);
-        areTimersLate = isUnderTest && variations.use(Variation.LATE_TIMERS);
+        areTimersLate = isUnderTest && mayDelayThreads && variations.use(Variation.LATE_TIMERS);
         this.host = host;
     }
 
