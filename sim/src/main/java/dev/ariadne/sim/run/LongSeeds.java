@@ -76,7 +76,10 @@ final class LongSeeds {
             boolean awaitsReference = turns.isEmpty()
                     && !purpose.equals(REFERENCE)
                     && runs.stream().anyMatch(other -> other.purpose.equals(REFERENCE));
-            if (now - printed >= INTERVAL_NANOS && !awaitsReference) {
+            if (awaitsReference) {
+                printed = now;
+                samples = 0;
+            } else if (now - printed >= INTERVAL_NANOS) {
                 out.accept(String.format(
                         Locale.ROOT,
                         "%s: seed %d%s has simulated %.3f s in %d s%s",

@@ -3,9 +3,11 @@ package dev.ariadne.sim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.harness.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import programs.Ticker;
 
@@ -35,6 +37,25 @@ class LongSeedsTest {
                 .asString()
                 .matches(
                         "ShopTest.sells: seed 7 \\(warm-up\\) has simulated 0.0\\d\\d s in 20 s; busiest threads: main on shop \\(100 %\\)");
+    }
+
+    @Test
+    void seed_that_has_only_waited_for_its_reference_run_is_not_shown() {
+        LongSeeds seeds = new LongSeeds("ShopTest.sells", () -> realNanos, lines::add);
+        AtomicReference<Simulation> watched = new AtomicReference<>();
+        watched.set(seeds.watching(
+                sim -> {
+                    if (realNanos++ == 0) {
+                        watched.get().run(sim);
+                    } else {
+                        realNanos += Duration.ofSeconds(30).toNanos();
+                    }
+                    seeds.sample();
+                },
+                ""));
+        Plays.play(7, watched.get());
+
+        assertThat(lines).singleElement().asString().contains("reference run");
     }
 
     @Test
