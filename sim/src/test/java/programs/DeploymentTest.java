@@ -108,7 +108,9 @@ class DeploymentTest {
 
     @Test
     void bad_jar_is_rejected_with_its_cause() throws IOException {
-        assertThat(rejection(folder.resolve("none.jar"))).contains("none.jar does not exist");
+        assertThat(rejection(folder.resolve("none.jar")))
+                .contains("none.jar does not exist", "mvn package -DskipTests")
+                .doesNotContain("caused by");
         assertThat(rejection(Files.writeString(folder.resolve("text"), "x"))).contains("is not a jar");
         assertThat(rejection(jar("lib.jar", "", "x", new byte[0]))).contains("has no Main-Class");
     }

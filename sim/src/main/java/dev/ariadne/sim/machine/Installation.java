@@ -40,6 +40,10 @@ record Installation(
     static final Predicate<Path> NO_FILES = path -> false;
 
     static Installation ofJar(Path given) {
+        checkArgument(
+                Files.exists(given),
+                "%s does not exist. Build it before the test runs, for example with \"mvn package -DskipTests\".",
+                given.toAbsolutePath());
         Path jar = existing(given);
         Manifest manifest;
         try (JarFile file = new JarFile(jar.toFile())) {
@@ -54,6 +58,7 @@ record Installation(
                 main != null && !main.isBlank(),
                 "%s has no Main-Class in its manifest. Add one, or name the class with JavaProgram.classPath.",
                 given);
+        OutdatedJar.warnOnce(jar);
         return new Installation(
                 String.valueOf(jar.getFileName()),
                 main.strip().replace('/', '.'),
