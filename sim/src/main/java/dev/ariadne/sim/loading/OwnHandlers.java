@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -108,11 +109,12 @@ public final class OwnHandlers {
             if (!isOfProject && !isNested && folders.isEmpty()) {
                 return;
             }
+            Predicate<String> isOwnFile = isOfProject ? withoutBundledLibraries(root.path) : name -> false;
             for (ZipEntry entry : jar.stream().toList()) {
                 String name = entry.getName();
                 boolean isOwn = isNested
                         ? NESTED.matcher(name).find()
-                        : isOfProject || folders.stream().anyMatch(name::startsWith);
+                        : isOwnFile.test(name) || folders.stream().anyMatch(name::startsWith);
                 if (isOwn && isOfProgram(name)) {
                     try (InputStream in = jar.getInputStream(entry)) {
                         found.addAll(clausesOf(in.readAllBytes()));
@@ -120,6 +122,25 @@ public final class OwnHandlers {
                 }
             }
         }
+    }
+
+    /** Selects the files of a project's jar that share the first two parts of their package with a class that Maven has compiled next to the jar. */
+    private static Predicate<String> withoutBundledLibraries(Path jar) throws IOException {
+        Path compiled = jar.resolveSibling("classes");
+        try (Stream<Path> files = Files.isDirectory(compiled) ? Files.walk(compiled) : Stream.empty()) {
+            List<String> own = files.map(
+                            file -> compiled.relativize(file).toString().replace(File.separatorChar, '/'))
+                    .filter(OwnHandlers::isOfProgram)
+                    .map(OwnHandlers::topPackage)
+                    .distinct()
+                    .toList();
+            return name -> own.isEmpty() || own.contains(topPackage(name));
+        }
+    }
+
+    private static String topPackage(String file) {
+        int first = file.indexOf('/');
+        return file.substring(0, 1 + Math.max(first, file.indexOf('/', first + 1)));
     }
 
     private static List<Clause> clausesOf(byte[] file) {

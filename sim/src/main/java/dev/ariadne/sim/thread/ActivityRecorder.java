@@ -56,13 +56,13 @@ public final class ActivityRecorder implements ActivityLog {
         }
     }
 
-    ActivityRecorder(ThreadedHost host, Predicate<String> isUserClass) {
+    ActivityRecorder(ThreadedHost host, Predicate<String> isUserClass, Predicate<String> isLibrary) {
         this.host = host;
         isOn = host.trace().keepsActivities();
         origins = new Origins(isUserClass);
         lastPause = new LastPause(host.id());
         host.trace().watch(lastPause::onEvent);
-        path = isOn ? new PathRecorder(host) : null;
+        path = isOn ? new PathRecorder(host, isLibrary) : null;
         clockOffset = host.now() - host.worldNow();
     }
 

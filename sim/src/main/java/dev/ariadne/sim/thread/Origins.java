@@ -6,25 +6,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** Finds the user's code in the stacks of one process. */
 final class Origins {
     private static final int FRAMES_MAX = 4;
     private static final int CALLERS_MAX = 2;
 
-    /** The drivers, pools, mappers, HTTP clients and frameworks between a service and its sockets. A shaded jar can add a prefix to these packages. */
-    private static final Pattern FRAMEWORK = Pattern.compile("""
-            (?x) (^|\\.) ( org\\.(postgresql|mariadb|hibernate|springframework|jooq|jdbi|skife|mybatis|jboss|glassfish|jetbrains\\.exposed)
-              | org\\.apache\\.(commons|ibatis|openjpa|tomcat|catalina|coyote|http|hc) | org\\.eclipse\\.(persistence|jetty)
-              | com\\.(mysql|zaxxer|mchange|querydsl|arjuna|atomikos|p6spy|baomidou|codahale|alibaba\\.druid|google\\.(common|inject))
-              | io\\.(agroal|ebean\\w*|r2dbc|netty|vertx|quarkus|micronaut|micrometer|dropwizard)
-              | okhttp3 | okio | retrofit2 ) \\.
-            | ^(jakarta|javax|kotlinx?|scala|reactor|feign)\\.""");
-
     private final Predicate<String> isUserClass;
     private final Map<String, Boolean> userClasses = new HashMap<>();
-    private final Map<String, Boolean> frameworkClasses = new HashMap<>();
+    private final Frameworks frameworks = new Frameworks();
 
     /** Interns lists of frames, so that the many activities of one source line share one list. */
     private final Map<List<StackTraceElement>, List<StackTraceElement>> known = new HashMap<>();
@@ -61,8 +51,7 @@ final class Origins {
             String type = stack[i].getClassName();
             if (isOfProgram(stack[i])
                     && stack[i].getLineNumber() > 0
-                    && !frameworkClasses.computeIfAbsent(
-                            type, name -> FRAMEWORK.matcher(name).find())
+                    && !frameworks.contain(type)
                     && (callers.size() < CALLERS_MAX || isUser(type))) {
                 callers.add(stack[i]);
                 hasUser |= isUser(type);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Records the {@link CodePath} of a process in a traced run. */
@@ -31,6 +32,7 @@ final class PathRecorder {
     private record Tracked(Throwable thrown, Thrown record) {}
 
     private final ThreadedHost host;
+    private final Predicate<String> isLibrary;
     private final CodePath path;
     private final CodePath.@Nullable Step[] recent = new CodePath.Step[SLOTS];
 
@@ -69,8 +71,10 @@ final class PathRecorder {
         }
     }
 
-    PathRecorder(ThreadedHost host) {
+    /** @param isLibrary selects the classes to omit, which report their lines only because they are in the jar of the user's service */
+    PathRecorder(ThreadedHost host, Predicate<String> isLibrary) {
         this.host = host;
+        this.isLibrary = isLibrary;
         path = new CodePath(host.id(), host.worldNow());
         host.trace().attach(path);
         TraceHooks.listenToLines();
@@ -91,6 +95,9 @@ final class PathRecorder {
     }
 
     private void add(CodePath.Step step) {
+        if (isLibrary.test(step.line().frame().getClassName())) {
+            return;
+        }
         if (path.isComplete()) {
             path.steps().add(step);
         }
@@ -105,7 +112,9 @@ final class PathRecorder {
     /** Records that an exception has reached a catch clause, or else that it leaves the method of the given line. */
     void interrupts(SimThread thread, Position position, Throwable thrown, SourceLine line, boolean isCaught) {
         SourceLine interrupted = position.replace(line.first(), null);
-        if (thrown instanceof Gone || thrown instanceof AssertionError) {
+        if (thrown instanceof Gone
+                || thrown instanceof AssertionError
+                || isLibrary.test(line.frame().getClassName())) {
             return;
         }
         Thrown record = find(thrown);
