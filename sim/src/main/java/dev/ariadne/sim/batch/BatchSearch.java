@@ -55,6 +55,9 @@ final class BatchSearch {
     private volatile boolean hasResult;
     private volatile boolean isStopped;
 
+    /** Whether the test would fail only because no fault has happened. The deadline then waits for the first faults of the sweep. */
+    private volatile boolean lacksFaults;
+
     BatchSearch(SeedBatch batch, BiConsumer<RunResult, Finding> onFailure) {
         runner = batch.runner;
         options = batch.options;
@@ -85,7 +88,8 @@ final class BatchSearch {
             search.startingWhile(() -> !hasResult || !(time.isUp() || (pause.hasPassed() && !sources.sweep.isUrgent())))
                     .run(options.threads(), sources::newTrace);
             repeatFirstRun();
-            search.startingWhile(() -> !time.isUp() && !isStopped).run(options.threads(), sources::newTrace);
+            search.startingWhile(() -> (!time.isUp() || (lacksFaults && sources.sweep.lacksTrials())) && !isStopped)
+                    .run(options.threads(), sources::newTrace);
         }
         progress.clear();
         results.seconds = progress.seconds();
@@ -156,6 +160,7 @@ final class BatchSearch {
             time.reserveForReports();
         }
         isStopped = stop.isMet(sources.sweep.isExploring());
+        lacksFaults = results.coverage.lacksFaults() && results.statistics().failures() == 0;
     }
 
     /** Repeats the first run of a passing test, which {@link SeedBatch} then compares with that run. No deadline prevents this, because the verdict depends on it. */

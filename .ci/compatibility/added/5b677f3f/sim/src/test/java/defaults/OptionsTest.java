@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.Concurrently;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import searching.Launches;
@@ -19,8 +22,12 @@ import searching.Launches;
 /** Runs the commands of the release's manual whose options have gained further effects. */
 class OptionsTest {
     private static final String IS_FIXED = "defaults.fixed";
+    private static final String START_MILLIS = "defaults.start";
 
     private final Launches samples = new Launches(Samples.class);
+
+    @TempDir
+    Path folder;
 
     /** Allocates numbers. Its cached prefix has a harmless race, as the hash of a string has. */
     public static final class Tickets {
@@ -52,6 +59,14 @@ class OptionsTest {
             assertThat(sim.call(Samples::listing)).containsExactly("a", "b", "c", "d");
         }
 
+        @SimTest(seeds = 10)
+        void echo(Sim sim) throws InterruptedException {
+            Thread.sleep(Long.getLong(START_MILLIS, 0)); // real time, as for the start of a large service
+            sim.server("server", Echo.class).readyOnPort(7000);
+            sim.client("app", client -> client.retry(() -> Echo.call("server", "hello")));
+            sim.run(Faults.of(FaultKind.KILL, FaultKind.STOP));
+        }
+
         @SimTest(seeds = 3)
         void regression(Sim sim) {
             sim.server("server", Echo.class).readyOnPort(7000);
@@ -76,6 +91,7 @@ class OptionsTest {
     @AfterEach
     void clear_properties() {
         System.clearProperty(IS_FIXED);
+        System.clearProperty(START_MILLIS);
     }
 
     @Test
@@ -84,6 +100,15 @@ class OptionsTest {
         String plan = Launches.find("-Dsim.verify=(\\S+\\.plan)", report);
         System.setProperty(IS_FIXED, "true");
         assertThat(samples.failures("tickets", "verify=" + plan)).isEmpty();
+    }
+
+    @Test
+    void resumed_job_passes_although_its_first_run_exceeds_the_deadline() {
+        assertThat(samples.failures("echo", "progress=" + folder))
+                .as("the first job")
+                .isEmpty();
+        System.setProperty(START_MILLIS, "1100");
+        assertThat(samples.failures("echo", "progress=" + folder, "time=1s")).isEmpty();
     }
 
     @Test

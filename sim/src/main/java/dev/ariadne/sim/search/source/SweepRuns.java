@@ -29,7 +29,7 @@ public final class SweepRuns implements Scheduler.Source {
     private final Predicate<RunResult> isAccepted;
     private final boolean beginsEarly;
     private int proposedRuns;
-    private volatile boolean isUrgent;
+    private volatile boolean lacksTrials;
     private boolean hasResult;
     private boolean isLight;
     private boolean hasWindows;
@@ -53,7 +53,7 @@ public final class SweepRuns implements Scheduler.Source {
     public double weight() {
         if (sweep.hasTriedAll()) {
             return 1;
-        } else if (isUrgent && proposedRuns < EARLY_RUNS) {
+        } else if (isUrgent() && proposedRuns < EARLY_RUNS) {
             return EARLY_WEIGHT;
         }
         return isLight && sweep.isInFirstStage() ? LIGHT_FIRST_STAGE_WEIGHT : FIRST_ROUND_WEIGHT;
@@ -91,7 +91,7 @@ public final class SweepRuns implements Scheduler.Source {
                     || Simulator.of(ended.sim()).alarms().hasOnlyKnownFindings()
                     || isAccepted.test(run));
             sweep.ended(branch, run instanceof Skipped ? survey.skipped() : survey);
-            isUrgent = beginsEarly && awaitsFirstTrials();
+            lacksTrials = awaitsFirstTrials();
         }
     }
 
@@ -102,7 +102,12 @@ public final class SweepRuns implements Scheduler.Source {
 
     /** Returns whether other work should wait until the sweep has advanced. Any thread may call this method. */
     public boolean isUrgent() {
-        return isUrgent;
+        return beginsEarly && lacksTrials;
+    }
+
+    /** Returns the result of {@link #awaitsFirstTrials} after the latest run. Any thread may call this method. */
+    public boolean lacksTrials() {
+        return lacksTrials;
     }
 
     /** Returns whether the sweep has faults left that it has never tried. */
