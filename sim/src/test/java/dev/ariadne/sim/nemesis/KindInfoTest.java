@@ -11,6 +11,15 @@ class KindInfoTest {
     }
 
     @Test
+    void request_for_all_kinds_keeps_the_addresses_of_servers() {
+        Faults all = Faults.of(FaultKind.values());
+
+        assertThat(all.kinds()).contains(FaultKind.KILL).doesNotContain(FaultKind.NEW_ADDRESS);
+        assertThat(Faults.usual().and(FaultKind.values()).kinds()).isEqualTo(all.kinds());
+        assertThat(all.and(FaultKind.NEW_ADDRESS).kinds()).containsExactly(FaultKind.values());
+    }
+
+    @Test
     void usual_kinds_keep_the_order_on_which_saved_seeds_depend() {
         assertThat(Faults.usual()
                         .resolved(/* usesNetwork= */ true, /* usesDisk= */ true)
