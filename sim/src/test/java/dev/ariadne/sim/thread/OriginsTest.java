@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class OriginsTest {
     private static final StackTraceElement[] STACK = Stream.of(
+                    "org.slf4j.helpers.NOPLogger",
                     "org.postgresql.core.PGStream",
                     "shop.shaded.com.zaxxer.hikari.pool.ProxyConnection",
                     "org.hibernate.internal.SessionImpl",
