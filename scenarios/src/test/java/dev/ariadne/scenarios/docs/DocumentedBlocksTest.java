@@ -115,6 +115,7 @@ class DocumentedBlocksTest {
                     what-is-simulated.md | mvn test | RealFileSystemTest
                     existing-tests.md | mvn dev.ariadne | .ci/checks/existing-tests
                     existing-tests.md | mvn test -Dsim.all | ExistingTestsTest
+                    database-service.md | mvn package | by hand
                     failures.md | Assertion failed | example
                     store-simulation.md | Check "FreshRead" | ExplainedBugsTest
                     failures.md | mvn test | by hand

@@ -193,7 +193,9 @@ final class ScenarioBatches {
                     .flatMap(totals -> totals.effectiveFaults().stream())
                     .distinct()
                     .count();
-            lines.add("The table counts the faults that had an effect. They were of " + kinds + " kinds.");
+            lines.add(
+                    "The table counts only scenarios that passed, and faults that had an effect. These faults were of "
+                            + kinds + " kinds.");
         }
         conditions.summary().ifPresent(lines::add);
         lines.add("Replayed plans and seeds: " + plans
