@@ -438,7 +438,6 @@
             <palantirJavaFormat>
               <version>${palantir.version}</version>
             </palantirJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
       </plugin>
