@@ -25,7 +25,7 @@ class ShadedJarTest {
     public static final class Service {
         public static void main(String[] arguments) throws Exception {
             try {
-                MoreFiles.asByteSource(Path.of("notes")).read();
+                var unused = MoreFiles.asByteSource(Path.of("notes")).read();
             } catch (IOException e) {
                 MoreFiles.asByteSink(Path.of("notes")).write(new byte[1]);
             }
