@@ -10,7 +10,11 @@ import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.harness.Simulation;
 import dev.ariadne.sim.harness.Simulator;
+import dev.ariadne.sim.machine.Machine;
 import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
+import dev.ariadne.sim.nemesis.PlanText;
 import dev.ariadne.sim.world.Trace;
 import dev.ariadne.sim.world.Variations;
 import java.io.File;
@@ -26,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -182,5 +187,31 @@ class FileVariationsTest {
     void operation_has_its_real_system_calls_except_in_an_old_plan(String name) {
         expect(true, name, 1, Map.of(Variations.SYSTEM_CALLS_KNOB, "false"));
         expect(false, name, 1, Map.of());
+    }
+
+    /** Copies a file after two seconds. */
+    public static final class LateCopy {
+        public static void main(String[] args) throws Exception {
+            Path source = Files.write(Path.of("source"), new byte[20_000]);
+            Thread.sleep(2_000);
+            try {
+                Files.copy(source, Path.of("copy"));
+            } catch (IOException e) {
+                System.out.println(e + "; the target exists: " + Files.exists(Path.of("copy")));
+            }
+            Thread.sleep(Long.MAX_VALUE);
+        }
+    }
+
+    @Test
+    void failed_copy_removes_its_target() throws Exception {
+        String plan =
+                "ariadne-plan 1\nscenario sim\nseed 1\nknob system-calls true\nfault 1500000000 fill-disk node=1 room=8192 for=2000000000\nend\n";
+        Sim run = Plays.replay(PlanText.read(plan), sim -> {
+            Machine machine = sim.server("box", LateCopy.class);
+            sim.run(Faults.of(FaultKind.DISK_FULL).during(Duration.ofSeconds(4)));
+            assertThat(machine.log()).contains("No space left", "the target exists: false");
+        });
+        assertThat(run.violation()).isNull();
     }
 }
