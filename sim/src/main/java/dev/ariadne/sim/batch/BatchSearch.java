@@ -153,13 +153,13 @@ final class BatchSearch {
             onFailure.accept(run, failure);
             reports.add(run, failure, results.findings.otherThan(failure), run.isCostly());
         }
-        if (!stop.endsWithFailure() && !isAdditional) {
+        isStopped = stop.isMet(sources.sweep.isExploring());
+        if (!stop.endsWithFailure() && !isAdditional && !isStopped) {
             progress.expectAtLeast(sources.plannedCrashes());
             progress.done(results.statistics().failures());
         } else if (stop.endsWithFailure() && options.shrinkBudget(true) > 0 && !run.isCostly()) {
             time.reserveForReports();
         }
-        isStopped = stop.isMet(sources.sweep.isExploring());
         lacksFaults = results.coverage.lacksFaults() && results.statistics().failures() == 0;
     }
 
