@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import dev.ariadne.sim.Plays;
+import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.loading.OwnHandlers;
 import dev.ariadne.sim.machine.JavaProgram;
+import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.world.Activity.Kind;
 import dev.ariadne.sim.world.Chronicle;
 import dev.ariadne.sim.world.Trace;
@@ -14,12 +18,17 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import searching.Launches;
 
 /** Checks that a library does not count as the user's code merely because it is in the jar of the service. */
 class ShadedJarTest {
+    private static final String JAR_PROPERTY = "shaded.jar";
     private static final Path JAR = JarFolder.create().resolve("target/service.jar");
 
     public static final class Service {
@@ -67,6 +76,29 @@ class ShadedJarTest {
                     .extracting(activity -> activity.origin().frames().get(0).getFileName())
                     .containsOnly("ShadedJarTest.java");
         }
+    }
+
+    @EnabledIf(Launches.IS_LAUNCHED)
+    static class Samples {
+        @SimTest(seeds = 8)
+        void service(Sim sim) {
+            sim.server("service", JavaProgram.jar(System.getProperty(JAR_PROPERTY)))
+                    .readyOnLog("ready");
+            sim.run(Faults.of(FaultKind.KILL).during(Duration.ofSeconds(2)));
+        }
+    }
+
+    @Test
+    @Tag("live")
+    void summary_omits_the_error_handlers_of_a_library_that_has_run() throws IOException {
+        Launches samples = new Launches(Samples.class);
+        System.setProperty(JAR_PROPERTY, JAR.toString());
+        try {
+            assertThat(samples.failures("service")).isEmpty();
+        } finally {
+            System.clearProperty(JAR_PROPERTY);
+        }
+        assertThat(samples.summary("service")).contains("Sweep:").doesNotContain("ByteSink.java", "MoreFiles.java");
     }
 
     @Test

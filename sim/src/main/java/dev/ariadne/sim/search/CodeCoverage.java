@@ -6,6 +6,7 @@ import com.google.common.collect.SetMultimap;
 import dev.ariadne.sim.agent.SourceLine;
 import dev.ariadne.sim.agent.rewrite.CatchClauses.Clause;
 import dev.ariadne.sim.loading.OwnHandlers;
+import dev.ariadne.sim.schedule.Frameworks;
 import dev.ariadne.sim.schedule.Timeouts.Timeout;
 import dev.ariadne.sim.search.SweepCoverage.UnexpiredTimeout;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ final class CodeCoverage {
     private final Set<String> ran = new TreeSet<>();
     private final Set<String> usedClasses = new LinkedHashSet<>();
     private final Set<Path> classPath = new LinkedHashSet<>();
+    private final Frameworks frameworks = new Frameworks();
     private List<String> ownPackages = List.of();
 
     void add(Survey run) {
@@ -41,7 +43,10 @@ final class CodeCoverage {
             StackTraceElement line = SourceLine.at(index).frame();
             ran.add(type == null ? keyOf(line) : keyOf(new Clause(line, type)));
         });
-        run.schedule().reachedClasses().forEach(usedClasses::add);
+        run.schedule()
+                .reachedClasses()
+                .filter(name -> !frameworks.contain(name) || run.schedule().isOwn(name))
+                .forEach(usedClasses::add);
         usedClasses.addAll(run.inventory().entryClasses());
         classPath.addAll(run.inventory().files());
         ownPackages = run.schedule().declaredPackages();

@@ -1,5 +1,6 @@
 package dev.ariadne.sim.thread;
 
+import dev.ariadne.sim.schedule.Frameworks;
 import dev.ariadne.sim.world.Origin;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
-package dev.ariadne.sim.thread;
+package dev.ariadne.sim.schedule;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Recognizes well-known libraries by their packages, because one jar can contain both a service and its libraries. */
-final class Frameworks {
+public final class Frameworks {
     /** The drivers, pools, mappers, HTTP clients, loggers and frameworks between a service and its sockets. A shaded jar can add a prefix to these packages. */
     private static final Pattern FRAMEWORK = Pattern.compile("""
             (?x) (^|\\.) ( org\\.(postgresql|mariadb|hibernate|springframework|jooq|jdbi|skife|mybatis|jboss|glassfish|jetbrains\\.exposed)
@@ -17,7 +17,7 @@ final class Frameworks {
 
     private final Map<String, Boolean> known = new HashMap<>();
 
-    boolean contain(String className) {
+    public boolean contain(String className) {
         return known.computeIfAbsent(className, name -> FRAMEWORK.matcher(name).find());
     }
 }
