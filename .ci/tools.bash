@@ -131,5 +131,5 @@ record_pass() {
 
 # found_by RESULTS...: prints the parts of the search that have found the failures in the given results.json files.
 found_by() {
-  cat "$@" | tr -d ' \n' | grep -o '"foundBy":\[[^]]*' | cut -d '[' -f 2 | tr -d '"' | paste -sd ' '
+  cat "$@" | tr -d ' \n' | grep -o '"foundBy":\[[^]]*' | cut -d '[' -f 2 | tr -d '"' | sort -u | paste -sd ' '
 }
