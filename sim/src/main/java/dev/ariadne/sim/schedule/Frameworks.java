@@ -1,6 +1,6 @@
 package dev.ariadne.sim.schedule;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -15,7 +15,7 @@ public final class Frameworks {
               | org\\.slf4j | ch\\.qos\\.logback | org\\.apache\\.logging | okhttp3 | okio | retrofit2 ) \\.
             | ^(jakarta|javax|kotlinx?|scala|reactor|feign)\\.""");
 
-    private final Map<String, Boolean> known = new HashMap<>();
+    private final Map<String, Boolean> known = new LinkedHashMap<>();
 
     public boolean contain(String className) {
         return known.computeIfAbsent(className, name -> FRAMEWORK.matcher(name).find());
