@@ -1,5 +1,8 @@
 package dev.ariadne.sim.nemesis;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** The kinds of faults that a test can request with {@link Faults}. */
 public enum FaultKind {
     /** Either kills one process or cuts its machine's power, at any moment, and restarts it later. {@link #KILL} never cuts the power. */
@@ -87,5 +90,11 @@ public enum FaultKind {
     /** Returns whether this kind corrupts synced data, which a system survives only within the limits of a {@link FaultAtlas}. */
     public boolean damages() {
         return this == BIT_ROT || this == MISDIRECTION || this == WIPE;
+    }
+
+    /** A correct system may rely on fixed addresses, so a list of most kinds, such as {@link #values}, does not request {@link #NEW_ADDRESS}. */
+    static Stream<FaultKind> requestedBy(List<FaultKind> listed) {
+        boolean hasMostKinds = listed.size() > values().length / 2;
+        return listed.stream().filter(kind -> !hasMostKinds || kind != NEW_ADDRESS);
     }
 }

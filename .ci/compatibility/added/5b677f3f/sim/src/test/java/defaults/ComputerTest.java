@@ -6,6 +6,7 @@ import dev.ariadne.sim.check.GenericCheck;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.nemesis.FaultKind;
+import dev.ariadne.sim.nemesis.FaultLimits;
 import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.workload.Concurrently;
 import java.io.IOException;
@@ -92,6 +93,18 @@ class ComputerTest {
         sim.run(Faults.of(FaultKind.values())
                 .without(FaultKind.LATE_START, FaultKind.ISOLATION, FaultKind.PARTITION_SHAPE)
                 .during(WINDOW));
+    }
+
+    @SimTest(seeds = 3)
+    @SuppressWarnings("deprecation")
+    void client_keeps_the_address_of_its_server_under_limits_with_all_kinds(Sim sim) {
+        String address =
+                sim.server("server", Echo.class).readyOnPort(7000).address().getHostAddress();
+        sim.faults(FaultLimits.upTo(WINDOW).only(FaultKind.values()).allAtOnce());
+        sim.runFor(WINDOW.multipliedBy(2));
+        sim.heal();
+        sim.runFor(Duration.ofMinutes(1));
+        assertThat(sim.call(() -> Echo.call(address, "hello"))).isEqualTo("hello");
     }
 
     /** The recovery needs no atomic move, because it completes an interrupted replacement. */
