@@ -3,11 +3,18 @@ package lockstep;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
+import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
+import dev.ariadne.sim.harness.Simulator;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.lockstep.Bridge;
 import dev.ariadne.sim.lockstep.RealServer;
 import dev.ariadne.sim.lockstep.RelayedConnection;
+import dev.ariadne.sim.nemesis.Branch;
+import dev.ariadne.sim.nemesis.Choice;
+import dev.ariadne.sim.nemesis.Plan;
+import dev.ariadne.sim.world.Trace;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,7 +23,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
@@ -122,6 +131,36 @@ class BridgeTest {
         assertThat(sim.world().now()).isBetween(60_000_000_000L, 60_100_000_000L);
         long ahead = sim.call(() -> Long.parseLong(exchange("time\n")) - System.currentTimeMillis());
         assertThat(ahead).isBetween(3_599_900L, 3_600_000L);
+    }
+
+    @Test
+    void wait_polls_the_server_unless_it_replays_an_earlier_plan() {
+        List<Long> queries = new ArrayList<>();
+        Function<Branch, Sim> run = branch -> {
+            queries.clear();
+            return Simulator.play(sim -> awaitClock(sim, queries), branch, Budget.USUAL, new Trace());
+        };
+        Plan plan = run.apply(Branch.ofSeed(1)).plan();
+        List<Long> polls = List.copyOf(queries);
+        assertThat(polls).hasSizeBetween(2, 20);
+
+        assertThat(run.apply(Branch.replaying(plan)).plan()).isEqualTo(plan);
+        assertThat(queries).isEqualTo(polls);
+
+        Plan earlier = plan.withKnobs(Maps.filterKeys(plan.knobs(), name -> !name.equals(Choice.POLLED_FALLBACK.knob)));
+        assertThat(run.apply(Branch.replaying(earlier)).plan().knobs())
+                .containsEntry(Choice.POLLED_FALLBACK.knob, "false");
+        assertThat(queries).hasSizeGreaterThan(100);
+    }
+
+    private static void awaitClock(Sim sim, List<Long> queries) {
+        Bridge<Echo> bridge = echo(sim);
+        sim.awaitReady();
+        sim.await("a millisecond has passed", Duration.ofSeconds(1), () -> {
+            long now = bridge.call(server -> bridge.epochMicros());
+            queries.add(now);
+            return now >= queries.get(0) + 1_000;
+        });
     }
 
     @SimTest(seeds = 1)

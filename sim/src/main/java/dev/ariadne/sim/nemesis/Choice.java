@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.ariadne.sim.schedule.DenseStyle;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
-/** A choice that a run with workloads makes, and saves as a knob of its plan. A shrinker must keep these knobs. */
+/** A choice that a run makes, and saves as a knob of its plan. A shrinker must keep these knobs. */
 @Internal
 public enum Choice {
     /** The holds and stalls of a dense run end with its rounds. */
@@ -25,6 +25,8 @@ public enum Choice {
     REQUEST_RACES("request-races"),
     /** The run omits the alarms that only restate another finding, and locates a hang in the task that is stuck. */
     MERGED_FINDINGS("merged-findings"),
+    /** A condition that has queried a server in the fallback mode is checked at intervals, instead of after every event. */
+    POLLED_FALLBACK("polled-fallback"),
     /** The final power loss precedes the first final check. */
     POWER_LOSS_FIRST("power-loss-first");
 
@@ -53,7 +55,8 @@ public enum Choice {
     private boolean isDefaultIn(Branch run) {
         long seed = run.given().seed();
         return switch (this) {
-            case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP, MERGED_FINDINGS -> run.picksSettings();
+            case CALM_AFTER_ROUNDS, FILE_SWITCHES, STANDARD_HTTP, MERGED_FINDINGS, POLLED_FALLBACK ->
+                run.picksSettings();
             case IDLE_INSPECTION -> Math.floorMod(seed, IDLE_ONE_IN) == FIRST_IDLE_SEED;
             case IDLE_AFTER_GROWTH -> run.picksSettings() && run.isVaried();
             case REQUEST_RACES -> false;
