@@ -79,8 +79,9 @@ final class DateJumps {
                 all.add(calendar::nextChangeOfOffset);
                 all.add(calendar::nextChangeOfOffset);
             }
-            // The end of a year is also the end of a month, so most runs choose it.
-            all.add(draws.chance(0.75) ? calendar::nextYear : calendar::nextMonth);
+            // A test's certificate may last only 90 days, so the year ends only if the changes of summer time have
+            // advanced the date anyway.
+            all.add(draws.chance(0.75) && calendar.hasSummerTime() ? calendar::nextYear : calendar::nextMonth);
         }
         int hours = draws.nextInt(2, EXPIRY_HOURS_MAX + 1);
         all.add(now -> (now / HOUR + hours) * HOUR);

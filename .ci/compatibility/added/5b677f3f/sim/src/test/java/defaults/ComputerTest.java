@@ -62,17 +62,24 @@ class ComputerTest {
 
     @SimTest(seeds = 10)
     void credential_of_an_ordinary_test_is_valid_for_a_day(Sim sim) {
-        useCredential(sim, CLOCKS);
+        useCredential(sim, CLOCKS, 1);
     }
 
-    /** A later version may advance the date of a strict test by a year, unless the test limits its outages. */
+    /** By default, keytool creates a certificate for 90 days. */
+    @SimTest(seeds = 16, strict = true)
+    void credential_of_a_strict_test_is_valid_for_90_days(Sim sim) {
+        useCredential(sim, CLOCKS, 90);
+    }
+
     @SimTest(seeds = 16, strict = true)
     void credential_of_a_strict_test_with_short_outages_is_valid_for_a_day(Sim sim) {
-        useCredential(sim, CLOCKS.lasting(WINDOW));
+        useCredential(sim, CLOCKS.lasting(WINDOW), 1);
     }
 
-    private static void useCredential(Sim sim, Faults faults) {
-        String expiry = "2026-01-02T00:00:00Z";
+    private static void useCredential(Sim sim, Faults faults, int days) {
+        String expiry = Instant.parse("2026-01-01T00:00:00Z")
+                .plus(Duration.ofDays(days))
+                .toString();
         sim.server("server", () -> Echo.serve(line -> Instant.now().isBefore(Instant.parse(line)) ? "ok" : "expired"));
         sim.workload("app", id -> {
                     if (!Echo.call("server", expiry).equals("ok")) {
