@@ -12,6 +12,7 @@ import dev.ariadne.sim.nemesis.Faults;
 import dev.ariadne.sim.nemesis.PlanText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -41,7 +42,10 @@ class AftermathTest {
             "repeats",
             "repeats with pauses",
             "polls in many threads",
-            "catches up");
+            "catches up",
+            "keeps 500 entries",
+            "keeps entries despite a limit",
+            "keeps and counts entries");
 
     static void proxy(Sim sim) {
         sim.server("server", Echo.class);
@@ -94,9 +98,16 @@ class AftermathTest {
         assertThat(run(mode).warnings()).isEmpty();
     }
 
-    @Test
-    void queue_that_grows_only_during_the_outage_is_listed() throws Exception {
-        Sim run = run("drains");
+    @ParameterizedTest
+    @ValueSource(strings = {"keeps entries despite a limit", "keeps and counts entries"})
+    void reading_the_size_does_not_excuse_the_growth_of_a_queue(String mode) throws Exception {
+        assertThat(run(mode).warnings()).singleElement().asString().startsWith("GROWTH: workloads.Proxy.pending");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"drains", "keeps 500 entries"})
+    void queue_that_drains_or_may_have_a_limit_is_only_listed(String mode) throws Exception {
+        Sim run = run(mode);
 
         assertThat(run.warnings()).isEmpty();
         assertThat(Simulator.of(run).tolerated())
@@ -226,6 +237,42 @@ class AftermathTest {
     void fault_explains_a_failure_only_if_the_workload_depends_on_its_victim(String fault, int warnings)
             throws Exception {
         assertThat(run("failsOnce", "workload.idle-inspection false", fault + " for=1000000")
+                        .warnings())
+                .hasSize(warnings)
+                .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));
+    }
+
+    /** Holds a variable that is not a captured object itself. */
+    private static final class Progress {
+        volatile long operations;
+    }
+
+    private record Settings(String host, Duration timeout, Integer attempts) {}
+
+    static void failsBesideAnotherWorkload(Sim sim) {
+        Settings settings = new Settings("server", ofMillis(500), 1);
+        List<Progress> counters = List.of(new Progress(), new Progress());
+        Progress own = counters.get(0);
+        Progress other = counters.get((int) sim.pick("counter", 0, 1));
+        sim.server("server", Echo.class);
+        sim.workload("producer", id -> {
+                    Echo.once(id + settings + sim.seed(), 500);
+                    other.operations = Long.MAX_VALUE;
+                })
+                .threads(1);
+        sim.workload("app", id -> {
+                    if (id.equals("app-20")) {
+                        throw new IOException("a race with " + settings + own.operations + sim.seed());
+                    }
+                })
+                .threads(1);
+        sim.run(Faults.of(FaultKind.PAUSE).during(ofSeconds(20)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1, 1"})
+    void fault_reaches_another_workload_only_through_a_shared_variable(int counter, int warnings) throws Exception {
+        assertThat(run("failsBesideAnotherWorkload", "counter " + counter, "pause node=1 for=1000000")
                         .warnings())
                 .hasSize(warnings)
                 .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));

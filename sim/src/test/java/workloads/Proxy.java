@@ -33,10 +33,12 @@ final class Proxy {
     private final AtomicInteger threads = new AtomicInteger();
     private final ExecutorService pool =
             Executors.newFixedThreadPool(50, code -> new Thread(code, "retry-" + threads.incrementAndGet()));
+    private final int limit;
     private Future<?> heartbeat;
 
     private Proxy(String mode) {
         this.mode = mode;
+        limit = 500;
         heartbeat = mode.endsWith("heartbeat") ? startHeartbeat() : null;
     }
 
@@ -78,7 +80,7 @@ final class Proxy {
             failed(line);
             return;
         }
-        if (!pending.isEmpty() && !mode.equals("keeps entries")) {
+        if (!pending.isEmpty() && !mode.startsWith("keeps")) {
             recover();
         }
     }
@@ -89,6 +91,14 @@ final class Proxy {
             Executors.newFixedThreadPool(1).execute(() -> {});
         } else if (mode.equals("grows one pool")) {
             pool.execute(() -> {});
+        } else if (mode.equals("keeps 500 entries") && pending.size() > limit) {
+            pending.remove();
+        } else if (mode.equals("keeps entries despite a limit") && pending.size() >= 8) {
+            System.out.println("the queue is long");
+        } else if (mode.equals("keeps and counts entries")) {
+            for (int i = 0; i < pending.size(); i++) {
+                System.out.println(pending.size());
+            }
         }
     }
 

@@ -119,7 +119,7 @@ interface Body {
     }
 
     /** Code of the test, which runs with the test's classes. */
-    record Code(Task task, ProgramSpace space, String entryClass) implements Body {
+    record Code(Task task, ProgramSpace space, Object testCode) implements Body {
         static Code of(Task task) {
             return of(task, task);
         }
@@ -127,7 +127,7 @@ interface Body {
         /** Runs a task with the classes of the test code that it wraps. */
         static Code of(Task task, Object testCode) {
             if (testCode.getClass().getClassLoader() instanceof ProgramSpace space) {
-                return new Code(task, space, testCode.getClass().getNestHost().getName());
+                return new Code(task, space, testCode);
             }
             throw new IllegalStateException("only the code of a @SimTest can run on a machine, and "
                     + testCode.getClass().getName()
@@ -143,6 +143,11 @@ interface Body {
         @Override
         public List<String> command() {
             return List.of(task.getClass().getNestHost().getName());
+        }
+
+        @Override
+        public String entryClass() {
+            return testCode.getClass().getNestHost().getName();
         }
 
         @Override

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -94,8 +95,18 @@ public final class Resources {
 
     /** Returns the collections in the fields of the user's code. Those of the test do not count, because a test may record each failure. */
     public static Stream<Usage> collections(Machine machine) {
+        return collections(machine, field -> true);
+    }
+
+    /** Returns those {@link #collections} whose size the program does not seem to limit. */
+    public static Stream<Usage> collectionsWithoutLimit(Machine machine) {
+        return collections(machine, field -> !field.isWithinLimit());
+    }
+
+    private static Stream<Usage> collections(Machine machine, Predicate<CollectionFields.Field> isWanted) {
         return processOf(machine)
                 .flatMap(process -> CollectionFields.of(process.statics()).stream()
+                        .filter(isWanted)
                         .filter(field -> field.size() > 0
                                 && !process.isTestCode(
                                         SourceLine.at(field.line).frame().getClassName()))

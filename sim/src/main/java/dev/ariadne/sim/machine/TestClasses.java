@@ -119,7 +119,7 @@ public final class TestClasses implements AutoCloseable {
 
     /** Runs a task on a machine. The task calls these classes, but its own class is not one of them. */
     public void run(Machine machine, Task task) {
-        machine.run(new Body.Code(task, space, task.getClass().getNestHost().getName()));
+        machine.run(new Body.Code(task, space, task));
     }
 
     /** Releases the classes. All machines must have ended. */

@@ -1,24 +1,32 @@
 package dev.ariadne.sim.nemesis;
 
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.SharedVariables;
 import dev.ariadne.sim.network.SimNetwork;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 
 /**
- * Decides whether a fault can have affected a machine. The effect of a fault spreads only through messages, or through their absence. It therefore
- * stays among the machines that exchange messages, directly or through others, at any time of the run.
+ * Decides whether a fault can have affected a machine. The effect of a fault spreads only through messages, through their absence, or through
+ * the test's variables. It therefore stays among the machines that exchange messages at any time of the run or share a variable, directly or through others.
  */
 @Internal
 public final class FaultReach {
     private final SimNetwork network;
     private final List<Integer> connected = new ArrayList<>();
 
-    public FaultReach(SimNetwork network, int machine) {
+    public FaultReach(SimNetwork network, Machine machine, List<Machine> all) {
         this.network = network;
-        connected.add(machine);
+        connected.add(machine.id());
         for (int next = 0; next < connected.size(); next++) {
-            network.peersOf(connected.get(next)).stream()
+            int id = connected.get(next);
+            Stream<Integer> partners = all.stream()
+                    .filter(each -> each.id() == id)
+                    .flatMap(each -> SharedVariables.partnersOf(each, all))
+                    .map(Machine::id);
+            Stream.concat(network.peersOf(id).stream(), partners)
                     .filter(peer -> !connected.contains(peer))
                     .forEach(connected::add);
         }

@@ -95,7 +95,7 @@ final class Aftermath {
         return harness.machines().stream()
                 .flatMap(machine -> Stream.concat(
                         Resources.handles(machine),
-                        Resources.collections(machine)
+                        Resources.collectionsWithoutLimit(machine)
                                 .filter(usage -> hasGrown(collections.get(keyOf(machine, usage))))))
                 .filter(usage -> usage.amount() >= SURPLUS_MIN);
     }

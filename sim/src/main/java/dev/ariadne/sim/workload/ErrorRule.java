@@ -123,7 +123,7 @@ final class ErrorRule {
     }
 
     private boolean isReachedByAny(List<Fault> faults) {
-        FaultReach reach = new FaultReach(harness.network(), load.workload.machine.id());
+        FaultReach reach = new FaultReach(harness.network(), load.workload.machine, harness.machines());
         return faults.stream().anyMatch(reach::includes);
     }
 

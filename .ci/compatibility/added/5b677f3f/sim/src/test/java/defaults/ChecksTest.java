@@ -142,8 +142,7 @@ class ChecksTest {
         }
     }
 
-    /** GROWTH cannot see the limit of the list, and would fail a strict test. Requesting LEAK must not request that check too. */
-    @SimTest(seeds = 3, sweep = false)
+    @SimTest(seeds = 16, strict = true, sweep = false)
     void server_keeps_its_latest_errors(Sim sim) {
         runGateway(sim, "history");
     }
@@ -182,8 +181,8 @@ class ChecksTest {
         assertThat(sent).hasPositiveValue();
     }
 
-    /** The manual lets clients share the test's variables, so a fault can affect a workload that sends no message. Later versions fail such a test if it is strict. */
-    @SimTest(seeds = 4, sweep = false)
+    /** The manual lets clients share the test's variables, so a fault can affect a workload that sends no message. */
+    @SimTest(seeds = 4, strict = true, sweep = false)
     void workload_checks_the_progress_of_another_workload(Sim sim) {
         sim.failOn(GenericCheck.FAILURE_WITHOUT_FAULT);
         sim.server("server", Echo.class).readyOnPort(7000);

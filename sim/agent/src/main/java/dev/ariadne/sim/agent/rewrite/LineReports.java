@@ -13,16 +13,12 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Makes a method of the user's code report each line that it executes, its return, each exception that it catches or lets escape, and each
- * collection that it stores in a field. Most runs ignore the lines. The reports are not scheduling points.
+ * Makes a method of the user's code report each line that it executes, its return, each exception that it catches or lets escape, and the
+ * {@linkplain CollectionReports collections in its fields}. Most runs ignore the lines. The reports are not scheduling points.
  */
 final class LineReports extends MethodVisitor {
     private static final Set<String> GENERAL_TYPES =
             Set.of("java/lang/Throwable", "java/lang/Error", "java/lang/Exception", "java/lang/RuntimeException");
-
-    private static final String[] COLLECTION_ENDINGS = {
-        "List;", "Set;", "Map;", "Queue;", "Deque;", "Collection;", "Vector;", "Hashtable;"
-    };
 
     private final ProgramMethod method;
     private final String className;
@@ -35,6 +31,7 @@ final class LineReports extends MethodVisitor {
     private final Set<Label> generalClauses = new HashSet<>();
     private final Set<Label> labelsOfLine = new HashSet<>();
     private final ThresholdReports thresholds = new ThresholdReports();
+    private final CollectionReports collections = new CollectionReports();
     private @Nullable SourceLine first;
     private @Nullable SourceLine line;
     private boolean isLineDue;
@@ -116,6 +113,7 @@ final class LineReports extends MethodVisitor {
         }
         if (line != null) {
             thresholds.before(opcode, method.output(), line);
+            collections.before(opcode, method.output());
         }
     }
 
@@ -154,27 +152,16 @@ final class LineReports extends MethodVisitor {
     @Override
     public void visitFieldInsn(int opcode, String type, String field, String descriptor) {
         beforeInstruction(opcode);
-        if (line != null && (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) && isCollection(descriptor)) {
-            method.output().visitInsn(Opcodes.DUP);
-            method.output().visitLdcInsn(type.replace('/', '.') + "." + field);
-            SwitchPoints.push(method.output(), line.index());
-            Rules.hook("CollectionFields.stores").emitCall(method.output(), "(Ljava/lang/Object;Ljava/lang/String;I)V");
+        if (line != null) {
+            collections.accessesField(opcode, type, field, descriptor, method.output(), line);
         }
         super.visitFieldInsn(opcode, type, field, descriptor);
-    }
-
-    private static boolean isCollection(String descriptor) {
-        for (String ending : COLLECTION_ENDINGS) {
-            if (descriptor.endsWith(ending)) {
-                return descriptor.startsWith("Ljava/util/");
-            }
-        }
-        return false;
     }
 
     @Override
     public void visitMethodInsn(int opcode, String type, String called, String descriptor, boolean isInterface) {
         beforeInstruction(opcode);
+        collections.calls(called, descriptor);
         super.visitMethodInsn(opcode, type, called, descriptor, isInterface);
     }
 

@@ -31,6 +31,9 @@ public final class CollectionFields {
         /** The index of the {@code SourceLine} that has first assigned the field. */
         public final int line;
 
+        /** The highest value with which the user's code has compared the size. */
+        private int limit;
+
         private @Nullable Object collection;
         private @Nullable WeakReference<Object> duringCollection;
 
@@ -42,6 +45,11 @@ public final class CollectionFields {
         /** Returns 0 for a collection of an unknown class. */
         public int size() {
             return sizeOf(collection);
+        }
+
+        /** Returns whether the user's code compares the size with a value that the collection has not exceeded, and so may enforce a limit. */
+        public boolean isWithinLimit() {
+            return size() <= limit + 1L;
         }
 
         /** Returns whether the collection is a queue with a fixed capacity. */
@@ -72,6 +80,24 @@ public final class CollectionFields {
                 fields.put(name, field);
             }
             field.collection = collection;
+        } finally {
+            guest.inside = false;
+        }
+    }
+
+    /** Is called before the user's code compares the size of a field's collection with a limit. */
+    public static void comparesSize(int limit, String name) {
+        Guest guest = Guest.current();
+        if (guest == null) {
+            return;
+        }
+        Map<String, Field> fields = Heap.of(guest).collections.fields;
+        guest.inside = true;
+        try {
+            Field field = fields.get(name);
+            if (field != null) {
+                field.limit = Math.max(field.limit, limit);
+            }
         } finally {
             guest.inside = false;
         }

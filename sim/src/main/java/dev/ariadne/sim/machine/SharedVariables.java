@@ -1,0 +1,103 @@
+package dev.ariadne.sim.machine;
+
+import dev.ariadne.sim.hook.Privileged;
+import dev.ariadne.sim.loading.ProgramSpace;
+import java.io.File;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.net.InetAddress;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus.Internal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the machines whose test code has captured the same mutable object. Such machines can affect each other without a message.
+ *
+ * <p>The search follows the fields of the test's lambdas and objects. It runs no code of the test, and does not affect the run.
+ */
+@Internal
+@SuppressWarnings("ReferenceEquality") // a set would assign identity hashes, which the program could observe
+public final class SharedVariables {
+    /** Bounds the search for one machine. It visits the captured objects themselves first. */
+    private static final int OBJECTS_MAX = 1_000;
+
+    private static final List<Class<?>> VALUE_TYPES = List.of(
+            String.class,
+            Boolean.class,
+            Character.class,
+            Enum.class,
+            Class.class,
+            Charset.class,
+            File.class,
+            Path.class,
+            InetAddress.class,
+            SocketAddress.class,
+            URI.class,
+            URL.class,
+            UUID.class);
+
+    private SharedVariables() {}
+
+    /** Returns the candidates that share a variable with the given machine. */
+    public static Stream<Machine> partnersOf(Machine machine, List<Machine> candidates) {
+        List<Object> own = variablesOf(machine);
+        return candidates.stream()
+                .filter(other -> !own.isEmpty() && other != machine)
+                .filter(other -> variablesOf(other).stream().anyMatch(variable -> contains(own, variable)));
+    }
+
+    private static List<Object> variablesOf(Machine machine) {
+        List<Object> reached = new ArrayList<>();
+        List<Object> variables = new ArrayList<>();
+        if (machine.body() instanceof Body.Code code) {
+            reached.add(code.testCode());
+        }
+        for (int next = 0; next < Math.min(reached.size(), OBJECTS_MAX); next++) {
+            Object object = reached.get(next);
+            Class<?> type = object.getClass();
+            boolean isMutable = !(type.getClassLoader() instanceof ProgramSpace);
+            for (; type != null && type.getClassLoader() instanceof ProgramSpace; type = type.getSuperclass()) {
+                for (Field field : type.getDeclaredFields()) {
+                    if (Modifier.isStatic(field.getModifiers())) {
+                        continue;
+                    }
+                    isMutable |= !Modifier.isFinal(field.getModifiers());
+                    Object value =
+                            field.getType().isPrimitive() ? null : Privileged.field(object, type, field.getName());
+                    if (mayHaveState(value) && !contains(reached, value)) {
+                        reached.add(value);
+                    }
+                }
+            }
+            boolean inheritsState = type != Object.class && type != Record.class;
+            if (isMutable || inheritsState) {
+                variables.add(object);
+            }
+        }
+        return variables;
+    }
+
+    /** The objects of the simulator, such as {@code Sim}, do not count, because almost every client captures them. */
+    private static boolean mayHaveState(@Nullable Object object) {
+        if (object == null || VALUE_TYPES.stream().anyMatch(type -> type.isInstance(object))) {
+            return false;
+        }
+        String name = object.getClass().getName();
+        boolean isAtomic = name.startsWith("java.util.concurrent.");
+        boolean isValue = (object instanceof Number && !isAtomic) || name.startsWith("java.time.");
+        return object.getClass().getClassLoader() instanceof ProgramSpace
+                || !(isValue || name.startsWith("dev.ariadne.sim."));
+    }
+
+    private static boolean contains(List<Object> objects, @Nullable Object wanted) {
+        return objects.stream().anyMatch(object -> object == wanted);
+    }
+}
