@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,9 @@ class AftermathTest {
             "catches up",
             "keeps 500 entries",
             "keeps entries despite a limit",
+            "keeps 500 entries in advance",
+            "keeps entries and their peak",
+            "keeps and logs entries",
             "keeps and counts entries");
 
     static void proxy(Sim sim) {
@@ -99,13 +103,19 @@ class AftermathTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"keeps entries despite a limit", "keeps and counts entries"})
+    @ValueSource(
+            strings = {
+                "keeps entries despite a limit",
+                "keeps entries and their peak",
+                "keeps and logs entries",
+                "keeps and counts entries"
+            })
     void reading_the_size_does_not_excuse_the_growth_of_a_queue(String mode) throws Exception {
         assertThat(run(mode).warnings()).singleElement().asString().startsWith("GROWTH: workloads.Proxy.pending");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"drains", "keeps 500 entries"})
+    @ValueSource(strings = {"drains", "keeps 500 entries", "keeps 500 entries in advance"})
     void queue_that_drains_or_may_have_a_limit_is_only_listed(String mode) throws Exception {
         Sim run = run(mode);
 
@@ -242,15 +252,14 @@ class AftermathTest {
                 .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));
     }
 
-    /** Holds a variable that is not a captured object itself. */
     private static final class Progress {
         volatile long operations;
     }
 
-    private record Settings(String host, Duration timeout, Integer attempts) {}
+    private record Settings(List<String> hosts, Duration timeout, Integer attempts, Logger log) {}
 
     static void failsBesideAnotherWorkload(Sim sim) {
-        Settings settings = new Settings("server", ofMillis(500), 1);
+        Settings settings = new Settings(List.of("server"), ofMillis(500), 1, Logger.getGlobal());
         List<Progress> counters = List.of(new Progress(), new Progress());
         Progress own = counters.get(0);
         Progress other = counters.get((int) sim.pick("counter", 0, 1));

@@ -34,6 +34,7 @@ final class Proxy {
     private final ExecutorService pool =
             Executors.newFixedThreadPool(50, code -> new Thread(code, "retry-" + threads.incrementAndGet()));
     private final int limit;
+    private int peak;
     private Future<?> heartbeat;
 
     private Proxy(String mode) {
@@ -95,11 +96,21 @@ final class Proxy {
             pending.remove();
         } else if (mode.equals("keeps entries despite a limit") && pending.size() >= 8) {
             System.out.println("the queue is long");
+        } else if (mode.equals("keeps 500 entries in advance") && pending.size() + 1 > 500) {
+            pending.remove();
+        } else if (mode.equals("keeps entries and their peak") && pending.size() > peak) {
+            peak = pending.size();
+        } else if (mode.equals("keeps and logs entries")) {
+            log(pending.size(), line.length() > 1_000);
         } else if (mode.equals("keeps and counts entries")) {
             for (int i = 0; i < pending.size(); i++) {
                 System.out.println(pending.size());
             }
         }
+    }
+
+    private static void log(int entries, boolean isLarge) {
+        System.out.println(entries + " " + isLarge);
     }
 
     private void recover() throws IOException, InterruptedException {

@@ -13,7 +13,9 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus.Internal;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,9 @@ public final class SharedVariables {
             URL.class,
             UUID.class);
 
+    private static final Pattern STATELESS_NAMES = Pattern.compile(
+            "(dev\\.ariadne\\.sim\\.|java\\.time\\.|java\\.util\\.(ImmutableCollections|Collections\\$Empty)).*|.*Logger(Adapter)?");
+
     private SharedVariables() {}
 
     /** Returns the candidates that share a variable with the given machine. */
@@ -62,9 +67,19 @@ public final class SharedVariables {
         }
         for (int next = 0; next < Math.min(reached.size(), OBJECTS_MAX); next++) {
             Object object = reached.get(next);
-            Class<?> type = object.getClass();
-            boolean isMutable = !(type.getClassLoader() instanceof ProgramSpace);
-            for (; type != null && type.getClassLoader() instanceof ProgramSpace; type = type.getSuperclass()) {
+            if (visit(object, reached)) {
+                variables.add(object);
+            }
+        }
+        return variables;
+    }
+
+    /** Adds the values of an object's fields to the list, and returns whether the object may be mutable. The objects of libraries always may. */
+    private static boolean visit(Object object, List<Object> reached) {
+        boolean isMutable = false;
+        Class<?> type = object.getClass();
+        try {
+            for (; isUserCode(type); type = Objects.requireNonNull(type.getSuperclass())) {
                 for (Field field : type.getDeclaredFields()) {
                     if (Modifier.isStatic(field.getModifiers())) {
                         continue;
@@ -77,24 +92,27 @@ public final class SharedVariables {
                     }
                 }
             }
-            boolean inheritsState = type != Object.class && type != Record.class;
-            if (isMutable || inheritsState) {
-                variables.add(object);
-            }
+        } catch (LinkageError e) {
+            return true; // the type of a field belongs to an optional dependency
         }
-        return variables;
+        return isMutable || (type != Object.class && type != Record.class);
     }
 
-    /** The objects of the simulator, such as {@code Sim}, do not count, because almost every client captures them. */
+    private static boolean isUserCode(Class<?> type) {
+        return type.getClassLoader() instanceof ProgramSpace space
+                && !type.isArray()
+                && space.isUserCode(type.getNestHost().getName().replace('.', '/'));
+    }
+
+    /** Loggers and the objects of the simulator, such as {@code Sim}, do not count, because unrelated clients often capture them. */
     private static boolean mayHaveState(@Nullable Object object) {
         if (object == null || VALUE_TYPES.stream().anyMatch(type -> type.isInstance(object))) {
             return false;
         }
         String name = object.getClass().getName();
-        boolean isAtomic = name.startsWith("java.util.concurrent.");
-        boolean isValue = (object instanceof Number && !isAtomic) || name.startsWith("java.time.");
-        return object.getClass().getClassLoader() instanceof ProgramSpace
-                || !(isValue || name.startsWith("dev.ariadne.sim."));
+        boolean isPlainNumber = object instanceof Number && !name.startsWith("java.util.concurrent.");
+        return isUserCode(object.getClass())
+                || !(isPlainNumber || STATELESS_NAMES.matcher(name).matches());
     }
 
     private static boolean contains(List<Object> objects, @Nullable Object wanted) {

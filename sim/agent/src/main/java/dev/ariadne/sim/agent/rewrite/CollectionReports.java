@@ -20,22 +20,27 @@ final class CollectionReports {
 
     private @Nullable String measured;
 
-    /** Whether the method has loaded a number since it read that size. */
-    private boolean hasLimit;
+    /** The number of values above that size on the operand stack. */
+    private int depth;
 
     /** Must be called before each instruction of a method, and before the other methods of this class. */
-    void before(int opcode, MethodVisitor out) {
-        if (opcode >= Opcodes.IF_ICMPEQ && opcode <= Opcodes.IF_ICMPLE && measured != null && hasLimit) {
+    void before(int opcode, MethodVisitor out, SourceLine line) {
+        if (opcode >= Opcodes.IF_ICMPEQ && opcode <= Opcodes.IF_ICMPLE && measured != null && depth == 1) {
             out.visitInsn(Opcodes.DUP);
             out.visitLdcInsn(measured);
-            Rules.hook("CollectionFields.comparesSize").emitCall(out, "(ILjava/lang/String;)V");
+            SwitchPoints.push(out, line.index());
+            Rules.hook("CollectionFields.comparesSize").emitCall(out, "(ILjava/lang/String;I)V");
         }
         boolean isCall = opcode >= Opcodes.INVOKEVIRTUAL && opcode <= Opcodes.INVOKEINTERFACE;
-        boolean isLoad = (opcode >= Opcodes.ICONST_0 && opcode <= Opcodes.ALOAD)
-                || opcode == Opcodes.GETFIELD
-                || opcode == Opcodes.GETSTATIC;
-        hasLimit = isLoad || isCall;
-        measured = hasLimit ? measured : null;
+        if ((opcode >= Opcodes.ICONST_0 && opcode <= Opcodes.ALOAD)
+                || opcode == Opcodes.GETSTATIC
+                || opcode == Opcodes.INVOKESTATIC) {
+            depth++;
+        } else if ((opcode == Opcodes.IADD || opcode == Opcodes.ISUB) && depth > 0) {
+            depth--;
+        } else if (!isCall && opcode != Opcodes.GETFIELD) {
+            measured = null;
+        }
         read = isCall ? read : null;
     }
 
@@ -58,7 +63,7 @@ final class CollectionReports {
     void calls(String method, String descriptor) {
         if (method.equals("size") && descriptor.equals("()I")) {
             measured = read;
-            hasLimit = false;
+            depth = 0;
         } else if (!descriptor.startsWith("()")) {
             measured = null; // the call may have consumed the size, whereas a getter can supply the limit
         }

@@ -113,7 +113,7 @@ final class LineReports extends MethodVisitor {
         }
         if (line != null) {
             thresholds.before(opcode, method.output(), line);
-            collections.before(opcode, method.output());
+            collections.before(opcode, method.output(), line);
         }
     }
 

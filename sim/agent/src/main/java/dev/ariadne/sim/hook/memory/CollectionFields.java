@@ -31,8 +31,8 @@ public final class CollectionFields {
         /** The index of the {@code SourceLine} that has first assigned the field. */
         public final int line;
 
-        /** The highest value with which the user's code has compared the size. */
-        private int limit;
+        /** The lowest value with which each line has compared the size. A value that grows with the collection is not a limit. */
+        private final Map<Integer, Integer> limits = new LinkedHashMap<>();
 
         private @Nullable Object collection;
         private @Nullable WeakReference<Object> duringCollection;
@@ -49,7 +49,13 @@ public final class CollectionFields {
 
         /** Returns whether the user's code compares the size with a value that the collection has not exceeded, and so may enforce a limit. */
         public boolean isWithinLimit() {
-            return size() <= limit + 1L;
+            int size = size();
+            for (int limit : limits.values()) {
+                if (size <= limit + 1L) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         /** Returns whether the collection is a queue with a fixed capacity. */
@@ -86,7 +92,7 @@ public final class CollectionFields {
     }
 
     /** Is called before the user's code compares the size of a field's collection with a limit. */
-    public static void comparesSize(int limit, String name) {
+    public static void comparesSize(int limit, String name, int line) {
         Guest guest = Guest.current();
         if (guest == null) {
             return;
@@ -96,7 +102,7 @@ public final class CollectionFields {
         try {
             Field field = fields.get(name);
             if (field != null) {
-                field.limit = Math.max(field.limit, limit);
+                field.limits.put(line, Math.min(limit, field.limits.getOrDefault(line, limit)));
             }
         } finally {
             guest.inside = false;
