@@ -1,8 +1,12 @@
 package services;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import searching.Launches;
 
@@ -47,10 +51,18 @@ class CoverageGapsTest {
     }
 
     @Test
-    void summary_names_the_disk_faults_that_the_usual_faults_have_omitted() throws IOException {
-        assertThat(samples.failures("late_files")).isEmpty();
-        assertThat(samples.summary("late_files"))
-                .containsPattern("Not tested: writer writes files.*WRITE_FAILURE")
-                .doesNotContain("DISK_FULL");
+    void console_and_summary_name_the_disk_faults_that_the_usual_faults_have_omitted() throws IOException {
+        ByteArrayOutputStream console = new ByteArrayOutputStream();
+        PrintStream original = System.out;
+        System.setOut(new PrintStream(console, true, UTF_8));
+        try {
+            assertThat(samples.failures("late_files")).isEmpty();
+        } finally {
+            System.setOut(original);
+        }
+        assertThat(List.of(console.toString(UTF_8), samples.summary("late_files")))
+                .allSatisfy(text -> assertThat(text)
+                        .containsPattern("Not tested: writer writes files.*WRITE_FAILURE")
+                        .doesNotContain("DISK_FULL"));
     }
 }

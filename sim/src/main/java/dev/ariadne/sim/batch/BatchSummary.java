@@ -72,7 +72,7 @@ final class BatchSummary {
             lines.addAll(results.coverage.scheduleLines());
         }
         lines.addAll(exceptions());
-        results.tolerated.backlog().ifPresent(lines::add);
+        lines.addAll(results.tolerated.urgentGaps());
         results.races.summary().ifPresent(lines::add);
         results.warnings().stream().findFirst().ifPresent(lines::add);
         lines.addAll(findings());

@@ -22,9 +22,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Ranks the errors and gaps that a batch has tolerated. They often show which assertion or operation a test lacks. */
@@ -114,12 +114,14 @@ final class ToleratedList {
         return lines;
     }
 
-    /** Returns the line for a collection that may have no limit. Unlike the other gaps, it suggests a bug, so the console shows it. */
-    Optional<String> backlog() {
-        return errors.values().stream()
-                .filter(entry -> entry.kind == Kind.BACKLOG)
-                .findFirst()
-                .map(entry -> "Not tested: " + describe(entry));
+    /** Returns the gaps that the console shows: a collection that may have no limit, and disk faults that the user probably expects. */
+    List<String> urgentGaps() {
+        return Stream.of(Kind.BACKLOG, Kind.OMITTED_DISK_FAULTS)
+                .flatMap(kind -> errors.values().stream()
+                        .filter(entry -> entry.kind == kind)
+                        .limit(1))
+                .map(entry -> "Not tested: " + describe(entry))
+                .toList();
     }
 
     /** Returns the numbers of errors and of gaps, as phrases. */

@@ -186,7 +186,7 @@ public enum SimOption {
             FLAG,
             SIM_TEST,
             "false",
-            "With `false`, every run has the random faults of its seed, so there is no [sweep](search.md) and no dense run."),
+            "With `false`, the search has no [sweep](search.md) and no dense runs, and only the seeds choose the faults."),
     DENSE("sim.dense", FLAG, SIM_TEST, "false", "With `false`, workloads get no [dense runs](races.md#dense-runs)."),
     VARY(
             "sim.vary",
