@@ -133,20 +133,20 @@ class VariedMachinesTest {
     }
 
     @Test
-    void clocks_run_through_summer_time_the_end_of_a_month_and_midnight() {
+    void clocks_run_through_summer_time_the_end_of_the_year_and_midnight() {
         List<Long> times = varied(Variation.DATES, watchingTheDate(server -> Faults.of(FaultKind.WALL_CLOCK)));
         List<String> crossed = new ArrayList<>();
         for (int i = 1; i < times.size(); i++) {
             ZonedDateTime now = Instant.ofEpochMilli(times.get(i)).atZone(ZoneId.of("Europe/Berlin"));
             if (times.get(i) - times.get(i - 1) < 1_000 && times.get(i) / 3_600_000 != times.get(i - 1) / 3_600_000) {
-                crossed.add("day " + now.getDayOfMonth() + " hour " + now.getHour());
+                crossed.add(now.toLocalDate() + " hour " + now.getHour());
             }
         }
         assertThat(times).isSorted();
         assertThat(crossed)
                 .hasSize(5)
-                .startsWith("day 29 hour 3", "day 25 hour 2", "day 1 hour 0")
-                .endsWith("day 2 hour 0");
+                .startsWith("2026-03-29 hour 3", "2026-10-25 hour 2", "2027-01-01 hour 0")
+                .endsWith("2027-01-02 hour 0");
     }
 
     @Test
