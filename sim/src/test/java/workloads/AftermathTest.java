@@ -49,7 +49,10 @@ class AftermathTest {
             "keeps 500 entries in advance",
             "keeps entries and their peak",
             "keeps and logs entries",
-            "keeps and counts entries");
+            "keeps and counts entries",
+            "keeps entries and warns",
+            "keeps 500 entries and warns",
+            "keeps 8 entries");
 
     static void proxy(Sim sim) {
         sim.server("server", Echo.class);
@@ -108,22 +111,42 @@ class AftermathTest {
                 "keeps entries despite a limit",
                 "keeps entries and their peak",
                 "keeps and logs entries",
-                "keeps and counts entries"
+                "keeps and counts entries",
+                "keeps entries and warns"
             })
     void reading_the_size_does_not_excuse_the_growth_of_a_queue(String mode) throws Exception {
         assertThat(run(mode).warnings()).singleElement().asString().startsWith("GROWTH: workloads.Proxy.pending");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"drains", "keeps 500 entries", "keeps 500 entries in advance"})
+    @ValueSource(
+            strings = {"drains", "keeps 500 entries", "keeps 500 entries in advance", "keeps 500 entries and warns"})
     void queue_that_drains_or_may_have_a_limit_is_only_listed(String mode) throws Exception {
         Sim run = run(mode);
 
         assertThat(run.warnings()).isEmpty();
-        assertThat(Simulator.of(run).tolerated())
-                .filteredOn(each -> each.kind() == Tolerated.Kind.BACKLOG)
-                .extracting(Tolerated::key)
-                .containsExactly("workloads.Proxy.pending");
+        assertThat(listed(run, Tolerated.Kind.BACKLOG))
+                .singleElement()
+                .asString()
+                .startsWith("workloads.Proxy.pending");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"keeps 500 entries, 1", "keeps 8 entries, 0", "drains, 0"})
+    void small_queue_is_listed_if_only_its_presumed_limit_prevents_a_warning(String mode, int lines) throws Exception {
+        Sim run = run("proxy", "mode " + MODES.indexOf(mode), "cut-link from=2 to=1 for=2500000000");
+
+        assertThat(run.warnings()).isEmpty();
+        assertThat(listed(run, Tolerated.Kind.UNTESTED_LIMIT))
+                .hasSize(lines)
+                .allMatch(line -> line.matches("workloads.Proxy.pending on proxy has 1?\\d elements.*"));
+    }
+
+    private static List<String> listed(Sim run, Tolerated.Kind kind) {
+        return Simulator.of(run).tolerated().stream()
+                .filter(each -> each.kind() == kind)
+                .map(Tolerated::description)
+                .toList();
     }
 
     private static void repeatFrom(long millis, Runnable task) {
@@ -246,8 +269,10 @@ class AftermathTest {
             """)
     void fault_explains_a_failure_only_if_the_workload_depends_on_its_victim(String fault, int warnings)
             throws Exception {
-        assertThat(run("failsOnce", "workload.idle-inspection false", fault + " for=1000000")
-                        .warnings())
+        Sim run = run("failsOnce", "workload.idle-inspection false", fault + " for=1000000");
+
+        assertThat(listed(run, Tolerated.Kind.SHARED_VARIABLE)).isEmpty();
+        assertThat(run.warnings())
                 .hasSize(warnings)
                 .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));
     }
@@ -281,10 +306,14 @@ class AftermathTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 1"})
     void fault_reaches_another_workload_only_through_a_shared_variable(int counter, int warnings) throws Exception {
-        assertThat(run("failsBesideAnotherWorkload", "counter " + counter, "pause node=1 for=1000000")
-                        .warnings())
+        Sim run = run("failsBesideAnotherWorkload", "counter " + counter, "pause node=1 for=1000000");
+
+        assertThat(run.warnings())
                 .hasSize(warnings)
                 .allMatch(warning -> warning.contains("hit no machine or link that app depends on"));
+        assertThat(listed(run, Tolerated.Kind.SHARED_VARIABLE))
+                .hasSize(1 - warnings)
+                .allMatch(line -> line.contains("the failure of app-20 only through a variable"));
     }
 
     static void failsMinutesLater(Sim sim) {

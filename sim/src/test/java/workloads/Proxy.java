@@ -19,6 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** A server that forwards each line to {@link Echo}. Its argument selects how it reacts to an outage. */
 @SuppressWarnings({"FutureReturnValueIgnored", "AddressSelection"})
@@ -94,6 +96,8 @@ final class Proxy {
             pool.execute(() -> {});
         } else if (mode.equals("keeps 500 entries") && pending.size() > limit) {
             pending.remove();
+        } else if (mode.equals("keeps 8 entries") && pending.size() > 8) {
+            pending.remove();
         } else if (mode.equals("keeps entries despite a limit") && pending.size() >= 8) {
             System.out.println("the queue is long");
         } else if (mode.equals("keeps 500 entries in advance") && pending.size() + 1 > 500) {
@@ -106,6 +110,12 @@ final class Proxy {
             for (int i = 0; i < pending.size(); i++) {
                 System.out.println(pending.size());
             }
+        }
+        if (mode.equals("keeps entries and warns") && pending.size() > limit) {
+            Logger.getGlobal().log(Level.WARNING, "{0} of {1} entries", new Object[] {pending.size(), limit});
+        }
+        if (mode.equals("keeps 500 entries and warns") && pending.size() > limit) {
+            System.out.println("dropping " + pending.remove());
         }
     }
 

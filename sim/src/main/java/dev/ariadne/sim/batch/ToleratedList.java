@@ -37,7 +37,14 @@ final class ToleratedList {
             EnumSet.of(Kind.SHARED_ENUM, Kind.OMITTED_DISK_FAULTS, Kind.MAPPED_FILE);
 
     private static final Set<Kind> GAPS = Sets.union(
-            OF_ALL_RUNS, EnumSet.of(Kind.BACKLOG, Kind.UNREACHED_THRESHOLD, Kind.UNCALLED_METHODS, Kind.WORKLOAD_GAP));
+            OF_ALL_RUNS,
+            EnumSet.of(
+                    Kind.BACKLOG,
+                    Kind.UNTESTED_LIMIT,
+                    Kind.SHARED_VARIABLE,
+                    Kind.UNREACHED_THRESHOLD,
+                    Kind.UNCALLED_METHODS,
+                    Kind.WORKLOAD_GAP));
 
     /** Bounds the memory for a program whose error messages never repeat. */
     private static final int ERRORS_MAX = 1_000;
@@ -114,9 +121,9 @@ final class ToleratedList {
         return lines;
     }
 
-    /** Returns the gaps that the console shows: a collection that may have no limit, and disk faults that the user probably expects. */
+    /** Returns the gaps that the console shows: a collection that may have no limit, a failure that may have no excuse, and disk faults that the user probably expects. */
     List<String> urgentGaps() {
-        return Stream.of(Kind.BACKLOG, Kind.OMITTED_DISK_FAULTS)
+        return Stream.of(Kind.BACKLOG, Kind.UNTESTED_LIMIT, Kind.SHARED_VARIABLE, Kind.OMITTED_DISK_FAULTS)
                 .flatMap(kind -> errors.values().stream()
                         .filter(entry -> entry.kind == kind)
                         .limit(1))

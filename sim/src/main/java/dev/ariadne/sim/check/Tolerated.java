@@ -15,6 +15,8 @@ public record Tolerated(Kind kind, String key, String description) {
         OMITTED_DISK_FAULTS,
         MAPPED_FILE,
         BACKLOG,
+        UNTESTED_LIMIT,
+        SHARED_VARIABLE,
         SWALLOWED_WRITE_ERROR,
         ATTEMPT_WITHOUT_FAULT,
         FINAL_CHECK_ERROR,

@@ -103,6 +103,11 @@ public final class Resources {
         return collections(machine, field -> !field.isWithinLimit());
     }
 
+    /** Returns those {@link #collections} that have not reached a value with which the program compares their size. */
+    public static Stream<Usage> collectionsWithUntestedLimit(Machine machine) {
+        return collections(machine, CollectionFields.Field::hasUntestedLimit);
+    }
+
     private static Stream<Usage> collections(Machine machine, Predicate<CollectionFields.Field> isWanted) {
         return processOf(machine)
                 .flatMap(process -> CollectionFields.of(process.statics()).stream()

@@ -106,9 +106,16 @@ final class Aftermath {
 
     private Stream<History> backlogs() {
         return collections.values().stream()
-                .filter(history -> hasGrown(history) && history.peak.amount() >= BACKLOG_MIN)
+                .filter(history -> hasGrown(history) && (history.peak.amount() >= BACKLOG_MIN || isSpared(history)))
                 .filter(any ->
                         !harness.isUndisturbed() && harness.schedule().dense().isEmpty());
+    }
+
+    /** Returns whether only a presumed limit keeps a collection from being a {@linkplain #candidates candidate}. */
+    private boolean isSpared(History history) {
+        return Resources.collectionsWithUntestedLimit(history.machine)
+                .anyMatch(usage -> usage.amount() >= SURPLUS_MIN
+                        && history.equals(collections.get(keyOf(history.machine, usage))));
     }
 
     boolean hasCandidates() {
@@ -165,15 +172,18 @@ final class Aftermath {
     /** The program may limit a collection to a size that no outage of a test reaches, so a backlog is only a gap. */
     void listBacklogs() {
         backlogs()
-                .filter(history ->
-                        isSurplus(history.peak) && history.peak.amount() >= BACKLOG_FACTOR * usualAmount(history.peak))
+                .filter(history -> isSurplus(history.peak) && (isLarge(history.peak) || isSpared(history)))
                 .forEach(history -> Services.tolerate(
                         history.machine,
                         new Tolerated(
-                                Tolerated.Kind.BACKLOG,
+                                isLarge(history.peak) ? Tolerated.Kind.BACKLOG : Tolerated.Kind.UNTESTED_LIMIT,
                                 history.peak.name(),
                                 history.peak.text() + " during the faults, but at most " + usualAmount(history.peak)
                                         + " without them. Check that a long outage cannot fill the heap")));
+    }
+
+    private boolean isLarge(Usage peak) {
+        return peak.amount() >= Math.max(BACKLOG_MIN, BACKLOG_FACTOR * usualAmount(peak));
     }
 
     /** Compares the open files of an idle process. A single further file is a leak. */

@@ -1,6 +1,9 @@
 package dev.ariadne.sim.workload;
 
 import dev.ariadne.sim.check.GenericCheck;
+import dev.ariadne.sim.check.Tolerated;
+import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.machine.Services;
 import dev.ariadne.sim.nemesis.Fault;
 import dev.ariadne.sim.nemesis.FaultReach;
 import dev.ariadne.sim.nemesis.FaultVariants;
@@ -106,9 +109,10 @@ final class ErrorRule {
         if (load.isBroken) {
             return;
         }
-        Optional<Excused> unrelated = afterFaults.stream()
-                .filter(each -> !isReachedByAny(each.faults))
-                .findFirst();
+        Optional<Excused> unrelated = firstUnreached(harness.machines());
+        if (unrelated.isEmpty()) {
+            firstUnreached(List.of()).ifPresent(each -> listFailureWithSharedVariable(each.failure));
+        }
         if (unrelated.isPresent()) {
             unexplained(
                     unrelated.get().failure,
@@ -122,9 +126,26 @@ final class ErrorRule {
         }
     }
 
-    private boolean isReachedByAny(List<Fault> faults) {
-        FaultReach reach = new FaultReach(harness.network(), load.workload.machine, harness.machines());
-        return faults.stream().anyMatch(reach::includes);
+    /** Returns the first failure that none of its faults can reach through messages, or through the variables of the given machines. */
+    private Optional<Excused> firstUnreached(List<Machine> sharing) {
+        if (afterFaults.isEmpty()) {
+            return Optional.empty();
+        }
+        FaultReach reach = new FaultReach(harness.network(), load.workload.machine, sharing);
+        return afterFaults.stream()
+                .filter(each -> each.faults.stream().noneMatch(reach::includes))
+                .findFirst();
+    }
+
+    /** The clients may only write the variable, as in a list of results. The fault would then not explain the failure. */
+    private void listFailureWithSharedVariable(Failure failure) {
+        Services.tolerate(
+                load.workload.machine,
+                new Tolerated(
+                        Tolerated.Kind.SHARED_VARIABLE,
+                        "shared variable of " + load.workload.name,
+                        "A fault can explain the failure of " + failure.id()
+                                + " only through a variable that two clients share: " + failure.text()));
     }
 
     private void unexplained(Failure failure, String reason) {

@@ -80,6 +80,7 @@ final class LineReports extends MethodVisitor {
     public void visitLabel(Label label) {
         super.visitLabel(label);
         labelsOfLine.add(label);
+        collections.reaches(label);
         if (catchClauses.containsKey(label)) {
             dueCatch = catchClauses.get(label);
         }
@@ -161,7 +162,7 @@ final class LineReports extends MethodVisitor {
     @Override
     public void visitMethodInsn(int opcode, String type, String called, String descriptor, boolean isInterface) {
         beforeInstruction(opcode);
-        collections.calls(called, descriptor);
+        collections.calls(type, called, descriptor);
         super.visitMethodInsn(opcode, type, called, descriptor, isInterface);
     }
 
@@ -190,6 +191,7 @@ final class LineReports extends MethodVisitor {
     @Override
     public void visitJumpInsn(int opcode, Label label) {
         beforeInstruction(opcode);
+        collections.jumpsTo(label);
         if (line != null && labelsOfLine.contains(label)) {
             report("continues", line); // a loop within one line
         }

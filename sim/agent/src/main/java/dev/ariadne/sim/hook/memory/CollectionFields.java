@@ -58,6 +58,17 @@ public final class CollectionFields {
             return false;
         }
 
+        /** Returns whether the collection is within a limit, but has not come close enough to one to show that the code enforces it. */
+        public boolean hasUntestedLimit() {
+            int size = size();
+            for (int limit : limits.values()) {
+                if (Math.abs((long) limit - size) <= 1) {
+                    return false;
+                }
+            }
+            return isWithinLimit();
+        }
+
         /** Returns whether the collection is a queue with a fixed capacity. */
         public boolean isBounded() {
             Object queue = collection;
@@ -103,6 +114,24 @@ public final class CollectionFields {
             Field field = fields.get(name);
             if (field != null) {
                 field.limits.put(line, Math.min(limit, field.limits.getOrDefault(line, limit)));
+            }
+        } finally {
+            guest.inside = false;
+        }
+    }
+
+    /** Is called after a comparison that has only decided whether the user's code logs a message. */
+    public static void onlyLogs(String name, int line) {
+        Guest guest = Guest.current();
+        if (guest == null) {
+            return;
+        }
+        Map<String, Field> fields = Heap.of(guest).collections.fields;
+        guest.inside = true;
+        try {
+            Field field = fields.get(name);
+            if (field != null) {
+                field.limits.remove(line);
             }
         } finally {
             guest.inside = false;
