@@ -33,7 +33,7 @@ final class Moves {
     /** Whether the JDK checks that the source of a copy is readable before it deletes the target. */
     private static final boolean CHECKS_SOURCE_FIRST = RELEASE >= 21;
 
-    /** Whether the JDK throws a plain {@link FileSystemException} if another thread creates the target that a copy has just deleted. */
+    /** Whether the JDK throws a plain {@link FileSystemException} if another thread creates the target that a copy should replace. */
     private static final boolean HIDES_EXISTING_TARGET = RELEASE >= 22;
 
     private enum Target {
@@ -104,6 +104,15 @@ final class Moves {
         if (asked.contains(StandardCopyOption.ATOMIC_MOVE)) {
             throw unsupported("copy option", StandardCopyOption.ATOMIC_MOVE);
         }
+        try {
+            copy(source, target, asked);
+        } catch (FileAlreadyExistsException e) {
+            boolean isHidden = HIDES_EXISTING_TARGET && asked.contains(StandardCopyOption.REPLACE_EXISTING);
+            throw isHidden ? new FileSystemException(target) : e;
+        }
+    }
+
+    private void copy(String source, String target, List<CopyOption> asked) throws IOException {
         boolean follows = !asked.contains(LinkOption.NOFOLLOW_LINKS);
         Examined found = group(() -> {
             Examined both = query(() -> {
@@ -118,14 +127,10 @@ final class Moves {
             return both;
         });
         if (found.target == Target.REPLACED) {
-            try {
-                group(() -> {
-                    create(target, source, () -> copiedAttributes(source, follows), asked);
-                    return this;
-                });
-            } catch (FileAlreadyExistsException e) {
-                throw HIDES_EXISTING_TARGET ? new FileSystemException(target) : e;
-            }
+            group(() -> {
+                create(target, source, () -> copiedAttributes(source, follows), asked);
+                return this;
+            });
         }
     }
 
