@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.junit.SimTest;
 import dev.ariadne.sim.machine.Machine;
+import dev.ariadne.sim.workload.Concurrently;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -25,7 +26,9 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystem;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +39,7 @@ import java.nio.file.WatchService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 
 /** The files of a machine behave like those of a small Linux host. */
@@ -61,6 +65,29 @@ class LinuxFilesTest {
             }
             assertThat(wasMissing).isTrue();
             assertThat(Files.readString(copies.get())).isEqualTo("new");
+        });
+        sim.run();
+    }
+
+    @SimTest(seeds = 2)
+    void replacing_copy_throws_the_exception_of_the_jdk_if_another_thread_creates_its_target(Sim sim) {
+        sim.holdThreads(Duration.ZERO);
+        sim.client("one", () -> {
+            Path source = Files.writeString(Path.of("source"), "new");
+            List<Class<?>> thrown = new CopyOnWriteArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                Path target = Path.of("target" + i);
+                Runnable copy = () -> {
+                    try {
+                        Files.copy(source, target, StandardCopyOption.REPLACE_EXISTING);
+                    } catch (IOException e) {
+                        thrown.add(e.getClass());
+                    }
+                };
+                Concurrently.run(copy::run, copy::run);
+            }
+            boolean hidesTarget = Runtime.version().feature() >= 22;
+            assertThat(thrown).containsOnly(hidesTarget ? FileSystemException.class : FileAlreadyExistsException.class);
         });
         sim.run();
     }

@@ -52,17 +52,28 @@ class CoverageGapsTest {
 
     @Test
     void console_and_summary_name_the_disk_faults_that_the_usual_faults_have_omitted() throws IOException {
+        assertThat(consoleAndSummary("late_files"))
+                .allSatisfy(text -> assertThat(text)
+                        .containsPattern("Not tested: writer writes files.*WRITE_FAILURE")
+                        .doesNotContain("DISK_FULL"));
+    }
+
+    @Test
+    void console_and_summary_name_possible_leaks_and_doubtfully_explained_failures() throws IOException {
+        assertThat(consoleAndSummary("spared_findings"))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("Not tested: BACKLOG", "Not tested: UNTESTED_LIMIT", "Not tested: SHARED_VARIABLE"));
+    }
+
+    private List<String> consoleAndSummary(String method) throws IOException {
         ByteArrayOutputStream console = new ByteArrayOutputStream();
         PrintStream original = System.out;
         System.setOut(new PrintStream(console, true, UTF_8));
         try {
-            assertThat(samples.failures("late_files")).isEmpty();
+            assertThat(samples.failures(method)).isEmpty();
         } finally {
             System.setOut(original);
         }
-        assertThat(List.of(console.toString(UTF_8), samples.summary("late_files")))
-                .allSatisfy(text -> assertThat(text)
-                        .containsPattern("Not tested: writer writes files.*WRITE_FAILURE")
-                        .doesNotContain("DISK_FULL"));
+        return List.of(console.toString(UTF_8), samples.summary(method));
     }
 }
