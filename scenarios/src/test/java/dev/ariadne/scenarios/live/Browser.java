@@ -55,6 +55,8 @@ final class Browser implements AutoCloseable {
                                 "--disable-gpu",
                                 "--disable-background-networking",
                                 "--disable-component-update",
+                                // Chromium would otherwise look up its maker's hosts at each start.
+                                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
                                 "--disable-dev-shm-usage",
                                 "--window-size=1280,1000",
                                 "--remote-debugging-port=0",

@@ -55,7 +55,7 @@ class DemoPageTest {
     @Test
     @Tag("nightly")
     void buttons_control_the_cluster() throws Exception {
-        assumeThat(Browser.executable()).as("Chromium on the path").isPresent();
+        NeedsBrowser.check();
         try (Browser browser =
                 new Browser(Browser.executable().orElseThrow(), directory.resolve("browser"), server.url())) {
             eventually(browser, "document.querySelectorAll('tr[data-state=up]').length === 3");
@@ -128,7 +128,7 @@ class DemoPageTest {
     @Test
     @Tag("nightly")
     void switch_shows_the_contradicting_operations_for_each_node_that_is_cut_off() throws Exception {
-        assumeThat(Browser.executable()).as("Chromium on the path").isPresent();
+        NeedsBrowser.check();
         try (Browser browser =
                 new Browser(Browser.executable().orElseThrow(), directory.resolve("browser"), server.url())) {
             browser.showOn(390, 844, false);

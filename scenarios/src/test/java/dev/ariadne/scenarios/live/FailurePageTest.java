@@ -1,7 +1,6 @@
 package dev.ariadne.scenarios.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
 import dev.ariadne.scenarios.catalog.Scenario;
@@ -52,7 +51,7 @@ class FailurePageTest {
 
     @BeforeEach
     void needsChromium() {
-        assumeThat(Browser.executable()).as("Chromium on the path").isPresent();
+        NeedsBrowser.check();
     }
 
     /** Returns a run with an artificial violation on node 2. */
