@@ -1,11 +1,14 @@
 package dev.ariadne.scenarios.live;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.ariadne.checker.edn.JsonParser;
 import dev.ariadne.checker.edn.JsonWriter;
 import dev.ariadne.checker.edn.TextSource;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,8 +30,13 @@ import java.util.stream.Stream;
 /** A page in headless Chromium, controlled through the DevTools protocol. */
 final class Browser implements AutoCloseable {
     private static final String ANNOUNCEMENT = "DevTools listening on ws://";
-    private static final long SECONDS_MAX = 30;
 
+    /** Only ends the wait for a dead browser, so it must be long enough for a very busy computer. */
+    private static final long SECONDS_MAX = 300;
+
+    private static final int DELETIONS_MAX = 100;
+
+    private final Path profile;
     private final Process process;
     private final HttpClient http = HttpClient.newHttpClient();
     private final WebSocket socket;
@@ -45,7 +53,7 @@ final class Browser implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Opens a page. The browser keeps its profile in {@code directory}. */
+    /** Opens a page. The browser keeps its profile in {@code directory}, which {@link #close} deletes. */
     Browser(String executable, Path directory, String url, String... flags) throws Exception {
         List<String> command = Stream.concat(
                         Stream.of(
@@ -65,12 +73,23 @@ final class Browser implements AutoCloseable {
                         Stream.concat(Stream.of(flags), Stream.of("about:blank")))
                 .toList();
         process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String debugger = awaitAnnouncement();
-        HttpRequest open = HttpRequest.newBuilder(URI.create("http://" + debugger + "/json/new?" + url))
+        profile = directory;
+        try {
+            socket = connect(awaitAnnouncement());
+            // The response follows the navigation, so no later command can reach the blank page.
+            command("Page.navigate", Map.of("url", url));
+        } catch (Exception | AssertionError e) {
+            close();
+            throw e;
+        }
+    }
+
+    private WebSocket connect(String debugger) throws Exception {
+        HttpRequest open = HttpRequest.newBuilder(URI.create("http://" + debugger + "/json/new"))
                 .PUT(HttpRequest.BodyPublishers.noBody())
                 .build();
         Map<?, ?> page = parse(http.send(open, BodyHandlers.ofString()).body());
-        socket = http.newWebSocketBuilder()
+        return http.newWebSocketBuilder()
                 .buildAsync(URI.create((String) page.get("webSocketDebuggerUrl")), new Answers())
                 .get(SECONDS_MAX, TimeUnit.SECONDS);
     }
@@ -78,7 +97,9 @@ final class Browser implements AutoCloseable {
     private String awaitAnnouncement() throws IOException {
         BufferedReader lines =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+        StringBuilder output = new StringBuilder();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            output.append('\n').append(line);
             if (line.startsWith(ANNOUNCEMENT)) {
                 String rest = line.substring(ANNOUNCEMENT.length());
                 Thread drain = new Thread(() -> lines.lines().forEach(unused -> {}), "browser");
@@ -87,7 +108,7 @@ final class Browser implements AutoCloseable {
                 return rest.substring(0, rest.indexOf('/'));
             }
         }
-        throw new IOException("the browser ended with exit code " + process.exitValue());
+        throw new IOException("the browser did not start:" + output);
     }
 
     private static Map<?, ?> parse(String json) {
@@ -177,7 +198,23 @@ final class Browser implements AutoCloseable {
 
     @Override
     public void close() {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        // The parent would replace a child that ends before it.
+        List<ProcessHandle> children = process.descendants().toList();
         process.destroyForcibly().onExit().join();
+        children.forEach(ProcessHandle::destroyForcibly);
+        deleteProfile();
+    }
+
+    /** A child can still write a file. Waiting for its end could hang, because some containers never reap an orphan. */
+    private void deleteProfile() {
+        for (int attempt = 1; Files.exists(profile); attempt++) {
+            try {
+                MoreFiles.deleteRecursively(profile, RecursiveDeleteOption.ALLOW_INSECURE);
+            } catch (IOException e) {
+                if (attempt >= DELETIONS_MAX) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        }
     }
 }
