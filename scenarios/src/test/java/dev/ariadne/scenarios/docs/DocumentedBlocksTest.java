@@ -77,6 +77,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/checks/frameworks | .ci/nightly
                     CONTRIBUTING.md | .ci/measure/search-speed | by hand
                     CONTRIBUTING.md | .ci/measure/speed | by hand
+                    CONTRIBUTING.md | .ci/measure/services | by hand
                     CONTRIBUTING.md | .ci/checks/examples | .ci/nightly
                     CONTRIBUTING.md | .ci/release/archive | .ci/nightly
                     CONTRIBUTING.md | .ci/checks/operators | .ci/nightly
@@ -97,7 +98,7 @@ class DocumentedBlocksTest {
                     benchmarks.md | .ci/nightly | by hand
                     benchmarks.md | .ci/measure/availability | by hand
                     benchmarks.md | .ci/measure/search-speed | by hand
-                    benchmarks.md | .ci/measure/speed | by hand
+                    benchmarks.md | .ci/measure/services | by hand
                     benchmarks.md | .ci/measure/linux-speed | by hand
                     benchmarks.md | .ci/checks/conformance | by hand
                     store-simulation.md | git apply | ExplainedBugsTest
