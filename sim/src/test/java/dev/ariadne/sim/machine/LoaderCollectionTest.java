@@ -105,6 +105,8 @@ public class LoaderCollectionTest {
 
     private static <T> void assertCollected(List<WeakReference<T>> references) throws Exception {
         for (int i = 0; i < 10 && references.stream().anyMatch(reference -> !reference.refersTo(null)); i++) {
+            // A collection stops all threads. Exiting threads and cleaners need time to release their references.
+            Thread.sleep(100L * i);
             System.gc();
         }
         assertThat(references).allMatch(reference -> reference.refersTo(null));
