@@ -187,6 +187,7 @@ class FailurePageTest {
     }
 
     @Test
+    @Tag("sampled")
     void page_draws_a_hundred_thousand_events() throws Exception {
         Chronicle chronicle = new Chronicle();
         Trace trace = new Trace(chronicle);
