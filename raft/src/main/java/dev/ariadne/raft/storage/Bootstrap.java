@@ -35,6 +35,11 @@ public final class Bootstrap {
 
     private Bootstrap() {}
 
+    /** Whether the disk has a log. A disk on which a crash has interrupted {@link #format} has no log yet. */
+    public static boolean isFormatted(Disk disk) throws IOException {
+        return !FileNames.segments(disk.list()).isEmpty();
+    }
+
     /**
      * Formats the disk for a new node. Formatting is atomic: if a crash leaves the disk unformatted, call this method
      * again.

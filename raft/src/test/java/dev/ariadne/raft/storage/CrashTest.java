@@ -124,7 +124,8 @@ class CrashTest {
             MemoryDisk disk = new MemoryDisk().losingPowerAt(calls + 1);
             done = succeeds(() -> Bootstrap.format(disk, StorageScript.IDENTITY, first));
             for (MemoryDisk left : outcomes(disk, calls)) {
-                if (left.list().contains(FileNames.segment(1))) {
+                assertThat(Bootstrap.isFormatted(left)).isEqualTo(left.list().contains(FileNames.segment(1)));
+                if (Bootstrap.isFormatted(left)) {
                     formatted++;
                 } else {
                     assertThat(done).isFalse();
