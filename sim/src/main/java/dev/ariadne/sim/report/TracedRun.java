@@ -33,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -54,16 +55,16 @@ public record TracedRun(RunResult result, Chronicle chronicle, Page page, Map<St
      * @param lines receives the trace
      */
     public static TracedRun of(Runner runner, long seed, @Nullable Plan plan, Consumer<String> lines) {
-        return of(runner, seed, plan, lines, event -> {});
+        return of(runner, seed, plan, lines, (event, chronicle) -> {});
     }
 
-    /** Also passes each event to a watcher while the run is in progress. */
+    /** Also passes each event and the chronicle to a watcher while the run is in progress. */
     public static TracedRun of(
-            Runner runner, long seed, @Nullable Plan plan, Consumer<String> lines, Consumer<Event> watcher) {
+            Runner runner, long seed, @Nullable Plan plan, Consumer<String> lines, BiConsumer<Event, Chronicle> watcher) {
         Chronicle chronicle = new Chronicle();
         DebuggedJvm.watch(chronicle);
         Trace trace = new Trace(lines, chronicle);
-        trace.watch(watcher);
+        trace.watch(event -> watcher.accept(event, chronicle));
         RunResult result = runner.runTraced(seed, plan, trace);
         String invariant =
                 result instanceof Failed ? runner.invariant(result.violation().check()) : "";

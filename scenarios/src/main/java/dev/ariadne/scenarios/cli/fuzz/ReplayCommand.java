@@ -28,7 +28,6 @@ import dev.ariadne.sim.settings.Options;
 import dev.ariadne.sim.shrink.PlanShrinker;
 import dev.ariadne.sim.shrink.RunBudget;
 import dev.ariadne.sim.shrink.Variants;
-import dev.ariadne.sim.world.Event;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -259,15 +258,7 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
                     }
                 }
             };
-            return TracedRun.of(runner, number, given, sink, event -> printIfMain(event, out));
-        }
-    }
-
-    /** Prints only the main events. The trace file gets all events. */
-    private static void printIfMain(Event event, PrintWriter out) {
-        switch (event.type()) {
-            case NEMESIS, CRASH, HALT, FAIL, BOOT_FAIL, ROLE, HEAL -> out.println(event.line());
-            default -> {}
+            return TracedRun.of(runner, number, given, sink, new ReplayNarration(out)::printIfMain);
         }
     }
 
@@ -293,6 +284,8 @@ public final class ReplayCommand extends BaseCommand implements Callable<Integer
         out.println();
         out.println(Reproduction.draw(run));
         out.println("reached: " + String.join(", ", run.counts().reached()));
+        out.println();
+        new ReplayNarration(out).printSummary(counts);
         out.println("nothing found");
     }
 }

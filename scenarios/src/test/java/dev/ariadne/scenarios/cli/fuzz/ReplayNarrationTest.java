@@ -1,0 +1,23 @@
+package dev.ariadne.scenarios.cli.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ariadne.scenarios.cli.Console;
+import org.junit.jupiter.api.Test;
+
+class ReplayNarrationTest {
+    /** In this seed, node 2 loses its disk and is restarted 15 times. */
+    @Test
+    void replay_of_the_readme_explains_a_wiped_node_once_and_ends_with_a_summary() {
+        Console replay = Console.run("replay", "swarm", "--seed", "17");
+
+        assertThat(replay.exitCode()).isZero();
+        assertThat(replay.out())
+                .contains("FAULT node 2 loses its whole disk")
+                .containsOnlyOnce("node 2 stays down, as it must")
+                .doesNotContain("not formatted")
+                .containsPattern("node 1 fails to start: .* \\(injected\\)")
+                .containsPattern("(?s)This run lasted .* with 50 faults and 2 elected leaders.*No check failed.*"
+                        + "\\Rnothing found\\Rtrace hash: \\p{XDigit}{16}\\R$");
+    }
+}
