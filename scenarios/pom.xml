@@ -127,7 +127,7 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- The tests of these two libraries are part of this module. The folders of systems that have a POM are built separately. -->
+        <!-- The tests of two libraries and the example of the Raft core are part of this module. The folders of systems that have a POM are built separately. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
@@ -139,6 +139,8 @@
               <sources>
                 <source>systems/jgroups-raft/src/test/java</source>
                 <source>systems/microraft/src/test/java</source>
+                <source>examples/raft-core/src/main/java</source>
+                <source>examples/raft-core/src/test/java</source>
               </sources>
             </configuration>
           </execution>

@@ -7,21 +7,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that {@code docs/raft.md} shows the code of the examples. {@code .ci/checks/template} runs the counter. */
+/** Checks that the pages about the Raft library show the code of their examples. Other tests run those examples. */
 class RaftPageTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```java\n(.*?)```\n");
 
-    @Test
-    void page_shows_the_example_code() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"raft.md, counter", "raft-core.md, raft-core"})
+    void page_shows_the_example_code(String page, String example) throws IOException {
         Path top = Path.of(System.getProperty("ariadne.top", ".."));
-        Path counter = top.resolve("scenarios/examples/counter/src");
-        String code = unspaced(Files.readString(counter.resolve("main/java/counter/Counter.java"))
-                + Files.readString(counter.resolve("main/java/counter/CounterServer.java"))
-                + Files.readString(counter.resolve("test/java/counter/CounterTest.java"))
-                + Files.readString(top.resolve("raft/src/test/java/example/CoreTest.java")));
-        List<String> shown = BLOCK.matcher(Files.readString(top.resolve("docs/raft.md")))
+        StringBuilder code = new StringBuilder();
+        try (Stream<Path> files = Files.walk(top.resolve("scenarios/examples/" + example + "/src"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                code.append(unspaced(Files.readString(file)));
+            }
+        }
+        List<String> shown = BLOCK.matcher(Files.readString(top.resolve("docs/" + page)))
                 .results()
                 .map(block -> unspaced(block.group(1)))
                 .toList();

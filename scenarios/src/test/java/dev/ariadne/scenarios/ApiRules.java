@@ -57,6 +57,22 @@ final class ApiRules {
         return leaks;
     }
 
+    /** Returns the internal types and members that the given classes use. */
+    static SortedSet<String> internalsUsedBy(Collection<JavaClass> users) {
+        SortedSet<String> used = new TreeSet<>();
+        for (JavaClass user : users) {
+            user.getDirectDependenciesFromSelf().stream()
+                    .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+                    .filter(ApiRules::isInternal)
+                    .forEach(type -> used.add(type.getName()));
+            user.getAccessesFromSelf().stream()
+                    .flatMap(access -> access.getTarget().resolveMember().stream())
+                    .filter(ApiRules::isMarked)
+                    .forEach(member -> used.add(member.getFullName()));
+        }
+        return used;
+    }
+
     /** Returns the top-level API types that are neither deprecated nor named in a code span of the text. */
     static SortedSet<String> undocumentedTypes(Collection<JavaClass> types, String markdown) {
         Set<String> words = CODE_SPAN

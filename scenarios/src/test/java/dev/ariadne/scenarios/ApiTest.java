@@ -9,6 +9,8 @@ import com.google.common.io.Resources;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.ariadne.raft.replica.Replica;
+import dev.ariadne.raft.wiring.NodeHost;
 import dev.ariadne.sim.harness.Budget;
 import dev.ariadne.sim.harness.Sim;
 import dev.ariadne.sim.story.Sentences;
@@ -80,6 +82,20 @@ public class ApiTest {
         assertThat(ApiRules.leaks(types))
                 .as("Mark these members @Internal, or add the exposed types to the API")
                 .isEmpty();
+    }
+
+    @Test
+    void the_example_of_the_raft_core_uses_only_the_api() {
+        // The library is imported too, because a package's annotation is visible only then.
+        JavaClasses imported = new ClassFileImporter().importPackages("raftcore", "dev.ariadne.raft");
+        List<JavaClass> example = imported.stream()
+                .filter(type -> type.getPackageName().equals("raftcore"))
+                .toList();
+
+        assertThat(example).map(JavaClass::getSimpleName).contains("RaftLoop");
+        assertThat(ApiRules.internalsUsedBy(example)).isEmpty();
+        assertThat(ApiRules.internalsUsedBy(List.of(imported.get(Replica.class))))
+                .contains(NodeHost.class.getName());
     }
 
     @Test

@@ -107,6 +107,7 @@ class MainTest {
                 "scenarios/examples/clusters/pom.xml",
                 "scenarios/examples/counter/pom.xml",
                 "scenarios/examples/orders/pom.xml",
+                "scenarios/examples/raft-core/pom.xml",
                 "scenarios/examples/tutorial/pom.xml",
                 "scenarios/incidents/pom.xml",
                 "scenarios/systems/pom.xml",

@@ -78,6 +78,7 @@ class DocumentedBlocksTest {
                     CONTRIBUTING.md | .ci/measure/search-speed | by hand
                     CONTRIBUTING.md | .ci/measure/speed | by hand
                     CONTRIBUTING.md | .ci/measure/services | by hand
+                    CONTRIBUTING.md | .ci/checks/raft-core | .ci/nightly
                     CONTRIBUTING.md | .ci/checks/examples | .ci/nightly
                     CONTRIBUTING.md | .ci/release/archive | .ci/nightly
                     CONTRIBUTING.md | .ci/checks/operators | .ci/nightly
@@ -169,6 +170,10 @@ class DocumentedBlocksTest {
                     linux.md | @SimTest | ServersTest
                     linux.md | .ci/ | .ci/nightly
                     races.md |  | example
+                    raft-core.md | cp -r | .ci/checks/raft-core
+                    raft-core.md | mvn | .ci/checks/raft-core
+                    raft-core.md | start 4 | .ci/checks/raft-core
+                    raft-core.md |  | RaftPageTest
                     raft.md | mvn -P mutation | by hand
                     raft.md | cp -r | .ci/checks/template
                     raft.md | mvn -q compile | by hand

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ShownImportsTest {
     /** The examples on these pages need not show imports. */
     private static final Set<String> EXEMPT =
-            Set.of("README.md", "CONTRIBUTING.md", "tutorial.md", "raft.md", "http.md");
+            Set.of("README.md", "CONTRIBUTING.md", "tutorial.md", "raft.md", "raft-core.md", "http.md");
 
     private static final Pattern LITERAL_OR_COMMENT = Pattern.compile("\"[^\"\n]*\"|//.*");
     private static final Pattern UNQUALIFIED_NAME = Pattern.compile("(?<![.\\w])[A-Z]\\w*");
