@@ -81,6 +81,9 @@ public record HttpApi(RaftLoop raft, KeyValueMap map) {
     }
 
     private static NodeId nodeId(String text) {
+        if (!text.matches("\\d{1,18}")) {
+            throw new IllegalArgumentException("'" + text + "' is not a node ID; to write a key, use PUT");
+        }
         return NodeId.of(Long.parseLong(text));
     }
 
