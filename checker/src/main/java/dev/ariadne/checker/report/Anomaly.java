@@ -35,9 +35,9 @@ public record Anomaly(Kind kind, String sentence, List<Operation> named) {
         FAILED_OPERATION_TOOK_EFFECT,
         /** An operation observed a value before its write was invoked. */
         READ_FROM_THE_FUTURE,
-        /** An operation observed an old value, and some other operation observed the newer one. */
+        /** An operation observed an old value, and the history does not show that the newer one is gone. */
         STALE_READ,
-        /** An operation observed an old value, and no operation ever observed the newer one. */
+        /** No operation ever observed an acknowledged write, and later operations show that it is gone. */
         LOST_WRITE,
         /** A value was replaced more often than it was written. */
         LOST_UPDATE,

@@ -130,10 +130,34 @@ final class CellAnomaly {
                 + failing.invoked().event() + ", saw " + value(seen) + ", although " + Labels.subject(other)
                 + " had completed at event " + other.deadline() + ". No operation can have written " + value(seen)
                 + " in between.";
-        if (access.leaves() != null && !isSeen(newer, other)) {
-            return new Anomaly(Kind.LOST_WRITE, sentence + " No operation ever saw " + value(newer) + ".");
+        if (access.leaves() == null || isSeen(newer, other)) {
+            return new Anomaly(Kind.STALE_READ, sentence);
         }
-        return new Anomaly(Kind.STALE_READ, sentence);
+        String unseen = sentence + " No operation ever saw " + value(newer);
+        return isLost(other, seen)
+                ? new Anomaly(Kind.LOST_WRITE, unseen + ".")
+                : new Anomaly(Kind.STALE_READ, unseen + ", so the history does not show whether that write survived.");
+    }
+
+    /**
+     * Returns whether there is evidence that a write which no operation saw is gone. One client's reads of an older
+     * value are not enough, because a lagging replica returns the same. The evidence is an update that built on the
+     * older value, or that all later reads found the object empty, or that they all returned the older value to
+     * several clients.
+     */
+    private boolean isLost(Operation write, Cell older) {
+        if (replaces(failing, older)) {
+            return true;
+        }
+        List<Operation> later = all.stream()
+                .filter(operation -> operation.ok() && operation.invoked().event() > write.deadline())
+                .filter(operation -> model.access(operation).requires() != null)
+                .toList();
+        long clients = later.stream().map(Operation::process).distinct().count();
+        return (older.equals(Cell.NOTHING) || clients > 1)
+                && later.stream()
+                        .allMatch(operation ->
+                                older.equals(model.access(operation).requires()));
     }
 
     private @Nullable Anomaly several(Cell seen) {

@@ -46,14 +46,41 @@ class AnomaliesTest {
     }
 
     @Test
-    void acknowledged_write_that_no_read_saw_is_lost() {
+    void one_read_of_an_older_value_does_not_prove_a_lost_write() {
         Finding finding = find(REGISTER, """
                 0 write 1; 0 ok 1
                 1 write 2; 1 ok 2
                 2 read; 2 ok 1
                 """);
+        assertThat(finding.anomaly().kind()).isEqualTo(Kind.STALE_READ);
+        assertThat(finding.anomaly().sentence())
+                .endsWith(" No operation ever saw 2, so the history does not show whether that write survived.");
+    }
+
+    @Test
+    void write_that_stays_invisible_to_several_clients_is_lost() {
+        String history = """
+                0 write 1; 0 ok 1
+                1 write 2; 1 ok 2
+                2 read; 2 ok 1
+                1 read; 1 ok 1
+                """;
+        Finding finding = find(REGISTER, history);
         assertThat(finding.anomaly().kind()).isEqualTo(Kind.LOST_WRITE);
         assertThat(finding.anomaly().sentence()).endsWith(" No operation ever saw 2.");
+
+        Finding overwritten = find(REGISTER, history + "0 write 3; 0 ok 3; 2 read; 2 ok 3");
+        assertThat(overwritten.anomaly().kind()).isEqualTo(Kind.STALE_READ);
+    }
+
+    @Test
+    void write_that_a_later_update_ignores_is_lost() {
+        Finding finding = find(REGISTER, """
+                0 write 1; 0 ok 1
+                1 write 2; 1 ok 2
+                2 cas [1 3]; 2 ok [1 3]
+                """);
+        assertThat(finding.anomaly().kind()).isEqualTo(Kind.LOST_WRITE);
     }
 
     @Test

@@ -121,7 +121,7 @@ public final class DemoServer implements Closeable {
         return Resources.toString(Resources.getResource(owner, name), UTF_8);
     }
 
-    private static String report(History history) {
+    static String report(History history) {
         Model<?> model = Models.keyValue();
         return Report.of(
                         "demo",

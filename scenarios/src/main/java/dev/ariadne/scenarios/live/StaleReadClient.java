@@ -102,11 +102,11 @@ final class StaleReadClient implements Runnable {
             if (!rest()) {
                 return;
             }
-            members().forEach(node -> read(node, key, history));
+            members().forEach(node -> read(node, key, history, writer));
         }
     }
 
-    private void read(NodeId node, Bytes key, StaleReadHistory history) {
+    private void read(NodeId node, Bytes key, StaleReadHistory history, BlockingKvClient writer) {
         long begun = nanos.getAsLong();
         var outcome = load.connect(List.of(node), READ_TIMEOUT).execute(new Stale(new Get(key)));
         if (!(outcome instanceof Done done && done.result() instanceof Result.Value read)) {
@@ -117,9 +117,19 @@ final class StaleReadClient implements Runnable {
         if (violation.isEmpty()) {
             lagging.remove(node);
         } else if (lagging.add(node) || !violation.get().isExpected()) {
-            lastViolation = violation.get();
-            listener.accept(violation.get());
+            Violation found =
+                    violation.get().isExpected() ? withLaterRead(violation.get(), key, writer) : violation.get();
+            lastViolation = found;
+            listener.accept(found);
         }
+    }
+
+    /** Adds a linearizable read, without which the report could mistake a stale read for a lost write. */
+    private Violation withLaterRead(Violation violation, Bytes key, BlockingKvClient writer) {
+        long begun = nanos.getAsLong();
+        return writer.execute(new Get(key)) instanceof Done done && done.result() instanceof Result.Value read
+                ? violation.withLaterRead(LiveClients.text(read.value()), begun, nanos.getAsLong())
+                : violation;
     }
 
     /** Waits for replication, and for as long as the load is paused. Returns false if the client has been stopped. */

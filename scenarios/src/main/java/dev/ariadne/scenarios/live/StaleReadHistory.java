@@ -40,6 +40,19 @@ final class StaleReadHistory {
             return core.operations().size() > 1;
         }
 
+        /**
+         * Returns this violation with a later linearizable read by another client. That read shows the checker's report
+         * whether the newest put has survived.
+         */
+        Violation withLaterRead(@Nullable String value, long begunNanos, long endNanos) {
+            Operation stale = core.failing();
+            Moment begun = new Moment(stale.deadline() + 1, begunNanos);
+            Moment end = new Moment(stale.deadline() + 2, endNanos);
+            List<Operation> all = new ArrayList<>(history.operations());
+            all.add(new Operation(PROCESS + 1, stale.key(), "get", null, Outcome.OK, value, begun, end));
+            return new Violation(node, new History(all), core);
+        }
+
         /** Returns the core and the put whose value the read returned, oldest first. */
         List<Operation> operations() {
             return Stream.concat(core.suppliers().stream(), core.operations().stream())

@@ -155,7 +155,9 @@ class DemoPageTest {
         demo.act("cut " + leader);
         DemoSample violated = await(samples, sample -> sample.news(0).toString().contains("get from node " + leader));
         assertThat(violated.line()).contains("expected violation under stale reads; otherwise linearizable so far");
-        assertThat(request("GET", "stale-report", "").body()).containsIgnoringCase("not linearizable");
+        assertThat(request("GET", "stale-report", "").body())
+                .containsIgnoringCase("not linearizable")
+                .contains("<h1>Stale read</h1>");
 
         demo.act("stale off");
         DemoSample later = await(samples, sample -> !sample.hasStaleReads() && sample.judged() > violated.judged());

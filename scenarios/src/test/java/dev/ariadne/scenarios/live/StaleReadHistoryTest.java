@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ariadne.checker.search.Answer;
 import dev.ariadne.scenarios.live.StaleReadHistory.Violation;
+import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,17 @@ class StaleReadHistoryTest {
         Violation violation = history.checkRead(2, null, 100, 101).orElseThrow();
         assertThat(violation.operations()).hasSize(2);
         assertThat(violation.text()).startsWith("expected").endsWith("get from node 2 returned no value");
+    }
+
+    @Test
+    void report_names_a_lost_write_only_if_a_linearizable_read_misses_it_too() {
+        for (String old : Arrays.asList("7", null)) {
+            Violation violation = history.checkRead(2, old, 100, 101).orElseThrow();
+            assertThat(DemoServer.report(violation.withLaterRead("8", 102, 103).history()))
+                    .contains("<h1>Stale read</h1>");
+        }
+        Violation lost = history.checkRead(2, "7", 100, 101).orElseThrow().withLaterRead("7", 102, 103);
+        assertThat(DemoServer.report(lost.history())).contains("<h1>Lost write</h1>");
     }
 
     @Test
